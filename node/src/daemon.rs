@@ -61,23 +61,25 @@ use tokio::sync::{Notify, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use crate::assets::{self, Assets, FileServing};
-use crate::config::{Config, Loaded, Web};
 use crate::daemon::service::Node;
-use crate::home::proposals::ProposalFolder;
-use crate::home::store_copy::StoreCopy;
-use crate::home::{Home, HomeLock, Room, charter_file, io_failure, peer_id, read_key, read_text};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
 use crate::http::portal::{self, Hosts};
 use crate::http::socket;
-use crate::network::address_book::{AddressBook, follow_silence};
-use crate::network::policy;
-use crate::storage::{self, StorageHandle, StoreView};
-use crate::system::clock::Clock;
-use crate::system::entropy::Entropy;
 use admission::PolicyFile;
 use announcer::Announcer;
 use isolation::Isolation;
+use kreisnetz_home::config::{Config, Loaded, Web};
+use kreisnetz_home::policy;
+use kreisnetz_home::proposals::ProposalFolder;
+use kreisnetz_home::store_copy::StoreCopy;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::system::entropy::Entropy;
+use kreisnetz_home::{
+    Home, HomeLock, Room, charter_file, io_failure, peer_id, read_key, read_text,
+};
+use kreisnetz_replica::address_book::{AddressBook, follow_silence};
+use kreisnetz_replica::storage::{self, StorageHandle, StoreView};
 use log::LogControl;
 use log::flood::Flood;
 use notify::{Notifier, Starting};
@@ -174,7 +176,7 @@ async fn serve(
 
     let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
     let book = AddressBook::new(stored.store_view.clone());
-    let files = assets::open_store(&home, &loaded.config.assets)?;
+    let files = kreisnetz_replica::files::open_store(&home, &loaded.config.assets)?;
     let serving = FileServing::new(Arc::clone(&files), loaded.config.assets.upload_rate.bytes());
     let withheld = serving.withheld();
     let mut engine = driver_settings(
@@ -354,7 +356,9 @@ async fn serve(
     parts.keep(
         Part::Addresses,
         (book, net.clone(), charter),
-        |(book, net, charter), stop| crate::network::address_book::follow(book, net, charter, stop),
+        |(book, net, charter), stop| {
+            kreisnetz_replica::address_book::follow(book, net, charter, stop)
+        },
     );
     let admitting = (
         stored.store_view.clone(),

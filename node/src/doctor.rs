@@ -23,8 +23,8 @@ use kreisnetz_net::peer_address::Contact;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
-use crate::config::Loaded;
-use crate::home::{Home, charter_file, peer_id, read_key};
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::{Home, charter_file, peer_id, read_key};
 
 const PORT_HTTPS: u16 = 443;
 

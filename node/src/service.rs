@@ -4,55 +4,23 @@
 //! [`Reading`] is implemented by the running node, the control API client and the reader of a
 //! stopped node's store, so the command line works the same with all three.
 
-mod stopped_node;
-mod superseded;
-
-pub use stopped_node::StoppedNode;
-pub use superseded::mark_superseded;
+pub use kreisnetz_query::{Reading, StoppedNode, mark_superseded};
 
 use std::fs::File;
 use std::future::Future;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CatalogueRequest, CharterData,
-    CharterOperation, DialRequest, EventsData, EventsRequest, ExportRequest, FetchData,
-    FetchProgress, FetchRequest, ImportData, ImportRequest, InboxData, PeersData,
-    PubliccodeRequest, PublishData, PublishRequest, ReachData, ReadRequest, TrustData,
-    TrustRequest, VouchData, VouchRequest, WithdrawRequest,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CharterData, CharterOperation,
+    DialRequest, EventsData, EventsRequest, FetchData, FetchProgress, FetchRequest, ImportData,
+    ImportRequest, InboxData, PeersData, PublishData, PublishRequest, ReachData, ReadRequest,
+    TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
 };
 use kreisnetz_identity::Digest;
 use tokio::sync::watch;
 
-use crate::bundle::Export;
-use crate::bundle::chunks::ChunkReader;
-use crate::query::{
-    Answered, Page, PageRequest, PublisherItem, Question, Rdf, SignedBytes, SoftwareItem,
-};
-
-/// Read-only queries.
-pub trait Reading: Send + Sync {
-    /// Runs a query.
-    fn ask<Q: Question>(&self, question: Q) -> impl Future<Output = Answered<Q::Data>> + Send;
-    /// Returns the proof file for a reference of the form `[county/]slug`.
-    fn proof(&self, reference: String) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Returns catalogs as RDF.
-    fn catalogue(
-        &self,
-        request: CatalogueRequest,
-    ) -> impl Future<Output = Result<Rdf, Failure>> + Send;
-    /// Returns an asset's publiccode.yml: the original if it is stored and still current, or else
-    /// one generated from the entry.
-    fn publiccode(
-        &self,
-        request: PubliccodeRequest,
-    ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Starts exporting catalogs as a bundle.
-    fn export(
-        &self,
-        request: ExportRequest,
-    ) -> impl Future<Output = Result<Export, Failure>> + Send;
-}
+use kreisnetz_query::{Answered, Page, PageRequest, PublisherItem, SignedBytes, SoftwareItem};
+use kreisnetz_replica::bundle::chunks::ChunkReader;
 
 /// Operations of a running node: publication, local policy, files and raw bytes.
 pub trait Service: Reading + 'static {

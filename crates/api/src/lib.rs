@@ -9,8 +9,7 @@
 //! the node.
 //!
 //! `request` has one type per request, and `answer` one module per response. [`failure`] defines
-//! the error type and codes, and [`i18n`] the German and English messages. [`wording`] renders
-//! responses as text, [`sheet`] as tables and [`paper`] as a council paper.
+//! the error type and codes, and [`i18n`] the German and English messages.
 
 mod answer;
 pub mod choice;
@@ -21,14 +20,11 @@ pub mod failure;
 mod foreign;
 pub mod health;
 pub mod i18n;
-pub mod paper;
 mod problem;
 mod query;
 mod request;
-pub mod sheet;
 pub mod terminal;
 mod time;
-pub mod wording;
 
 pub use answer::acknowledge::AcknowledgeData;
 pub use answer::admission::{

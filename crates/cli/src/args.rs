@@ -26,10 +26,10 @@ use std::path::PathBuf;
 
 use clap::error::ContextKind;
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
+use kreisnetz_admin::init::RootKeys;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_entries::text::slug_of;
-use kreisnetz_node::config::Span;
-use kreisnetz_node::init::RootKeys;
+use kreisnetz_home::config::Span;
 
 use crate::render::monitoring::Monitor;
 
@@ -354,7 +354,7 @@ pub(super) fn word(value: impl ValueEnum) -> String {
         .map_or_else(String::new, |value| value.get_name().to_owned())
 }
 
-fn timeout(text: &str) -> Result<Span, kreisnetz_node::config::UnitError> {
+fn timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> {
     if text == "0" {
         "0s".parse()
     } else {

@@ -1,14 +1,14 @@
 //! Abstracts the CLI's access to a home, so that tests can mock it.
 
+use kreisnetz_admin::backup::BackupRequest;
+use kreisnetz_admin::init::{Custodian, InitRequest};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Answer, BackupData, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, InitData,
     LintData, LintRequest,
 };
-use kreisnetz_node::backup::BackupRequest;
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::daemon::Verbosity;
-use kreisnetz_node::init::{Custodian, InitRequest};
 use kreisnetz_node::service::Reading;
 
 /// Operations that the CLI performs directly on a home.

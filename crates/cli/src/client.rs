@@ -20,10 +20,10 @@ use kreisnetz_api::{
     ReachData, ReadRequest, TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
     encode_path, path_of_entry,
 };
-use kreisnetz_node::bundle::Export;
 use kreisnetz_node::http::control::LEFT_OUT_HEADER;
-use kreisnetz_node::query::{Answered, Question, Rdf};
 use kreisnetz_node::service::Reading;
+use kreisnetz_query::{Answered, Question, Rdf};
+use kreisnetz_replica::bundle::Export;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::net::UnixStream;

@@ -1,7 +1,7 @@
 //! Translates the commands suggested by the node, which are always in English.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::wording::text::joined;
+use kreisnetz_present::wording::text::joined;
 
 /// German names of the commands used by county staff. Subcommands must precede their parent
 /// command. Administrative commands keep their English names, as used in the manuals.

@@ -4,10 +4,10 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Source};
-use kreisnetz_node::bundle::Export;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::query::{Answered, Question, Rdf};
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
+use kreisnetz_query::{Answered, Question, Rdf};
+use kreisnetz_replica::bundle::Export;
 
 use super::args::Global;
 use super::backend::Backend;

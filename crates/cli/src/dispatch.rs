@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AcknowledgeData, Answer, PublishData, RecoverData, TrustData, VouchData};
 use kreisnetz_entries::county;
-use kreisnetz_node::config::{Loaded, Sources, load, load_without_files};
-use kreisnetz_node::home::{Home, io_failure, is_absent, read_text};
+use kreisnetz_home::config::{Loaded, Sources, load, load_without_files};
+use kreisnetz_home::{Home, io_failure, is_absent, read_text};
 
 use crate::args::{
     CharterAction, CharterArgs, Command, Global, PeersAction, PeersArgs, RecoverArgs, RunArgs,

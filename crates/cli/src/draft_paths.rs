@@ -4,7 +4,7 @@ use std::path::{Path, absolute};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{DraftData, Problem, ProposalData};
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 
 use crate::args::Global;
 

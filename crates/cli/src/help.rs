@@ -129,7 +129,7 @@ fn unknown(topic: &str) -> Failure {
     let failure = Failure::new(ErrorCode::NotFound)
         .detail("topic")
         .with("topic", topic);
-    match kreisnetz_node::config::nearest(topic, names.map(str::to_owned)) {
+    match kreisnetz_home::config::nearest(topic, names.map(str::to_owned)) {
         Some(nearest) => failure.hint("nearest").with("nearest", nearest),
         None => failure,
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use kreisnetz_api::Event;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_node::home::{Scratch, read_text};
+use kreisnetz_home::{Scratch, read_text};
 use rustix::termios::tcgetpgrp;
 use signal_hook::consts::SIGINT;
 use signal_hook::iterator::Signals;

@@ -55,7 +55,7 @@ use clap::CommandFactory;
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_node::home::Home;
+use kreisnetz_home::Home;
 use rustix::termios::tcgetwinsize;
 
 use crate::render::monitoring;
@@ -64,8 +64,8 @@ use output::{Output, OutputFormat, Written};
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main(backend: &impl Backend, now: Moment) -> ExitCode {
-    kreisnetz_node::system::panics::mute_caught();
-    let sources = kreisnetz_node::config::Sources::of_process(None);
+    kreisnetz_home::system::panics::mute_caught();
+    let sources = kreisnetz_home::config::Sources::of_process(None);
     let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {

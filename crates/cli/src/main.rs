@@ -4,8 +4,8 @@ use std::process::ExitCode;
 
 use kreisnetz_api::Moment;
 use kreisnetz_cli::node_backend::NodeBackend;
-use kreisnetz_node::system::clock::{Clock, moment_of};
-use kreisnetz_node::system::hardening::protect_memory;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::system::hardening::protect_memory;
 
 /// jemalloc returns memory to the OS after a burst of catalogs, whereas the system allocator's
 /// per-thread arenas retain it.

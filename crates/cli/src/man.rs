@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::CommandFactory;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_node::home::{PLAIN_MODE, create_folder, replace};
+use kreisnetz_home::{PLAIN_MODE, create_folder, replace};
 
 use crate::args::Call;
 use crate::help;

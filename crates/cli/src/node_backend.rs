@@ -1,20 +1,20 @@
 //! Implements [`Backend`] on top of the node crate.
 
+use kreisnetz_admin::backup::{self, BackupRequest};
+use kreisnetz_admin::init::{self, Custodian, InitRequest};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Answer, BackupData, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, LintData,
     LintRequest, Source,
 };
+use kreisnetz_authoring::drafts::{self, DraftsFolder};
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::policy;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::{Home, charter_file, read_key};
 use kreisnetz_identity::KeyRole;
-use kreisnetz_node::authoring::drafts::{self, DraftsFolder};
-use kreisnetz_node::backup::{self, BackupRequest};
-use kreisnetz_node::config::Loaded;
 use kreisnetz_node::daemon;
-use kreisnetz_node::home::{Home, charter_file, read_key};
-use kreisnetz_node::init::{self, Custodian, InitRequest};
-use kreisnetz_node::network::policy;
 use kreisnetz_node::service::StoppedNode;
-use kreisnetz_node::system::clock::{Clock, moment_of};
 
 use crate::{Backend, Made, Verbosity};
 

@@ -7,7 +7,7 @@ use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::text::slug_of;
-use kreisnetz_node::config::nearest;
+use kreisnetz_home::config::nearest;
 
 use super::args::Call;
 

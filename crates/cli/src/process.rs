@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_node::config::{HomeLocation, Sources, find_home};
-use kreisnetz_node::home::{DASH, io_failure, read_beginning};
+use kreisnetz_home::config::{HomeLocation, Sources, find_home};
+use kreisnetz_home::{DASH, io_failure, read_beginning};
 
 /// Process state used by an invocation. Tests construct their own.
 pub struct Process<'a> {

@@ -2,11 +2,11 @@
 
 use std::path::PathBuf;
 
+use kreisnetz_admin::init::InitRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::terminal;
 use kreisnetz_entries::county::{find_without_doubt, official_key};
-use kreisnetz_node::init::InitRequest;
 
 use super::args::{Global, InitArgs};
 use super::process::Process;

@@ -41,4 +41,4 @@ mod tests;
 pub mod version;
 pub mod workbook;
 
-use kreisnetz_api::wording::{difference, labels};
+use kreisnetz_present::wording::{difference, labels};

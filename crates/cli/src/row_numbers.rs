@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::county;
-use kreisnetz_node::home::{SECRET_MODE, read_text, replace};
+use kreisnetz_home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
 /// Lifetime of remembered rows, in seconds.

@@ -7,11 +7,11 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::time::Duration;
 
+use kreisnetz_admin::init::Custodian;
+use kreisnetz_admin::sheet::{NewSheet, mistyped};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_identity::RecoveryKey;
-use kreisnetz_node::init::Custodian;
-use kreisnetz_node::sheet::{NewSheet, mistyped};
 use rustix::termios::{QueueSelector, tcflush, tcgetattr};
 use zeroize::Zeroizing;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_node::config::{Config, Loaded};
+use kreisnetz_home::config::{Config, Loaded};
 
 use crate::args::Global;
 use crate::client::Client;

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_node::config::{self, Config};
+use kreisnetz_home::config::{self, Config};
 
 use super::args::{Color, Global};
 use super::process::Process;

@@ -4,16 +4,16 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use kreisnetz_admin::init::InitRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AdoptionCounts, Answer, DraftData, DraftImportRequest, DraftListData, DraftNewRequest,
     ExportRequest, InitData, InitNetwork, LintData, LintRequest, Moment, Publisher, Source,
 };
-use kreisnetz_node::bundle::Export;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::init::InitRequest;
-use kreisnetz_node::query::{Answered, Question, Rdf};
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
+use kreisnetz_query::{Answered, Question, Rdf};
+use kreisnetz_replica::bundle::Export;
 use serde_json::json;
 
 use super::{Backend, Made, Process, Terminals, Verbosity, call};
@@ -106,7 +106,7 @@ impl Backend for Uelzen {
     fn init(
         &self,
         request: &InitRequest,
-        _: &mut dyn kreisnetz_node::init::Custodian,
+        _: &mut dyn kreisnetz_admin::init::Custodian,
     ) -> Result<Made, Failure> {
         let data = InitData {
             publisher: uelzen(),
@@ -141,7 +141,7 @@ impl Backend for Uelzen {
     fn backup(
         &self,
         _: &Loaded,
-        _: kreisnetz_node::backup::BackupRequest,
+        _: kreisnetz_admin::backup::BackupRequest,
     ) -> Result<kreisnetz_api::BackupData, Failure> {
         Err(ErrorCode::HomeInUse.into())
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::LazyLock;
 
-use kreisnetz_node::backup::{BackupRequest, perform};
-use kreisnetz_node::config::{HomeLocation, Loaded, Sources, load};
+use kreisnetz_admin::backup::{BackupRequest, perform};
+use kreisnetz_home::config::{HomeLocation, Loaded, Sources, load};
 use tempfile::{NamedTempFile, TempDir, tempdir};
 
 static HOME: LazyLock<(TempDir, Loaded)> = LazyLock::new(|| {

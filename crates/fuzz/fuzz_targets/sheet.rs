@@ -2,7 +2,7 @@
 #![no_main]
 
 use kreisnetz_identity::RecoveryKey;
-use kreisnetz_node::sheet::Sheet;
+use kreisnetz_admin::sheet::Sheet;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let _ = Sheet::parse("sheet.txt", text);

@@ -22,5 +22,5 @@ mod ui;
 
 pub use assets::{Asset, asset};
 pub use contribute::{Outcome, Proposal, Proposals, Refusal, Visit, contribute};
-pub use exchange::{Request, Response, Settings, Source};
+pub use exchange::{HEADERS, Request, Response, Settings, Source};
 pub use routes::{respond, respond_with_files};

@@ -1,7 +1,7 @@
 //! View models for the tables, figures and details in `parts.html`.
 
 use kreisnetz_api::ContactNote;
-use kreisnetz_api::wording::text::line;
+use kreisnetz_present::wording::text::line;
 
 use crate::links::{label, mailto};
 use crate::rich_text::Span;

@@ -1,9 +1,9 @@
 //! Summary of an entry for lists.
 
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::wording::text::line;
-use kreisnetz_api::wording::{adopters, costs, labels, notices};
 use kreisnetz_api::{AdoptionCounts, Freshness, SearchHit};
+use kreisnetz_present::wording::text::line;
+use kreisnetz_present::wording::{adopters, costs, labels, notices};
 
 use crate::rich_text::Span;
 use crate::ui::Ui;

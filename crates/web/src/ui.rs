@@ -3,7 +3,6 @@
 use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, Value, args, day_of, instant, whole};
-use kreisnetz_api::wording::text::line;
 use kreisnetz_api::{
     Answer, Entry, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind, SearchRequest,
     ShowData, ShowRequest,
@@ -11,6 +10,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence;
+use kreisnetz_present::wording::text::line;
 
 use crate::assets;
 use crate::exchange::{Request, Settings, Source};

@@ -10,8 +10,9 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
 use tokio::sync::watch;
 
+use super::Assets;
 use super::fetch::{Chosen, distinct_bytes};
-use super::{Assets, NamedAsset, false_checksum, write_failure};
+use kreisnetz_replica::files::{NamedAsset, false_checksum, write_failure};
 
 impl Assets {
     /// Fetches an asset, or only plans the fetch if `dry_run` is set. Returns immediately if the

@@ -26,9 +26,10 @@ use kreisnetz_protocol::{TransferAnswer, TransferRequest};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::housekeeping::Known;
-use super::{AssetFiles, Assets, session};
-use crate::derived::copies::{self, Audit, Audits};
-use crate::storage::{StorageHandle, throttle};
+use super::{Assets, session};
+use kreisnetz_replica::derived::copies::{self, Audit, Audits};
+use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::storage::{StorageHandle, throttle};
 
 /// Initial delay, to let the node connect and catch up.
 const FIRST_AFTER: Duration = Duration::from_secs(15);

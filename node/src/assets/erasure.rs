@@ -14,11 +14,12 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::Digest;
 use tokio::time::{Instant, sleep};
 
+use super::Assets;
 use super::withheld::Withheld;
-use super::{AssetFiles, Assets};
-use crate::derived::erasure::{GRACE_SECONDS, is_erased};
-use crate::derived::{MembershipView, Subject};
-use crate::storage::throttle;
+use kreisnetz_replica::derived::erasure::{GRACE_SECONDS, is_erased};
+use kreisnetz_replica::derived::{MembershipView, Subject};
+use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::storage::throttle;
 
 /// Minimum time between two checks for erased entries.
 const PAUSE: Duration = Duration::from_millis(50);

@@ -18,9 +18,10 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
+use super::Assets;
 use super::holders::Holder;
 use super::session::{Ask, Session, SessionEvent, SessionReport};
-use super::{AssetFiles, Assets, keep_failure, write_failure};
+use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
 /// Capacity of the event queue shared by all sessions.
 const NEWS_MAX: usize = 256;

@@ -10,9 +10,10 @@ use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
 
-use super::{AssetFiles, Assets};
-use crate::derived::copies;
-use crate::network::address_book::PledgingNode;
+use super::Assets;
+use kreisnetz_replica::address_book::PledgingNode;
+use kreisnetz_replica::derived::copies;
+use kreisnetz_replica::files::AssetFiles;
 
 /// Default storage pledge in GiB, for members whose `node` entry has none.
 const PLEDGE_UNSTATED: u64 = 1;

@@ -27,13 +27,14 @@ use tokio::sync::{broadcast, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
+use super::Assets;
 use super::fetch::{Chosen, collect};
-use super::sightings::{Sighting, note, unconfirmed};
 use super::withheld::Withheld;
-use super::{AssetFiles, Assets};
-use crate::derived::{Derived, MembershipView};
-use crate::home::store::read_failure;
-use crate::storage::throttle;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::files::sightings::{Sighting, note, unconfirmed};
+use kreisnetz_replica::storage::throttle;
 
 /// Minimum interval between housekeeping rounds.
 const LOOK_EVERY: Duration = Duration::from_secs(3);

@@ -11,7 +11,8 @@ use kreisnetz_protocol::{Offence, Reason, TransferAnswer, TransferRequest};
 use tokio::time::{sleep, timeout};
 
 use super::holders::Holder;
-use super::{AssetFiles, Assets, false_checksum, session, write_failure};
+use super::{Assets, session};
+use kreisnetz_replica::files::{AssetFiles, false_checksum, write_failure};
 
 /// Timeout for a manifest request to one holder.
 const LIST_WITHIN: Duration = Duration::from_secs(30);

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_identity::{Digest, PublisherId};
 
-use super::AssetFiles;
+use kreisnetz_replica::files::AssetFiles;
 
 /// Maximum number of cached shortlists. Shortlists of replaced asset versions accumulate until the
 /// cache is cleared.

@@ -14,10 +14,10 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::settings::InForce;
-use crate::derived::MembershipView;
-use crate::home::Home;
-use crate::network::policy;
-use crate::storage::{StorageHandle, StoreView};
+use kreisnetz_home::Home;
+use kreisnetz_home::policy;
+use kreisnetz_replica::derived::MembershipView;
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Debounce interval. During a sync, every incoming catalog may affect admission.
 const GATHERED: Duration = Duration::from_secs(1);

@@ -13,10 +13,10 @@ use tokio::sync::mpsc;
 use tokio::time::sleep_until;
 use tokio_util::sync::CancellationToken;
 
-use crate::authoring::Announce;
-use crate::derived::copies;
-use crate::network::address_book::AddressBook;
-use crate::storage::{Signed, StoreView};
+use kreisnetz_authoring::Announce;
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::derived::copies;
+use kreisnetz_replica::storage::{Signed, StoreView};
 
 /// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
 const HEADS_MAX: usize = 64;

@@ -7,7 +7,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::home::store_copy::StoreCopy;
+use kreisnetz_home::store_copy::StoreCopy;
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
 

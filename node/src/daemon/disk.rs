@@ -10,8 +10,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::parts::Parts;
 use super::settings::InForce;
-use crate::home::{Room, Space};
-use crate::storage::StorageHandle;
+use kreisnetz_home::{Room, Space};
+use kreisnetz_replica::storage::StorageHandle;
 
 /// Interval between checks.
 const LOOK_EVERY: Duration = Duration::from_secs(5);

@@ -13,12 +13,12 @@ use kreisnetz_identity::Timestamp;
 use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
-use crate::authoring::drafts::published::Published;
-use crate::authoring::drafts::withdrawn;
-use crate::derived::erasure::is_erased;
-use crate::home::store::read_failure;
-use crate::storage::StoreView;
-use crate::system::clock::Clock;
+use kreisnetz_authoring::drafts::published::Published;
+use kreisnetz_authoring::drafts::withdrawn;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_replica::derived::erasure::is_erased;
+use kreisnetz_replica::storage::StoreView;
 
 /// Maximum time between two checks.
 const EVERY: Duration = Duration::from_secs(60 * 60);

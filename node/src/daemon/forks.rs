@@ -9,10 +9,9 @@ use tokio::sync::watch;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
-use crate::authoring;
-use crate::home::Home;
-use crate::home::store::read_failure;
-use crate::storage::{StorageHandle, StoreView};
+use kreisnetz_home::Home;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
@@ -49,7 +48,8 @@ pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage
 
 async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Result<(), Failure> {
     let reader = store_view.reader.clone();
-    let saved = spawn_blocking(move || authoring::save_lost_entries(&home, &reader)).await;
+    let saved =
+        spawn_blocking(move || kreisnetz_authoring::save_lost_entries(&home, &reader)).await;
     let saved = saved.map_err(Failure::internal)??;
     if saved.is_empty() {
         return Ok(());

@@ -17,8 +17,8 @@ use kreisnetz_net::handle::{Link, NetworkHandle, PeerReport};
 use kreisnetz_protocol::{Request, Response};
 use tokio::time::{sleep, timeout};
 
-use crate::network::address_book::AddressBook;
-use crate::storage::{StorageHandle, StoreView};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const FIRST_AFTER: Duration = Duration::from_secs(30);
 const INTERVAL_MAX: Duration = Duration::from_secs(15 * 60);

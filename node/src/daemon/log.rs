@@ -14,9 +14,9 @@ use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, Registry, fmt, reload};
 
-use crate::config::{Log, LogFormat};
-use crate::home::Home;
 use flood::Flood;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{Log, LogFormat};
 use recent::Recent;
 pub use stderr::as_journal_error;
 use stderr::{Stderr, is_journal};

@@ -7,7 +7,7 @@ use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::memory::NetworkMemory;
 use tokio_util::sync::CancellationToken;
 
-use crate::storage::{StorageHandle, StoreView};
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Store key of the saved state.
 const NAME: &str = "network";

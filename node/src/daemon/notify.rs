@@ -11,7 +11,7 @@ use std::{io, process, thread};
 use kreisnetz_api::terminal;
 use rustix::time::{ClockId, clock_gettime};
 
-use crate::system::threads::main_run_time;
+use kreisnetz_home::system::threads::main_run_time;
 
 /// Send timeout, in case systemd's queue is full.
 const SEND_WITHIN: Duration = Duration::from_secs(5);

@@ -8,7 +8,7 @@ use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};
 
-use crate::system::clock::moment_of;
+use kreisnetz_home::system::clock::moment_of;
 
 /// Converts peer reports to API items. `owners` maps peer ids to their publishers, if known.
 pub(super) fn items(reports: &[PeerReport], owners: &BTreeMap<String, Publisher>) -> Vec<PeerItem> {

@@ -8,8 +8,8 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::home::proposals::ProposalFolder;
-use crate::system::clock::Clock;
+use kreisnetz_home::proposals::ProposalFolder;
+use kreisnetz_home::system::clock::Clock;
 
 const EVERY: Duration = Duration::from_secs(60 * 60);
 

@@ -16,8 +16,8 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::parsed;
-use crate::config::Config;
 use crate::daemon::service::Node;
+use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
 const LOOK_EVERY: Duration = Duration::from_secs(5);

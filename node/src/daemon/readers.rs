@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_store::{OpenError, Reader};
 use tokio_util::sync::CancellationToken;
 
-use crate::home::Home;
+use kreisnetz_home::Home;
 
 /// How long to wait for another writer to exit.
 const WRITER_GONE_AFTER: Duration = Duration::from_secs(3);

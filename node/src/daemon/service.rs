@@ -34,22 +34,23 @@ use super::announcer::Announcer;
 use super::parts::Parts;
 use super::settings::{InForce, Settings};
 use super::{Stored, dial_back, network_memory, peers, take_over};
-use crate::assets::{Assets, Chosen, NamedAsset, OwnFiles};
-use crate::authoring::Authoring;
-use crate::authoring::drafts::{DraftsFolder, Intake};
-use crate::bundle::chunks::ChunkReader;
-use crate::bundle::{Export, Importing};
-use crate::home::charter_file::Update;
-use crate::home::{Home, Room};
-use crate::network::address_book::AddressBook;
-use crate::network::policy;
-use crate::query::{
+use crate::assets::{Assets, Chosen};
+use crate::service::{Reading, Service};
+use kreisnetz_authoring::Authoring;
+use kreisnetz_authoring::drafts::{DraftsFolder, Intake};
+use kreisnetz_home::charter_file::Update;
+use kreisnetz_home::policy;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::{Home, Room};
+use kreisnetz_query::{
     Answered, ChangedSettings, Context, HomeView, NetworkView, Page, PageRequest, PublisherItem,
     QuerySettings, QueryView, Question, READ_MEMORY, Rdf, RunningNode, SignedBytes, SoftwareItem,
 };
-use crate::service::{Reading, Service};
-use crate::storage::{Import, Imported, StorageHandle, StoreView};
-use crate::system::clock::{Clock, moment_of};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::bundle::chunks::ChunkReader;
+use kreisnetz_replica::bundle::{Export, Importing};
+use kreisnetz_replica::files::{NamedAsset, OwnFiles};
+use kreisnetz_replica::storage::{Import, Imported, StorageHandle, StoreView};
 
 /// Maximum number of concurrent queries. Each occupies a blocking thread.
 const READERS_MAX: usize = 8;

@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::log::LogControl;
 use super::notify::Notifier;
-use crate::config::{Loaded, Reloaded};
+use kreisnetz_home::config::{Loaded, Reloaded};
 
 /// A snapshot of the settings.
 #[derive(Clone, Debug)]

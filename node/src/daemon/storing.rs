@@ -20,8 +20,8 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
-use crate::home::charter_file::Update;
-use crate::storage::{StorageHandle, StorageStopped, StoreView, Writes};
+use kreisnetz_home::charter_file::Update;
+use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, Writes};
 
 /// Maximum number of frames read ahead of a slow peer.
 const FRAMES_AHEAD: usize = 1;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio::time::{Instant, timeout};
 
-use crate::storage::{StorageHandle, StoreView};
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const SWEEP_EVERY: Duration = Duration::from_secs(5);
 /// Membership counts as settled once it has been stable this long, after the first reconciliation

@@ -12,10 +12,11 @@ use rustix::fs::{Mode, OFlags};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use crate::assets::{AssetFiles, Assets, Chosen};
-use crate::authoring::write_missing_drafts;
-use crate::home::{FOLDER_MODE, create_folder};
-use crate::storage::StoreView;
+use crate::assets::{Assets, Chosen};
+use kreisnetz_authoring::write_missing_drafts;
+use kreisnetz_home::{FOLDER_MODE, create_folder};
+use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::storage::StoreView;
 
 /// How long to retry a fetch. Holders serve a former member's files only after they receive the
 /// head that references them again.

@@ -17,9 +17,9 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::notify::Notifier;
 use super::service::Node;
-use crate::index::IndexView;
-use crate::storage::StorageHandle;
-use crate::system::threads::run_time;
+use kreisnetz_home::system::threads::run_time;
+use kreisnetz_replica::index::IndexView;
+use kreisnetz_replica::storage::StorageHandle;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;

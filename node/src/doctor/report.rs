@@ -7,9 +7,9 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{DoctorData, Level, VersionData, terminal};
 use serde_json::Value;
 
-use crate::config::{Key, Kind, Loaded};
 use crate::daemon::{last_lines, without_addresses};
-use crate::home::Home;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{Key, Kind, Loaded};
 
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";

@@ -43,20 +43,6 @@ const DOWNLOADS_MAX: usize = 4;
 /// Prefix of the routes that use the error format of the Developers Italia API.
 const API: &str = "/api/";
 const DCAT: &str = "/dcat/";
-/// Default response headers. Routes may override them.
-pub(crate) const HEADERS: [(&str, &str); 7] = [
-    (
-        "content-security-policy",
-        "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-    ),
-    ("x-content-type-options", "nosniff"),
-    ("referrer-policy", "no-referrer"),
-    ("cross-origin-opener-policy", "same-origin"),
-    ("cross-origin-resource-policy", "same-origin"),
-    ("permissions-policy", ""),
-    ("cache-control", "private, no-cache"),
-];
-
 /// State shared by all routes.
 struct Shared<S> {
     service: Arc<S>,
@@ -146,7 +132,7 @@ async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Ne
     if is_api {
         answer = software::problem(answer);
     }
-    for (name, value) in HEADERS {
+    for (name, value) in kreisnetz_web::HEADERS {
         answer
             .headers_mut()
             .entry(name)

@@ -8,8 +8,8 @@ use axum::http::Uri;
 use axum::routing::get;
 
 use crate::http::reply::{self, Reply};
-use crate::query::Question;
 use crate::service::Reading;
+use kreisnetz_query::Question;
 
 /// Returns the route for `Q`. It can be merged into a router with any state type.
 pub(crate) fn route<S, Q, T>(service: Arc<S>) -> Router<T>

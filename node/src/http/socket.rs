@@ -12,7 +12,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
-use crate::home::{FOLDER_MODE, create_folder};
+use kreisnetz_home::{FOLDER_MODE, create_folder};
 
 /// Maximum length of a socket path: Linux's `sun_path` without the trailing NUL.
 const SOCKET_PATH_BYTES_MAX: usize = 107;

@@ -93,7 +93,14 @@ fn sources() -> String {
     let mut text = String::new();
     for package in [
         "src",
+        "../admin/src",
+        "../authoring/src",
         "../cli/src",
+        "../home/src",
+        "../present/src",
+        "../query/src",
+        "../replica/src",
+        "../present/templates",
         "../../node/src",
         "../web/src",
         "../web/templates",

@@ -14,9 +14,9 @@ use hyper::{Method, Request, Response};
 use hyper_util::rt::TokioIo;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ExportRequest, ImportData, ImportRequest, Moment, Query, Source};
-use kreisnetz_node::bundle::{Export, ExportPlan, chunks};
 use kreisnetz_node::http::control::PLAN_HEADER;
-use kreisnetz_node::query::Answered;
+use kreisnetz_query::Answered;
+use kreisnetz_replica::bundle::{Export, ExportPlan, chunks};
 use tokio::net::UnixStream;
 
 use super::{broken, document, refused, request, unreachable_node, whole};

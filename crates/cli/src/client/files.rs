@@ -5,7 +5,7 @@ use hyper::Method;
 use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Event, FetchData, FetchProgress, FetchRequest, encode_path, path_of_entry};
-use kreisnetz_node::bundle::chunks::{self, ChunkReader};
+use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use tokio::sync::watch;
 
 use super::bundle::send;

@@ -3,9 +3,9 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, Answer};
-use kreisnetz_node::authoring::acknowledge_stopped;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::home::Home;
+use kreisnetz_authoring::acknowledge_stopped;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::Loaded;
 
 use crate::args::Global;
 use crate::node_backend::place;

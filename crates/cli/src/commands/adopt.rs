@@ -3,7 +3,7 @@
 use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 
 use crate::args::{AdoptArgs, Global};
 use crate::backend::Backend;

@@ -12,7 +12,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptRequest, FetchData, FetchProgress, FetchRequest, Unit};
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_node::bundle::chunks::failure_of;
+use kreisnetz_replica::bundle::chunks::failure_of;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 

@@ -1,8 +1,9 @@
 //! `adopters`: lists the counties that use an entry.
 
+use kreisnetz_api::AdoptersRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AdoptersRequest, sheet};
 use kreisnetz_node::service::Reading;
+use kreisnetz_present::sheet;
 
 use crate::args::AdoptersArgs;
 use crate::backend::Backend;

@@ -1,8 +1,9 @@
 //! `adoptions`: lists this county's adoptions and available updates.
 
+use kreisnetz_api::AdoptionsRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AdoptionsRequest, sheet};
 use kreisnetz_node::service::Reading;
+use kreisnetz_present::sheet;
 
 use crate::args::AdoptionsArgs;
 use crate::backend::Backend;

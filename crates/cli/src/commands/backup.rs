@@ -4,15 +4,15 @@ use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
+use kreisnetz_admin::backup::{BackupRequest, file_name, is_of, list};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Answer, BackupData, BackupListData, ExportRequest, PublisherRequest, Source, StatusRequest,
 };
-use kreisnetz_node::backup::{BackupRequest, file_name, is_of, list};
-use kreisnetz_node::bundle::Export;
-use kreisnetz_node::bundle::chunks::{self, ChunkReader};
-use kreisnetz_node::home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
+use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_node::service::Reading;
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
 use crate::args::{BackupAction, BackupArgs};
 use crate::backend::Backend;
@@ -164,7 +164,7 @@ fn thin_out<B>(
     for note in others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
     {
         std::fs::remove_file(&note.file)
-            .map_err(|error| kreisnetz_node::home::io_failure(Path::new(&note.file), &error))?;
+            .map_err(|error| kreisnetz_home::io_failure(Path::new(&note.file), &error))?;
         removed.push(note.file);
     }
     Ok(removed)

@@ -7,8 +7,8 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
 use kreisnetz_bundle::{Bundle, BundleReport, Ending, VerifyError};
-use kreisnetz_node::bundle::chunks::{self, ChunkReader};
-use kreisnetz_node::home::{AtomicFile, io_failure, open_file};
+use kreisnetz_home::{AtomicFile, io_failure, open_file};
+use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
 /// Buffer size for copying a bundle to its file.
 const READ_BYTES: usize = 64 * 1024;

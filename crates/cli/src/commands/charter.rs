@@ -2,18 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
+use kreisnetz_admin::charter;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Answer, CharterData, CharterOperation, CharterProposal, CharterRequest, CharterTaking, Source,
 };
 use kreisnetz_catalog::Chain;
-use kreisnetz_node::charter;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::home::{
-    PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new,
-};
-use kreisnetz_node::query::Answered;
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
 use kreisnetz_node::service::{Reading, StoppedNode};
+use kreisnetz_query::Answered;
 use tokio::runtime::Runtime;
 
 use super::recover::read_sheet;

@@ -2,10 +2,10 @@
 
 use kreisnetz_api::CompareRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::sheet::comparison;
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_node::service::Reading;
+use kreisnetz_present::sheet::comparison;
 
 use crate::args::CompareArgs;
 use crate::backend::Backend;

@@ -5,8 +5,8 @@ use std::io::ErrorKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Answer, ConfigData, Source};
-use kreisnetz_node::config::{Loaded, find, schema};
-use kreisnetz_node::home::{Home, io_failure, open_file};
+use kreisnetz_home::config::{Loaded, find, schema};
+use kreisnetz_home::{Home, io_failure, open_file};
 
 use crate::args::{ConfigAction, ConfigArgs};
 use crate::backend::Backend;

@@ -7,10 +7,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Answer, Check, DoctorData, Level, PeerState, PeersRequest, Source, StatusRequest,
 };
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
 use kreisnetz_node::doctor::{Target, examine, reached, report};
-use kreisnetz_node::home::{SECRET_MODE, require_absent, write_new};
 use kreisnetz_node::service::Reading;
-use kreisnetz_node::system::clock::Clock;
 
 use crate::args::DoctorArgs;
 use crate::backend::Backend;

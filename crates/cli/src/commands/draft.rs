@@ -10,11 +10,11 @@ use kreisnetz_api::{
     LintRequest, MirrorOutcome, MirrorsData, MirrorsRequest, Operation, ProblemLevel, PublishData,
     PublishRequest, Source, terminal,
 };
-use kreisnetz_node::authoring::drafts::import::images_of;
-use kreisnetz_node::authoring::drafts::mirror::{self, MirrorImport};
-use kreisnetz_node::authoring::drafts::published::read_drafts;
-use kreisnetz_node::authoring::{drafts, skipped_drafts};
-use kreisnetz_node::config::Loaded;
+use kreisnetz_authoring::drafts::import::images_of;
+use kreisnetz_authoring::drafts::mirror::{self, MirrorImport};
+use kreisnetz_authoring::drafts::published::read_drafts;
+use kreisnetz_authoring::{drafts, skipped_drafts};
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{DraftAction, DraftArgs, Global};

@@ -7,10 +7,11 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     CatalogueRequest, ExportRequest, FetchRequest, PubliccodeRequest, SearchData, SearchRequest,
-    ShowRequest, Warning, sheet,
+    ShowRequest, Warning,
 };
-use kreisnetz_node::query::Rdf;
 use kreisnetz_node::service::Reading;
+use kreisnetz_present::sheet;
+use kreisnetz_query::Rdf;
 use kreisnetz_search::limits::OFFSET_MAX;
 use serde_json::{Map, Value};
 

@@ -8,9 +8,9 @@ use std::sync::atomic::AtomicU64;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ImportData, ImportRequest, Unit};
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::Scratch;
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::download;
-use kreisnetz_node::home::Scratch;
 use tempfile::NamedTempFile;
 
 use crate::args::ImportArgs;

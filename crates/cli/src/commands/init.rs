@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::home::Home;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::Loaded;
 
 use crate::args::{Global, InitArgs};
 use crate::backend::{Backend, Made};

@@ -1,10 +1,10 @@
 //! `migrate`: upgrades the store to the current format, or undoes the upgrade.
 
+use kreisnetz_admin::migrate;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Answer, Source};
-use kreisnetz_node::home::Home;
-use kreisnetz_node::migrate;
+use kreisnetz_home::Home;
 
 use crate::args::MigrateArgs;
 use crate::session::Session;

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::sheet::Sheet;
 use kreisnetz_api::{Answer, DerivedData, Source, Warning};
-use kreisnetz_node::home::{DASH, PLAIN_MODE, replace, write_new};
+use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
+use kreisnetz_present::sheet::Sheet;
 
 use crate::backend::Backend;
 use crate::output::OutputFormat;

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use kreisnetz_api::PaperRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::paper::Paper;
-use kreisnetz_node::home::DASH;
+use kreisnetz_home::DASH;
 use kreisnetz_node::service::Reading;
+use kreisnetz_present::paper::Paper;
 
 use crate::args::PaperArgs;
 use crate::backend::Backend;

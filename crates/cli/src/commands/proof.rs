@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, ProofData};
 use kreisnetz_catalog::Proof;
-use kreisnetz_node::home::{DASH, PLAIN_MODE, replace, write_new};
-use kreisnetz_node::query::proof_report;
+use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
 use kreisnetz_node::service::Reading;
+use kreisnetz_query::proof_report;
 
 use crate::args::ProofArgs;
 use crate::backend::Backend;

@@ -8,11 +8,11 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{DraftText, PublishRequest};
-use kreisnetz_node::authoring::drafts;
-use kreisnetz_node::authoring::drafts::published::{Published, read_drafts};
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::home::{PLAIN_MODE, replace};
-use kreisnetz_node::system::clock::Clock;
+use kreisnetz_authoring::drafts;
+use kreisnetz_authoring::drafts::published::{Published, read_drafts};
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{PLAIN_MODE, replace};
 
 use crate::args::{Global, PublishArgs};
 use crate::backend::Backend;

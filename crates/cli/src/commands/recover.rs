@@ -6,14 +6,14 @@ use std::io::Write;
 use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
+use kreisnetz_admin::recover::{self, Operator, RecoverRequest};
+use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Answer, RecoverData};
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{DASH, Home, decode, io_failure};
 use kreisnetz_identity::RecoveryKey;
-use kreisnetz_node::config::Loaded;
-use kreisnetz_node::home::{DASH, Home, decode, io_failure};
-use kreisnetz_node::recover::{self, Operator, RecoverRequest};
-use kreisnetz_node::sheet::{SHEET_BYTES_MAX, Sheet};
-use kreisnetz_node::system::clock::Clock;
 use rustix::fs::{MemfdFlags, memfd_create};
 use zeroize::Zeroizing;
 

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Answer, TrustData, TrustRequest};
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{Global, TrustArgs};

@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, FileState, Source, VerifiedFile, VerifyData};
 use kreisnetz_catalog::PROOF_BYTES_MAX;
-use kreisnetz_node::home::Home;
-use kreisnetz_node::query::proof_report;
+use kreisnetz_home::Home;
+use kreisnetz_query::proof_report;
 
 use crate::args::VerifyArgs;
 use crate::backend::Backend;

@@ -6,7 +6,7 @@ use kreisnetz_api::{
     Answer, PublishData, TrustRequest, VouchData, VouchNote, VouchRequest, VouchesRequest,
     WithdrawRequest,
 };
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{Global, VouchArgs};

@@ -6,8 +6,8 @@ use std::process::{Command, Stdio};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Answer, Source, WebData};
-use kreisnetz_node::config::Web;
-use kreisnetz_node::home::Home;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::Web;
 use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 

@@ -3,10 +3,10 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{MirrorsRequest, PublishData, WithdrawRequest, choice};
+use kreisnetz_authoring::drafts::mirror;
+use kreisnetz_authoring::drafts::published::Published;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
-use kreisnetz_node::authoring::drafts::mirror;
-use kreisnetz_node::authoring::drafts::published::Published;
-use kreisnetz_node::config::Loaded;
+use kreisnetz_home::config::Loaded;
 use kreisnetz_node::service::Reading;
 
 use crate::args::{Global, WithdrawArgs};

@@ -1,8 +1,8 @@
 //! Output of `adopters`.
 
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::wording::{adopters, costs};
 use kreisnetz_api::{AdopterItem, AdoptersData, Answer, Day};
+use kreisnetz_present::wording::{adopters, costs};
 
 use super::labels;
 use super::layout::{Fact, facts, next_commands};

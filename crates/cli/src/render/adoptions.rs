@@ -1,9 +1,9 @@
 //! Output of `adoptions`.
 
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::wording::notices;
-use kreisnetz_api::wording::text::joined;
 use kreisnetz_api::{AdoptionItem, AdoptionsData, Answer, terminal};
+use kreisnetz_present::wording::notices;
+use kreisnetz_present::wording::text::joined;
 
 use super::adopters::date;
 use super::labels;

@@ -1,12 +1,12 @@
 //! Output of `compare`: one row per property, one column per entry.
 
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::sheet::comparison::plain;
-use kreisnetz_api::wording::entry::age_notes;
-use kreisnetz_api::wording::text::joined;
-use kreisnetz_api::wording::{comparison, costs};
 use kreisnetz_api::{Answer, CompareData, CompareRow, Entry};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_present::sheet::comparison::plain;
+use kreisnetz_present::wording::entry::age_notes;
+use kreisnetz_present::wording::text::joined;
+use kreisnetz_present::wording::{comparison, costs};
 
 use super::layout::{hanging, next_commands, said, sources};
 use super::screen::{Layout, Screen};

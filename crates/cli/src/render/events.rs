@@ -1,8 +1,8 @@
 //! Output of `watch`.
 
 use kreisnetz_api::i18n::{Args, instant};
-use kreisnetz_api::wording::notices;
 use kreisnetz_api::{EventItem, terminal};
+use kreisnetz_present::wording::notices;
 
 use super::labels;
 use super::screen::{Layout, Screen};

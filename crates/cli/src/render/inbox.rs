@@ -1,8 +1,8 @@
 //! Output of `inbox`, most urgent message first.
 
 use kreisnetz_api::i18n::{Args, ago, args};
-use kreisnetz_api::wording::notices;
 use kreisnetz_api::{Answer, Foreign, InboxData, InboxItem, InboxKind, terminal};
+use kreisnetz_present::wording::notices;
 
 use super::labels;
 use super::layout::{command, hanging, said};

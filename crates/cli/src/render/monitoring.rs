@@ -5,8 +5,8 @@ use std::fmt::Write;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::wording::heads;
 use kreisnetz_api::{Check, Level, NodeState, StatusData, terminal};
+use kreisnetz_present::wording::heads;
 
 /// Service name shown by the monitoring system.
 const SERVICE: &str = "kreisnetz";

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use kreisnetz_api::i18n::{Args, Language, args, day};
-use kreisnetz_api::wording::text::joined;
 use kreisnetz_api::{Problem, ProblemLevel, ProposalData, ProposalItem};
 use kreisnetz_entries::schema::{self, Field, Shape};
 use kreisnetz_entries::typed;
+use kreisnetz_present::wording::text::joined;
 use serde_json::Value;
 
 use super::layout::{hanging, marked, next, paragraphs, said};

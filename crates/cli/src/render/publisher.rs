@@ -1,8 +1,8 @@
 //! Output of `publisher show`.
 
 use kreisnetz_api::i18n::{Args, args, day_of};
-use kreisnetz_api::wording::heads::conflicting;
 use kreisnetz_api::{AdmissionRule, Answer, HeadLink, HeadNote, PublisherData};
+use kreisnetz_present::wording::heads::conflicting;
 
 use super::layout::{Fact, facts, marked};
 use super::screen::{Layout, Mark, Screen};

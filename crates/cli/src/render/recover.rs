@@ -1,8 +1,8 @@
 //! Output of `recover`.
 
 use kreisnetz_api::i18n::{Args, args, day_of};
-use kreisnetz_api::wording::labels;
 use kreisnetz_api::{Answer, CatalogSource, LeafChange, RecoverData};
+use kreisnetz_present::wording::labels;
 
 use super::layout::{Fact, facts, hanging, marked, next, said};
 use super::screen::{Mark, Screen};

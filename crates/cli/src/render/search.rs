@@ -1,13 +1,13 @@
 //! Output of `search`.
 
 use kreisnetz_api::i18n::{Args, ago, args};
-use kreisnetz_api::wording::adopters;
-use kreisnetz_api::wording::notices;
-use kreisnetz_api::wording::text::{joined, line};
 use kreisnetz_api::{
     AdoptionCounts, Answer, Foreign, Freshness, SearchData, SearchHit, quoted_words, terminal,
 };
 use kreisnetz_entries::text::slug_of;
+use kreisnetz_present::wording::adopters;
+use kreisnetz_present::wording::notices;
+use kreisnetz_present::wording::text::{joined, line};
 
 use super::layout::{command, hanging, next, said};
 use super::screen::{Layout, Screen};
@@ -256,7 +256,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
 
 /// Summarises the adopters' costs. Their effort in days is only shown with the full entry.
 fn costs(hit: &SearchHit, screen: &Screen) -> String {
-    kreisnetz_api::wording::costs::brief(screen.language, &hit.usage.costs)
+    kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
 }
 
 fn summary(data: &SearchData, screen: &Screen) -> String {

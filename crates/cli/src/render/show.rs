@@ -1,9 +1,9 @@
 //! Output of `show`: an overview, the full entry, or a diff.
 
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::wording::text::{joined, line, shortened};
-use kreisnetz_api::wording::{self, adopters, difference, entry};
 use kreisnetz_api::{Admission, Answer, ShowData, terminal};
+use kreisnetz_present::wording::text::{joined, line, shortened};
+use kreisnetz_present::wording::{self, adopters, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};

@@ -1,8 +1,8 @@
 //! Output of `status`.
 
 use kreisnetz_api::i18n::{ago, args, day_of};
-use kreisnetz_api::wording::heads;
 use kreisnetz_api::{Answer, Check, ForeignHeads, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_present::wording::heads;
 
 use super::labels;
 use super::layout::{Fact, facts, hanging};
@@ -189,7 +189,7 @@ fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], shown| {
         let names = publishers.iter().map(labels::publisher);
-        let names = kreisnetz_api::wording::text::listed(language, names, shown);
+        let names = kreisnetz_present::wording::text::listed(language, names, shown);
         let text = language.text(key, &args!["names" => names]);
         (!publishers.is_empty()).then(|| Fact::new(screen, label, text))
     };

@@ -5,8 +5,8 @@
 
 use kreisnetz_api::Day;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::sheet::{Cell, Sheet};
-use kreisnetz_api::wording::text::shortened;
+use kreisnetz_present::sheet::{Cell, Sheet};
+use kreisnetz_present::wording::text::shortened;
 use rust_xlsxwriter::{
     ExcelDateTime, Format, FormatAlign, FormatBorder, IgnoreError, Workbook, XlsxError,
 };

@@ -141,8 +141,8 @@ fn check<'a>(answer: &'a Value, id: &str) -> &'a Value {
 
 fn peer_id_of(node: &Node) -> String {
     let key = node.home.join("keys/transport.key");
-    let key = kreisnetz_node::home::read_key(&key, kreisnetz_identity::KeyRole::Transport);
-    kreisnetz_node::home::peer_id(&key.unwrap())
+    let key = kreisnetz_home::read_key(&key, kreisnetz_identity::KeyRole::Transport);
+    kreisnetz_home::peer_id(&key.unwrap())
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use kreisnetz_node::home::Home;
+use kreisnetz_home::Home;
 use serde_json::Value;
 
 use crate::town::{Node, Town, wait_for};

@@ -8,7 +8,7 @@ use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::process::Stdio;
 use std::time::Duration;
 
-use kreisnetz_node::home::{Home, open_reader};
+use kreisnetz_home::{Home, open_reader};
 use serde_json::Value;
 
 use crate::town::{Node, Ran, Town, service, wait_for};

@@ -12,8 +12,8 @@ use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, County, START, entry, network};
 use kreisnetz_identity::{Identity, Verified};
-use kreisnetz_node::backup::{BackupRequest, perform};
-use kreisnetz_node::config::{HomeLocation, Sources, load};
+use kreisnetz_admin::backup::{BackupRequest, perform};
+use kreisnetz_home::config::{HomeLocation, Sources, load};
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
 // This binary is instrumented like the fuzz targets, so the instrumentation runtime must be linked.
 use libfuzzer_sys as _;

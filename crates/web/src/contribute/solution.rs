@@ -2,8 +2,8 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::wording::text::line;
 use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_present::wording::text::line;
 
 use super::questions::tabs;
 use crate::exchange::Response;

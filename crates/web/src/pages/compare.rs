@@ -3,10 +3,11 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
-use kreisnetz_api::wording::entry::age_notes;
-use kreisnetz_api::wording::text::{joined, line};
-use kreisnetz_api::wording::{comparison, costs, praise};
-use kreisnetz_api::{CompareData, CompareRequest, CompareRow, CostRange, Entry, sheet};
+use kreisnetz_api::{CompareData, CompareRequest, CompareRow, CostRange, Entry};
+use kreisnetz_present::sheet;
+use kreisnetz_present::wording::entry::age_notes;
+use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::{comparison, costs, praise};
 use serde::Deserialize;
 
 use crate::exchange::Response;

@@ -6,12 +6,12 @@ mod usage;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of, size};
-use kreisnetz_api::wording::entry::{age_warnings, copies};
-use kreisnetz_api::wording::text::{capital, joined, line, quoted};
-use kreisnetz_api::wording::{self, findings, labels};
 use kreisnetz_api::{Answer, Freshness, InboxKind, ShowData};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_present::wording::entry::{age_warnings, copies};
+use kreisnetz_present::wording::text::{capital, joined, line, quoted};
+use kreisnetz_present::wording::{self, findings, labels};
 
 use crate::exchange::Response;
 use crate::links::{Link, external_host, segments};

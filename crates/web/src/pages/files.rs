@@ -3,8 +3,8 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
-use kreisnetz_api::wording::text::line;
 use kreisnetz_api::{FetchData, File};
+use kreisnetz_present::wording::text::line;
 
 use super::error;
 use crate::exchange::Response;

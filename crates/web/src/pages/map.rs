@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::sheet::{self, Sheet};
-use kreisnetz_api::wording::text::line;
-use kreisnetz_api::wording::{adopters, labels};
 use kreisnetz_api::{Admission, Publisher, SearchRequest};
+use kreisnetz_present::sheet::{self, Sheet};
+use kreisnetz_present::wording::text::line;
+use kreisnetz_present::wording::{adopters, labels};
 
 use crate::exchange::Response;
 use crate::geometry::{Geometry, MAPS, Shape};

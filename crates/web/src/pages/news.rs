@@ -3,9 +3,9 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, day_of};
-use kreisnetz_api::wording::text::line;
-use kreisnetz_api::wording::{difference, labels, notices};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
+use kreisnetz_present::wording::text::line;
+use kreisnetz_present::wording::{difference, labels, notices};
 
 use crate::exchange::Response;
 use crate::table::Detail;

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::PaperRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::paper::{Block, Paper, TableCell};
+use kreisnetz_present::paper::{Block, Paper, TableCell};
 
 use crate::exchange::Response;
 use crate::table::{Cell, Row, Table};

@@ -3,9 +3,9 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
-use kreisnetz_api::wording::text::{capital, joined, line, listed};
-use kreisnetz_api::wording::{heads, labels, related};
 use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
+use kreisnetz_present::wording::text::{capital, joined, line, listed};
+use kreisnetz_present::wording::{heads, labels, related};
 
 use crate::exchange::Response;
 use crate::links::Link;

@@ -5,10 +5,11 @@ mod facets;
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::wording::labels;
-use kreisnetz_api::wording::text::{joined, line};
-use kreisnetz_api::{SearchData, SearchRequest, quoted_words, sheet};
+use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::county;
+use kreisnetz_present::sheet;
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::text::{joined, line};
 
 use crate::exchange::Response;
 use crate::links::Link;

@@ -2,8 +2,8 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::wording::{labels, notices};
 use kreisnetz_api::{SearchHit, SearchRequest};
+use kreisnetz_present::wording::{labels, notices};
 
 use super::news::Message;
 use crate::exchange::Response;

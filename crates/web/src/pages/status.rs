@@ -3,8 +3,8 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{ago, day_of};
-use kreisnetz_api::wording::heads;
 use kreisnetz_api::{ForeignHeads, Level, StatusRequest};
+use kreisnetz_present::wording::heads;
 
 use crate::exchange::Response;
 use crate::table::{Detail, Figure};

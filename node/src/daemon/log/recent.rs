@@ -6,7 +6,7 @@ use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use crate::home::{Home, SECRET_MODE, read_text};
+use kreisnetz_home::{Home, SECRET_MODE, read_text};
 
 /// File size that triggers rotation.
 const FILE_BYTES_MAX: u64 = 32 * 1024;

@@ -15,7 +15,7 @@ use tracing::{Level, Metadata};
 use tracing_subscriber::fmt::MakeWriter;
 
 use super::recent::Recent;
-use crate::config::LogAddresses;
+use kreisnetz_home::config::LogAddresses;
 
 /// Set by systemd to the `device:inode` of the stream connected to the journal.
 const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";

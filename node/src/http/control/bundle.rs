@@ -7,9 +7,9 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use tokio::sync::mpsc;
 
-use crate::bundle::Export;
-use crate::bundle::chunks::{self, Chunk, ChunkReader};
 use crate::http::reply::{self, Reply};
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
 
 /// Header on bundle responses: the export plan as JSON.
 pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");

@@ -8,8 +8,8 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use futures::stream;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
-use crate::bundle::chunks::{self, ChunkWriter};
 use crate::http::reply::Reply;
+use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
 
 /// Responds with a file of `size` bytes as an attachment, honouring `Range: bytes=N-`.
 ///

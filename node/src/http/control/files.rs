@@ -14,8 +14,8 @@ use tokio::task::JoinHandle;
 
 use super::{Shared, download, request};
 use crate::http::reply::{self, Reply};
-use crate::query::Answered;
 use crate::service::Service;
+use kreisnetz_query::Answered;
 
 /// Interval between progress events.
 const TELL_EVERY: Duration = Duration::from_millis(500);

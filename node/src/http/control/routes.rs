@@ -22,8 +22,8 @@ use super::request::{expected, idempotency_key, parameters, read, reference, wan
 use super::{BODY_BYTES_MAX, DRAFTS_BYTES_MAX, LEFT_OUT_HEADER, Shared, bundle, files};
 use crate::http::reply::{self, Reply};
 use crate::http::{holding, question};
-use crate::query::{self, Answered, Question, SignedBytes, Visitor};
 use crate::service::Service;
+use kreisnetz_query::{Answered, Question, SignedBytes, Visitor};
 
 /// Body limit for a hex-encoded charter file plus the other request fields.
 const CHARTER_BYTES_MAX: usize = 2 * kreisnetz_catalog::CHAIN_BYTES_MAX + BODY_BYTES_MAX;
@@ -80,7 +80,7 @@ impl<S: Service> Visitor for Questions<S> {
 fn questions<S: Service>(service: Arc<S>) -> Router<Arc<Shared<S>>> {
     let router = Router::new();
     let mut questions = Questions { service, router };
-    query::each(&mut questions);
+    kreisnetz_query::each(&mut questions);
     questions
         .router
         .route("/v1/version", get(version))
@@ -215,7 +215,7 @@ async fn publiccode<S: Service>(
 async fn catalogue<S: Service>(State(shared): Owned<S>, uri: Uri) -> Reply {
     let written = async {
         let request = parameters::<CatalogueRequest>(&uri)?;
-        let kind = query::catalogue::format(request.format.as_deref())?.media_type();
+        let kind = kreisnetz_query::catalogue::format(request.format.as_deref())?.media_type();
         Ok((kind, shared.service.catalogue(request).await?))
     };
     match written.await {

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::failure::Failure;
 
-use crate::config::Loaded;
 use crate::http::socket::{GROUP_MODE, KeptSocket, open};
+use kreisnetz_home::config::Loaded;
 
 /// Mode of the full-access socket: owner only.
 const CONTROL_MODE: u32 = 0o600;

@@ -19,7 +19,7 @@ use kreisnetz_web::{Outcome, Refusal, Visit};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::{HEADERS, Hosts, encoding, misdirected, pages};
+use super::{Hosts, encoding, misdirected, pages};
 use crate::http::reply::{self, Reply};
 use crate::service::Service;
 
@@ -53,7 +53,11 @@ async fn handle<S: Service>(
     let mut reply = answer(&*service, &hosts, request).await;
     let allow =
         (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
-    for (name, value) in HEADERS.into_iter().chain([REFERRER_POLICY]).chain(allow) {
+    for (name, value) in kreisnetz_web::HEADERS
+        .into_iter()
+        .chain([REFERRER_POLICY])
+        .chain(allow)
+    {
         reply
             .headers_mut()
             .insert(name, HeaderValue::from_static(value));

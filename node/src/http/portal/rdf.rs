@@ -14,8 +14,8 @@ use kreisnetz_interop::dcat::{Format, Profile};
 use super::Owned;
 use crate::http::control::download;
 use crate::http::reply;
-use crate::query::{Rdf, page};
 use crate::service::Service;
+use kreisnetz_query::{Rdf, page};
 
 /// Alias for the node's own publisher.
 const OWN: &str = "self";

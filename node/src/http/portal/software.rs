@@ -14,8 +14,8 @@ use serde::Serialize;
 
 use super::Owned;
 use crate::http::reply;
-use crate::query::{PageRequest, page};
 use crate::service::Service;
+use kreisnetz_query::{PageRequest, page};
 
 /// Maximum lengths of `title` and `detail`, in characters.
 const TITLE_MAX: usize = 255;

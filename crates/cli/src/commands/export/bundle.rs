@@ -7,10 +7,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, ExportData, ExportRequest, Unit};
-use kreisnetz_node::bundle::Export;
-use kreisnetz_node::bundle::chunks::ChunkReader;
-use kreisnetz_node::home::{AtomicFile, PLAIN_MODE};
+use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_node::service::Reading;
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::ChunkReader;
 
 use crate::backend::Backend;
 use crate::commands::bundle_file;

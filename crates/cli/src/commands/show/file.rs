@@ -8,9 +8,9 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptersRequest, Answer, FetchData, FetchRequest, Source};
 use kreisnetz_entries::path::SafePath;
-use kreisnetz_node::bundle::chunks::{self, ChunkReader};
-use kreisnetz_node::home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
+use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_node::service::Reading;
+use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use sha2::{Digest as _, Sha256};
 
 use crate::args::ShowArgs;

@@ -10,7 +10,7 @@ use kreisnetz_api::{
 
 use super::{answer, county, entry};
 use crate::render::workbook;
-use kreisnetz_api::sheet::{Sheet, comparison, hits};
+use kreisnetz_present::sheet::{Sheet, comparison, hits};
 
 fn kuubu() -> SearchHit {
     let mut entry = entry(

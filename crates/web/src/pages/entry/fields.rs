@@ -1,7 +1,7 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
 use kreisnetz_api::ShowData;
-use kreisnetz_api::wording::{Fact, fields, related};
+use kreisnetz_present::wording::{Fact, fields, related};
 use serde_json::Value;
 
 use crate::links::external_host;

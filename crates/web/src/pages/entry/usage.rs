@@ -1,9 +1,9 @@
 //! Key figures, adopter table and cost table of an entry.
 
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::wording::text::{joined, line};
-use kreisnetz_api::wording::{adopters, costs};
 use kreisnetz_api::{Admission, AdoptionCounts, Amount, Costs, Day, Experience, ShowData};
+use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::{adopters, costs};
 
 use crate::links::mailto;
 use crate::pages::map::kilometres;

@@ -1,8 +1,8 @@
 //! Search filters: URL parameters, labels, and links to set and remove them.
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
-use kreisnetz_api::wording::text::{capital, line};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
+use kreisnetz_present::wording::text::{capital, line};
 
 use crate::links::Link;
 use crate::ui::Ui;

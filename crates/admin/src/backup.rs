@@ -1,0 +1,125 @@
+//! Backup and restore of a home, as a single tar file.
+//!
+//! A backup contains the data that no other county has: the node's signed catalog, identity,
+//! settings, charter, policy and drafts. It never contains keys, so `recover` must create new ones
+//! after a restore. Other counties' catalogs are fetched from the network again.
+//!
+//! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check
+//! an unpacked backup. It is signed with the county's signing key.
+
+mod archive;
+mod clear_home;
+mod create;
+mod members;
+mod rehearse;
+mod restore;
+mod signature;
+mod verify;
+
+pub use kreisnetz_home::backup_files::{file_name, is_of, list};
+pub(crate) use restore::unpack_missing;
+pub(crate) use verify::{WholeBackup, verify};
+
+use std::fs::File;
+use std::path::PathBuf;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{BackupData, Moment};
+use serde::{Deserialize, Serialize};
+
+use kreisnetz_home::config::Loaded;
+
+/// A request to create, verify or restore a backup.
+#[derive(Debug)]
+pub enum BackupRequest {
+    Create {
+        /// Slug of the county being backed up.
+        slug: String,
+        /// The county's own catalog, as a bundle.
+        catalog: File,
+        /// Output path.
+        target: PathBuf,
+        now: Moment,
+    },
+    /// Verify a backup, and rehearse restoring it.
+    Verify { file: PathBuf },
+    Restore {
+        file: PathBuf,
+        /// Whether to move existing contents of the home aside instead of failing.
+        replace: bool,
+        /// Whether to accept a backup without a valid signature.
+        unsigned: bool,
+        /// Run the checks without writing anything.
+        dry_run: bool,
+        now: Moment,
+    },
+}
+
+/// Executes a backup request.
+///
+/// # Errors
+///
+/// Depends on the operation; see [`BackupRequest`].
+pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Failure> {
+    match request {
+        BackupRequest::Create {
+            slug,
+            catalog,
+            target,
+            now,
+        } => create::create(loaded, &slug, catalog, &target, now),
+        BackupRequest::Verify { file } => rehearse::rehearse(
+            loaded,
+            &verify(&file)?.require_signed()?.require_complete()?,
+        ),
+        BackupRequest::Restore {
+            file,
+            replace,
+            unsigned,
+            dry_run,
+            now,
+        } => {
+            let backup = verify(&file)?;
+            let backup = if unsigned {
+                backup
+            } else {
+                backup.require_signed()?
+            };
+            restore::restore(
+                loaded.home(),
+                &backup.require_complete()?,
+                replace,
+                dry_run,
+                now,
+            )
+        }
+    }
+}
+
+/// Archive member with the backup's metadata.
+const ABOUT: &str = "backup.json";
+/// Archive member with the county's own catalog, as a bundle.
+const CATALOG: &str = "catalog.bundle";
+/// Archive member listing the SHA-256 and path of all preceding members.
+const SUMS: &str = "SHA256SUMS";
+/// Archive member with the signature over `SHA256SUMS`. It is not itself listed there.
+const SIGNATURE: &str = "SHA256SUMS.sig";
+/// Schema of [`About`].
+const SCHEMA: &str = "kreisnetz.backup-file/1";
+/// Maximum size of a member that is read into memory.
+const SMALL_BYTES_MAX: u64 = 4 * 1024 * 1024;
+/// Maximum number of members in a backup.
+const MEMBERS_MAX: usize = 100_000;
+/// Maximum size of `SHA256SUMS`.
+const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
+
+/// Backup metadata. The publisher and network are taken from the signed catalog instead.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+struct About {
+    schema: String,
+    /// Slug of the county that was backed up.
+    slug: String,
+    created: Moment,
+    /// Version of the program that wrote the backup.
+    version: String,
+}

@@ -1,0 +1,101 @@
+//! Clears a home before a restore. Existing files are moved aside, never deleted.
+
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use kreisnetz_api::Moment;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_folder_of};
+
+/// Name prefix of the directory that receives the previous contents of the home.
+pub(super) const REPLACED: &str = "replaced-";
+
+/// Returns the paths that must be moved aside before a restore.
+///
+/// # Errors
+///
+/// `already_initialised` if there are any and `replace` is false.
+pub(super) fn in_the_way(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Failure> {
+    let paths = content(home)?;
+    if paths.is_empty() || replace {
+        return Ok(paths);
+    }
+    Err(Failure::new(ErrorCode::AlreadyInitialised)
+        .detail("restore")
+        .with("home", home.root().display())
+        .hint("replace"))
+}
+
+/// Locks the home and moves `paths` aside. Returns the lock and, unless `paths` is empty, the
+/// directory they were moved to.
+///
+/// # Errors
+///
+/// `home_in_use` if the node is running.
+pub(super) fn clear(
+    home: &Home,
+    paths: &[PathBuf],
+    now: Moment,
+) -> Result<(HomeLock, Option<String>), Failure> {
+    create_folder(home.root(), FOLDER_MODE)?;
+    let lock = HomeLock::acquire(home)?;
+    let aside = if paths.is_empty() {
+        None
+    } else {
+        Some(move_aside(home, paths, now)?)
+    };
+    Ok((lock, aside))
+}
+
+/// Lists the home, ignoring sockets, logs and contents moved aside by earlier restores.
+fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
+    let entries = match fs::read_dir(home.root()) {
+        Ok(entries) => entries,
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+        Err(error) => return Err(io_failure(home.root(), &error)),
+    };
+    let mut paths: Vec<PathBuf> = entries
+        .map(|entry| entry.map(|entry| entry.path()))
+        .collect::<Result<_, _>>()
+        .map_err(|error| io_failure(home.root(), &error))?;
+    paths.retain(|path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        *path != home.run()
+            && !name.starts_with(REPLACED)
+            && !name.ends_with(".log")
+            && name != "lost+found"
+    });
+    paths.sort();
+    Ok(paths)
+}
+
+fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Failure> {
+    let aside = free_folder(home, now)?;
+    for path in paths {
+        let to = aside.join(path.file_name().unwrap_or_default());
+        fs::rename(path, &to).map_err(|error| io_failure(path, &error))?;
+    }
+    sync_folder_of(&home.config())?;
+    Ok(aside.display().to_string())
+}
+
+/// Creates a uniquely named directory for the previous contents.
+///
+/// Two restores within the same second must not share one, or the second would overwrite files of
+/// the first.
+fn free_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
+    let digits: String = now
+        .to_string()
+        .chars()
+        .filter(char::is_ascii_digit)
+        .collect();
+    let mut aside: PathBuf = Path::join(home.root(), format!("{REPLACED}{digits}"));
+    let mut further = 1;
+    while aside.exists() {
+        further += 1;
+        aside = home.root().join(format!("{REPLACED}{digits}-{further}"));
+    }
+    create_folder(&aside, FOLDER_MODE)?;
+    Ok(aside)
+}

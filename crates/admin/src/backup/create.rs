@@ -1,0 +1,88 @@
+//! Backup creation. The file gets its final name only after it is verified and synced to disk.
+
+use std::fs::File;
+use std::io::{BufWriter, Seek, Write};
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{BackupData, Moment};
+
+use super::archive::Writer;
+use super::members::of_home;
+use super::{ABOUT, About, CATALOG, SCHEMA, signature};
+use crate::backup::verify::verify;
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
+
+/// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle.
+///
+/// # Errors
+///
+/// `disk_full`, read errors, and the errors of [`verify`] if the written file is corrupt.
+pub(super) fn create(
+    loaded: &Loaded,
+    slug: &str,
+    mut catalog: File,
+    target: &Path,
+    now: Moment,
+) -> Result<BackupData, Failure> {
+    let failed = |error: std::io::Error| io_failure(target, &error);
+    let about = About {
+        schema: SCHEMA.to_owned(),
+        slug: slug.to_owned(),
+        created: now,
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+    };
+    let about = serde_json::to_vec_pretty(&about).map_err(Failure::internal)?;
+    let members = of_home(loaded)?;
+    let mut unfinished = AtomicFile::beside(target, SECRET_MODE)?;
+    {
+        let Some(file) = unfinished.file() else {
+            return Err(Failure::internal("a new file without a file"));
+        };
+        let mut writer = Writer::new(
+            BufWriter::new(file),
+            u64::try_from(now.unix()).unwrap_or_default(),
+        );
+        writer
+            .member(ABOUT, about.len() as u64, &about[..])
+            .map_err(failed)?;
+        catalog.rewind().map_err(failed)?;
+        let bytes = catalog.metadata().map_err(failed)?.len();
+        writer
+            .member(CATALOG, bytes, &mut catalog)
+            .map_err(failed)?;
+        for member in &members.files {
+            let source =
+                open_file(&member.path).map_err(|error| io_failure(&member.path, &error))?;
+            let bytes = source
+                .metadata()
+                .map_err(|error| io_failure(&member.path, &error))?
+                .len();
+            writer
+                .member(&member.name, bytes, source)
+                .map_err(|error| io_failure(&member.path, &error))?;
+        }
+        // If the signing key is unavailable, write an unsigned backup and report it as such. Fail
+        // instead if the key is a credential that was not passed to this process.
+        let home = Home::new(loaded.home()).with_credential(loaded.variables());
+        let key = match home.read_signing_key() {
+            Err(failure) if home.uses_credential() => return Err(failure),
+            key => key.ok(),
+        };
+        let sign = |sums: &str| key.map(|key| signature::sign(sums, &key));
+        writer
+            .finish(sign)
+            .map_err(failed)?
+            .flush()
+            .map_err(failed)?;
+    }
+    // Read the file back to detect corruption now, rather than during a restore.
+    let verified = verify(unfinished.path())?.data;
+    unfinished.finish(target)?;
+    Ok(BackupData {
+        file: target.display().to_string(),
+        outside: members.outside,
+        ..verified
+    })
+}

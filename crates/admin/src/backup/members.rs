@@ -1,0 +1,98 @@
+//! Selects the files to back up.
+
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Component, Path, PathBuf};
+
+use kreisnetz_api::failure::Failure;
+
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
+use kreisnetz_replica::index::SYNONYMS;
+
+/// A file to back up and its name in the archive.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub(super) struct Member {
+    pub(super) name: String,
+    pub(super) path: PathBuf,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Members {
+    pub(super) files: Vec<Member>,
+    /// Paths skipped because they are symlinks or outside the home.
+    pub(super) outside: Vec<String>,
+}
+
+/// Lists the settings, synonyms, charter, policy, drafts and conflicts, named by their paths
+/// relative to the home. Symlinks are not followed and are reported in `outside`.
+///
+/// # Errors
+///
+/// Fails if a directory cannot be read.
+pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
+    let (home, node) = (loaded.home(), &loaded.config.node);
+    let mut members = Members::default();
+    for path in [
+        Path::new("config.toml"),
+        Path::new(SYNONYMS),
+        Path::new(charter_file::NAME),
+        &node.policy_file,
+    ] {
+        match below_home(path) {
+            Some(name) => add(home.join(path), name, &mut members)?,
+            None => members.outside.push(path.display().to_string()),
+        }
+    }
+    match below_home(&node.drafts) {
+        Some(name) => below(&home.join(&node.drafts), &name, &mut members)?,
+        None => members.outside.push(node.drafts.display().to_string()),
+    }
+    add(home.join("conflicts"), "conflicts".to_owned(), &mut members)?;
+    Ok(members)
+}
+
+/// Returns `path` as an archive name, or `None` if it could leave the home.
+pub(super) fn below_home(path: &Path) -> Option<String> {
+    let is_below = path
+        .components()
+        .all(|part| matches!(part, Component::Normal(_)));
+    path.to_str()
+        .filter(|name| is_below && !name.is_empty())
+        .map(str::to_owned)
+}
+
+fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure> {
+    let entries = match fs::read_dir(folder) {
+        Ok(entries) => entries,
+        Err(error) if is_absent(folder, &error) => return Ok(()),
+        Err(error) => return Err(io_failure(folder, &error)),
+    };
+    let mut paths: Vec<PathBuf> = entries
+        .map(|entry| entry.map(|entry| entry.path()))
+        .collect::<Result<_, _>>()
+        .map_err(|error| io_failure(folder, &error))?;
+    paths.sort();
+    for path in paths {
+        // Draft names are always UTF-8.
+        let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
+            continue;
+        };
+        if part != WITHDRAWN_FOLDER {
+            let name = format!("{name}/{part}");
+            add(path, name, members)?;
+        }
+    }
+    Ok(())
+}
+
+fn add(path: PathBuf, name: String, members: &mut Members) -> Result<(), Failure> {
+    match path.symlink_metadata() {
+        Ok(found) if found.is_dir() => below(&path, &name, members)?,
+        Ok(found) if found.is_file() => members.files.push(Member { name, path }),
+        Ok(found) if found.is_symlink() => members.outside.push(name),
+        Err(error) if error.kind() != ErrorKind::NotFound => return Err(io_failure(&path, &error)),
+        _ => {}
+    }
+    Ok(())
+}

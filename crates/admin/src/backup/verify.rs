@@ -1,0 +1,234 @@
+//! Verifies a backup's checksums, catalog and signature.
+
+use std::fs::File;
+use std::io::{Read, Seek};
+use std::path::Path;
+
+use kreisnetz_api::BackupData;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_bundle::{Bundle, BundleReport};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
+use kreisnetz_identity::Identity;
+
+use super::archive::{ArchiveError, Sums, text, walk};
+use super::{ABOUT, About, CATALOG, SCHEMA, SMALL_BYTES_MAX, signature};
+use kreisnetz_home::{charter_file, io_failure, open_file};
+
+/// Error that aborts the traversal of a backup.
+#[derive(Debug)]
+enum Broken {
+    Archive(ArchiveError),
+    Failed(Failure),
+}
+
+impl From<ArchiveError> for Broken {
+    fn from(error: ArchiveError) -> Self {
+        Self::Archive(error)
+    }
+}
+
+impl From<Failure> for Broken {
+    fn from(failure: Failure) -> Self {
+        Self::Failed(failure)
+    }
+}
+
+impl Broken {
+    /// Converts to an API error for the file at `path`.
+    fn into_failure(self, path: &Path) -> Failure {
+        match self {
+            Self::Failed(failure) => failure,
+            Self::Archive(ArchiveError::Read(error)) => io_failure(path, &error),
+            Self::Archive(error @ ArchiveError::Foreign(_)) => {
+                Failure::new(ErrorCode::ImportInvalid)
+                    .detail("backup")
+                    .with("file", path.display())
+                    .with("why", error)
+            }
+            Self::Archive(error) => Failure::new(ErrorCode::HashMismatch)
+                .detail("backup")
+                .with("path", path.display())
+                .with("why", error),
+        }
+    }
+}
+
+/// A backup whose checksums and catalog have been verified.
+#[derive(Debug)]
+pub(crate) struct WholeBackup {
+    pub data: BackupData,
+    pub identity: Identity,
+    file: File,
+    sums: Sums,
+}
+
+impl WholeBackup {
+    /// Passes each member to `take`, and fails if the file has changed since it was verified.
+    pub(super) fn walk(
+        &self,
+        mut take: impl FnMut(&str, &mut dyn Read) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let path = Path::new(&self.data.file);
+        (&self.file)
+            .rewind()
+            .map_err(|error| io_failure(path, &error))?;
+        let walked = walk(&self.file, |name, _, member| {
+            take(name, member).map_err(Broken::from)
+        });
+        if walked.map_err(|broken| broken.into_failure(path))? != self.sums {
+            return Err(Failure::new(ErrorCode::HashMismatch).with("path", path.display()));
+        }
+        Ok(())
+    }
+
+    /// Returns the catalog. Also returns the charter if the backup is signed and contains one.
+    pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
+        let (mut update, mut charter) = (None, None);
+        self.walk(|name, member| {
+            if name == CATALOG {
+                let reader = kreisnetz_bundle::Reader::open(member).ok();
+                update =
+                    reader.and_then(|mut reader| reader.find(&self.identity.publisher()).ok()?);
+            } else if name == charter_file::NAME && self.data.signed {
+                let mut bytes = Vec::new();
+                let read = member.take(CHAIN_BYTES_MAX as u64).read_to_end(&mut bytes);
+                charter = read.ok().and_then(|_| Chain::parse(&bytes).ok());
+            }
+            Ok(())
+        })?;
+        let (_, update) = update.ok_or_else(|| invalid_catalog(&self.data.file))?;
+        Ok((update, charter))
+    }
+
+    /// Returns the text of `config.toml` if the backup has one and is signed.
+    pub(crate) fn config(&self) -> Result<Option<String>, Failure> {
+        let mut config = None;
+        self.walk(|name, member| {
+            if name == "config.toml" && self.data.signed {
+                config = std::io::read_to_string(member.take(SMALL_BYTES_MAX)).ok();
+            }
+            Ok(())
+        })?;
+        Ok(config)
+    }
+
+    /// Rejects a backup that lacks an entry, unless the backup is signed and its charter blocks
+    /// that entry.
+    pub(super) fn require_complete(self) -> Result<Self, Failure> {
+        let (update, charter) = self.read()?;
+        let publisher = self.identity.publisher();
+        let is_blocked = |slug| {
+            charter
+                .as_ref()
+                .is_some_and(|it| it.blocks_entry(&publisher, slug))
+        };
+        let absent = update.leaves().iter().find(|leaf| {
+            leaf.entry()
+                .is_some_and(|(digest, _)| !update.entries().contains_key(&digest))
+                && !is_blocked(leaf.slug())
+        });
+        match absent {
+            Some(leaf) => Err(Failure::new(ErrorCode::ProofInvalid)
+                .detail("absent_entry")
+                .hint("backup")
+                .with("file", &self.data.file)
+                .with("slug", leaf.slug())),
+            None => Ok(self),
+        }
+    }
+
+    /// Rejects a backup that is not signed with the county's key.
+    ///
+    /// # Errors
+    ///
+    /// `signature_invalid`.
+    pub(super) fn require_signed(self) -> Result<Self, Failure> {
+        if self.data.signed {
+            return Ok(self);
+        }
+        Err(Failure::new(ErrorCode::SignatureInvalid)
+            .detail("backup")
+            .hint("backup")
+            .with("file", self.data.file))
+    }
+}
+
+/// Reads the entire backup and verifies all checksums and the catalog's signatures.
+///
+/// The signature over the checksums is reported but not required, because a home without a signing
+/// key can also create backups.
+///
+/// # Errors
+///
+/// `not_found`; `import_invalid` if the file is not a backup; `hash_mismatch` if it is truncated or
+/// modified; `proof_invalid` if the catalog fails verification.
+pub(crate) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
+    let file = open_file(path).map_err(|error| io_failure(path, &error))?;
+    let bytes = file
+        .metadata()
+        .map_err(|error| io_failure(path, &error))?
+        .len();
+    let (mut about, mut report, mut members) = (None, None, 0);
+    let walked = walk(&file, |name, bytes, source| {
+        members += 1;
+        match name {
+            ABOUT => about = Some(about_of(&text(source, bytes, SMALL_BYTES_MAX)?)?),
+            CATALOG => report = Some(catalog(source)?),
+            _ => {}
+        }
+        Ok::<_, Broken>(())
+    });
+    let sums = walked.map_err(|broken| broken.into_failure(path))?;
+    let lacks = || {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail("backup")
+            .with("file", path.display())
+            .with("why", "parts are missing")
+    };
+    let (about, report) = about.zip(report).ok_or_else(lacks)?;
+    let own = report
+        .catalogs
+        .first()
+        .filter(|_| report.holds() && report.catalogs.len() == 1)
+        .ok_or_else(|| invalid_catalog(path.display()))?;
+    let data = BackupData {
+        file: path.display().to_string(),
+        bytes,
+        publisher: own.identity.publisher().to_string(),
+        check_digits: own.identity.publisher().check_digits().to_string(),
+        signed: signature::holds(&sums, &own.head),
+        slug: about.slug,
+        created: Some(about.created),
+        epoch: own.head.epoch,
+        seq: own.head.seq,
+        entries: own.entries,
+        members,
+        ..BackupData::default()
+    };
+    Ok(WholeBackup {
+        data,
+        identity: own.identity.clone(),
+        file,
+        sums,
+    })
+}
+
+fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
+    Failure::new(ErrorCode::ProofInvalid)
+        .detail("backup")
+        .with("file", file)
+}
+
+fn about_of(text: &str) -> Result<About, ArchiveError> {
+    let about: About =
+        serde_json::from_str(text).map_err(|error| ArchiveError::Foreign(error.to_string()))?;
+    if about.schema == SCHEMA {
+        Ok(about)
+    } else {
+        Err(ArchiveError::Foreign(format!("of schema {}", about.schema)))
+    }
+}
+
+fn catalog(source: &mut dyn Read) -> Result<BundleReport, ArchiveError> {
+    Bundle::verify(source, None).map_err(|error| ArchiveError::Foreign(error.to_string()))
+}

@@ -1,0 +1,85 @@
+//! Inspects and signs charter files without a running node, for example on an offline machine.
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{CharterData, CharterRelation};
+use kreisnetz_catalog::Chain;
+use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
+
+use crate::recover::root_keys;
+use crate::sheet::Sheet;
+use kreisnetz_query::charter::report::Names;
+use kreisnetz_replica::derived::{Derived, MembershipView};
+
+/// Describes a charter using only the data in `chain`.
+#[must_use]
+pub fn describe(chain: &Chain) -> CharterData {
+    let nobody = PublisherId::from_bytes([0; 32]);
+    let membership = MembershipView::founded(nobody, Arc::new(chain.clone()));
+    Names::new(&Derived::default(), &membership, &[]).describe(chain)
+}
+
+/// Checks that a trustee can review everything a signature would approve. `shown` is the
+/// description of `chain`.
+///
+/// # Errors
+///
+/// `usage` for the first version of a charter; `import_invalid` if a predecessor is missing or some
+/// content cannot be displayed; `expectation_failed` if the file forks the node's charter.
+pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failure> {
+    let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
+    if chain.predecessors().is_empty() {
+        return refuse(ErrorCode::Usage, "charter_first");
+    }
+    // The signature would also apply to a missing predecessor, whose diff the trustee has not seen.
+    if chain.approvals().len() < chain.predecessors().len() {
+        return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
+    }
+    if !chain.is_regular_proposal() {
+        return refuse(ErrorCode::ImportInvalid, "charter_irregular");
+    }
+    if (shown.effect.as_ref()).is_some_and(|effect| effect.relation == CharterRelation::Fork) {
+        return refuse(ErrorCode::ExpectationFailed, "charter_outdated");
+    }
+    Ok(())
+}
+
+/// Signs on behalf of each trustee with a sheet in `sheets`. `ask` is called for any additional
+/// keys needed to reach a threshold.
+///
+/// # Errors
+///
+/// `signature_invalid` if a sheet does not belong to a trustee, `key_missing` if there are too few
+/// sheets.
+pub fn sign(
+    chain: &mut Chain,
+    sheets: &[Sheet],
+    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
+) -> Result<(), Failure> {
+    let owns = |identity: &Identity, sheet: &Sheet| {
+        identity
+            .root_keys()
+            .contains(&sheet.key.root_key().public())
+    };
+    let mut trustees: Vec<Arc<Identity>> = Vec::new();
+    for sheet in sheets {
+        let approvals = chain.approvals();
+        let trustee = (approvals.iter().flat_map(|it| &it.predecessor.trustees))
+            .find(|trustee| owns(&trustee.identity, sheet))
+            .ok_or_else(|| {
+                let failure = Failure::new(ErrorCode::SignatureInvalid);
+                failure.detail("charter_sheet").hint("charter_sheet")
+            })?;
+        if !trustees.contains(&trustee.identity) {
+            trustees.push(Arc::clone(&trustee.identity));
+        }
+    }
+    for identity in trustees {
+        let own = sheets.iter().filter(|sheet| owns(&identity, sheet));
+        let keys = root_keys(&identity, own, &mut ask)?;
+        let keys: Vec<&SecretKey> = keys.values().collect();
+        chain.sign(&keys).map_err(Failure::internal)?;
+    }
+    Ok(())
+}

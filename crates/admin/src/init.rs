@@ -1,0 +1,356 @@
+//! `init`: creates an identity, its keys and its recovery sheet.
+//!
+//! Everything is prepared in memory first. A journal lists the files until all are durable, so an
+//! interrupted `init` can be run again. No head is signed; the first publication does that.
+
+mod holder;
+mod journal;
+mod plan;
+mod request;
+mod settings;
+#[cfg(test)]
+mod tests;
+
+pub use journal::Journal;
+pub use request::{InitRequest, RootKeys, RootKeysError};
+#[cfg(test)]
+pub(crate) use tests::test_home;
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher};
+use kreisnetz_identity::{
+    FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
+};
+
+use crate::sheet::NewSheet;
+use kreisnetz_authoring::initial_drafts as draft;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::system::entropy::Entropy;
+use kreisnetz_home::{
+    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
+    peer_id, read_key, store, write_key, write_new,
+};
+use plan::Plan;
+
+/// The result of `init`.
+#[derive(Debug)]
+pub struct Initialised {
+    /// The command's output. Contains no secrets.
+    pub data: InitData,
+    /// Whether the identity already existed, so nothing was changed.
+    pub unchanged: bool,
+}
+
+/// Presents recovery sheets to the user when no output file is given.
+pub trait Custodian {
+    /// Displays a sheet and blocks until the user has copied it.
+    ///
+    /// # Errors
+    ///
+    /// `missing_input` if there is no terminal, `declined`.
+    fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure>;
+}
+
+/// A [`Custodian`] for callers without a terminal.
+#[derive(Clone, Copy, Debug)]
+pub struct Unattended;
+
+impl Custodian for Unattended {
+    fn show(&mut self, _: &NewSheet<'_>) -> Result<(), Failure> {
+        Err(Failure::new(ErrorCode::MissingInput)
+            .with("flag", "--sheet")
+            .hint("sheet"))
+    }
+}
+
+/// Creates an identity in a home. Does nothing if the home already has the requested identity.
+///
+/// # Errors
+///
+/// `not_found` or `ambiguous` for the county; `usage` for other invalid input; `network_mismatch`;
+/// `already_initialised` if the home has a different identity; `exists` if a file would be
+/// overwritten; `home_in_use`; `permission_denied`; `disk_full`; or an error from the
+/// [`Custodian`].
+pub fn init(
+    request: &InitRequest,
+    clock: Clock,
+    custodian: &mut dyn Custodian,
+) -> Result<Initialised, Failure> {
+    init_with(request, clock, Entropy::of_environment, custodian)
+}
+
+/// Like [`init`], but with a custom entropy source. `source` is called with the county's AGS.
+///
+/// # Errors
+///
+/// Same as [`init`].
+pub fn init_with(
+    request: &InitRequest,
+    clock: Clock,
+    source: impl FnOnce(&str) -> Result<Entropy, Failure>,
+    custodian: &mut dyn Custodian,
+) -> Result<Initialised, Failure> {
+    let home = Home::new(&request.home);
+    if !request.dry_run && home.unfinished().exists() {
+        let _lock = HomeLock::acquire(&home)?;
+        Journal::clear(&home)?;
+    }
+    let plan = Plan::of(request)?;
+    if home.is_initialised() {
+        return found(&plan, &home, request);
+    }
+    if let Some(sheet) = &request.sheet {
+        require_outside(&home, sheet)?;
+    }
+    let data = if request.dry_run {
+        planned(&plan, &home, request)
+    } else {
+        let entropy = source(&plan.holder.key())?;
+        create(&plan, &home, request, clock, entropy, custodian)?
+    };
+    Ok(Initialised {
+        data,
+        unchanged: false,
+    })
+}
+
+fn create(
+    plan: &Plan,
+    home: &Home,
+    request: &InitRequest,
+    clock: Clock,
+    mut entropy: Entropy,
+    custodian: &mut dyn Custodian,
+) -> Result<InitData, Failure> {
+    let keys: Vec<RecoveryKey> = (0..request.root_keys.count)
+        .map(|_| RecoveryKey::generate(&mut entropy))
+        .collect();
+    let signer = first_signer(plan, &keys, request.root_keys, entropy.secret_key())?;
+    let (identity, transport) = (signer.identity(), entropy.secret_key());
+    let sheets = (1..).zip(&keys).map(|(number, key)| NewSheet {
+        key,
+        number,
+        identity,
+        charter: &plan.charter,
+        created: moment_of(clock.now()),
+        language: request.language,
+    });
+
+    create_folder(home.root(), FOLDER_MODE)?;
+    let _lock = HomeLock::acquire(home)?;
+    let (files, sheet_files) = (files(plan, home), sheet_files(request));
+    let paths = files.iter().map(|(path, _)| path).chain(&sheet_files);
+    Journal::begin(
+        home,
+        &paths.cloned().chain([home.store()]).collect::<Vec<_>>(),
+    )?;
+    for (index, sheet) in sheets.enumerate() {
+        match sheet_files.get(index) {
+            Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
+            None => custodian.show(&sheet)?,
+        }
+    }
+    let peer = peer_id(&transport);
+    write_plain_files(plan, home, request, identity, &peer)?;
+    store::create(home, identity)?;
+    write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
+    home.write_signer(&signer)?;
+    Journal::end(home)?;
+    Ok(InitData {
+        files: listed(home, files),
+        sheets: displayed(&sheet_files),
+        ..data(plan, home, &identity.publisher(), peer)
+    })
+}
+
+fn first_signer(
+    plan: &Plan,
+    keys: &[RecoveryKey],
+    shape: RootKeys,
+    signing: SecretKey,
+) -> Result<Signer, Failure> {
+    let roots: Vec<SecretKey> = keys.iter().map(RecoveryKey::root_key).collect();
+    let roots: Vec<&SecretKey> = roots.iter().collect();
+    let holder = &plan.holder;
+    let identity = Identity::create(
+        plan.charter.network(),
+        holder.class(),
+        holder.ags(),
+        &holder.full_name(),
+        &roots,
+        shape.threshold,
+    );
+    let identity = Arc::new(identity.map_err(Failure::internal)?);
+    Signer::delegate(identity, &roots, signing, FIRST_EPOCH).map_err(Failure::internal)
+}
+
+fn write_plain_files(
+    plan: &Plan,
+    home: &Home,
+    request: &InitRequest,
+    identity: &Identity,
+    peer: &str,
+) -> Result<(), Failure> {
+    let drafts = home.drafts();
+    for folder in [&drafts, &home.blobs(), &home.index()] {
+        create_folder(folder, FOLDER_MODE)?;
+    }
+    let profile = draft::profile(&plan.holder, &request.contact);
+    let texts = [
+        (home.config(), settings::text(plan, request)),
+        (drafts.join("county.toml"), profile),
+        (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
+    ];
+    if !plan.has_charter {
+        write_new(&home.charter(), PLAIN_MODE, &plan.charter.encode())?;
+    }
+    for (path, text) in texts {
+        write_new(&path, PLAIN_MODE, text.as_bytes())?;
+    }
+    write_new(&home.identity(), PLAIN_MODE, identity.bytes())
+}
+
+/// Lists the files that `init` writes to the home, except the store, with their roles.
+fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
+    let mut files = vec![
+        (home.config(), "config"),
+        (home.drafts().join("county.toml"), "draft"),
+        (home.drafts().join("node.toml"), "draft"),
+        (home.identity(), "identity"),
+        (home.transport_key(), "transport"),
+        (home.signing_key(), "signing"),
+        (home.delegation(), "delegation"),
+    ];
+    files.extend((!plan.has_charter).then(|| (home.charter(), "charter")));
+    files
+}
+
+/// Returns the output path of each sheet. Multiple sheets get a numeric suffix before the
+/// extension.
+fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
+    let numbered = |path: &Path, number: usize| {
+        let mut name = path.file_stem().unwrap_or_default().to_owned();
+        name.push(format!("-{number}"));
+        let extension = path.extension().unwrap_or_default();
+        path.with_file_name(name).with_added_extension(extension)
+    };
+    match (&request.sheet, request.root_keys.count) {
+        (None, _) => Vec::new(),
+        (Some(path), 1) => vec![path.clone()],
+        (Some(path), count) => (1..=count).map(|number| numbered(path, number)).collect(),
+    }
+}
+
+/// Rejects a sheet path inside the home, where it could be lost or stolen along with the signing
+/// key.
+fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
+    if resolved(sheet)?.starts_with(resolved(home.root())?) {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("sheet_in_home")
+            .hint("sheet_in_home")
+            .with("file", sheet.display()));
+    }
+    Ok(())
+}
+
+/// Canonicalises the longest existing prefix of `path`.
+fn resolved(path: &Path) -> Result<PathBuf, Failure> {
+    let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
+    let resolved = path.ancestors().find_map(|ancestor| {
+        let rest = path.strip_prefix(ancestor).ok()?;
+        Some(ancestor.canonicalize().ok()?.join(rest))
+    });
+    Ok(resolved.unwrap_or(path))
+}
+
+/// Handles an already initialised home, failing if its identity differs from the request.
+fn found(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Initialised, Failure> {
+    let identity = store::own_identity(home)?;
+    let differs = |what: &str| {
+        Failure::new(ErrorCode::AlreadyInitialised)
+            .with("home", home.root().display())
+            .with("publisher", identity.publisher())
+            .with("differs", what)
+    };
+    if !plan.holder.holds(&identity) {
+        return Err(differs("county"));
+    }
+    if identity.network() != plan.charter.network() {
+        return Err(differs("network"));
+    }
+    if settings::contact(home)?.is_some_and(|contact| contact != request.contact) {
+        return Err(differs("contact"));
+    }
+    let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
+    Ok(Initialised {
+        data: data(plan, home, &identity.publisher(), peer_id(&transport)),
+        unchanged: true,
+    })
+}
+
+fn planned(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
+    let data = data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
+    InitData {
+        publisher: Publisher {
+            id: String::new(),
+            ..data.publisher
+        },
+        check_digits: String::new(),
+        files: listed(home, files(plan, home)),
+        sheets: displayed(&sheet_files(request)),
+        next: Vec::new(),
+        ..data
+    }
+}
+
+fn listed(home: &Home, files: Vec<(PathBuf, &str)>) -> Vec<InitFile> {
+    let file = |(path, role): (PathBuf, &str)| InitFile {
+        path: home.display_path(&path),
+        role: role.to_owned(),
+    };
+    files.into_iter().map(file).collect()
+}
+
+fn displayed(paths: &[PathBuf]) -> Vec<String> {
+    paths
+        .iter()
+        .map(|path| path.display().to_string())
+        .collect()
+}
+
+fn data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String) -> InitData {
+    InitData {
+        publisher: plan::publisher(plan, publisher),
+        peer_id,
+        check_digits: publisher.check_digits().to_string(),
+        network: network(plan),
+        home: home.root().display().to_string(),
+        files: Vec::new(),
+        sheets: Vec::new(),
+        undo: None,
+        next: next(plan, home),
+    }
+}
+
+fn next(plan: &Plan, home: &Home) -> Vec<String> {
+    let needs_charter = plan.is_file_unused || !charter_file::is_founded(&plan.charter);
+    let take = needs_charter.then_some("kreisnetz charter take FILE");
+    let rest = [
+        home.start_command(),
+        "kreisnetz publish",
+        "kreisnetz draft new",
+    ];
+    take.into_iter().chain(rest).map(str::to_owned).collect()
+}
+
+fn network(plan: &Plan) -> InitNetwork {
+    InitNetwork {
+        id: plan.charter.network().to_string(),
+        name: plan.charter.name.clone(),
+        check_digits: plan.charter.check_digits().to_string(),
+        trustees: plan.charter.trustees.len() as u64,
+    }
+}

@@ -1,0 +1,106 @@
+//! Validates and resolves an `init` request before anything is written.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Admission, Publisher};
+use kreisnetz_catalog::Chain;
+use kreisnetz_entries::naming::Claim;
+use kreisnetz_entries::person;
+use kreisnetz_identity::{NetworkId, PublisherId};
+use kreisnetz_net::proxy::Proxy;
+
+use crate::init::InitRequest;
+use kreisnetz_authoring::holder::Holder;
+use kreisnetz_home::{Home, charter_file};
+
+/// Examples of role mailboxes, shown in the error for an invalid contact.
+const ROLE_MAILBOXES: &str = "digital@…, it@…, poststelle@…";
+/// Name of the production network until its founders choose one.
+const NETWORK_NAME: &str = "kreisnetz";
+
+/// Validated input for a new identity.
+pub(super) struct Plan {
+    pub(super) holder: Holder,
+    pub(super) charter: Chain,
+    /// Whether the home already has a charter, which `init` never replaces.
+    pub(super) has_charter: bool,
+    /// Whether the `--network` file has a version that the home's charter lacks.
+    pub(super) is_file_unused: bool,
+}
+
+impl Plan {
+    pub(super) fn of(request: &InitRequest) -> Result<Self, Failure> {
+        let holder = super::holder::wanted(request)?;
+        check_contact(&request.contact)?;
+        let proxy = request.proxy.as_str();
+        if !matches!(proxy, "env" | "none" | "") && Proxy::new(proxy, "", None).is_err() {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("wrong_proxy")
+                .with("value", proxy));
+        }
+        let home = Home::new(&request.home);
+        let given = request.network.as_deref().map(read_given).transpose()?;
+        let held = home.charter().exists();
+        let held = held.then(|| charter_file::of_home(&home)).transpose()?;
+        let mut is_file_unused = false;
+        if let (Some(held), Some(given)) = (&held, &given) {
+            charter_file::require_network(given, held.network())?;
+            is_file_unused = !held.contains(&given.digest());
+        }
+        Ok(Self {
+            holder,
+            has_charter: held.is_some(),
+            is_file_unused,
+            charter: (held.as_deref().cloned().or(given))
+                .unwrap_or_else(|| Chain::unfounded(NetworkId::real(), NETWORK_NAME)),
+        })
+    }
+}
+
+/// Reads the `--network` file, rejecting a proposal that lacks enough signatures.
+fn read_given(path: &std::path::Path) -> Result<Chain, Failure> {
+    let chain = charter_file::read(path)?;
+    let approvals = chain.approvals();
+    if !approvals.is_empty() && approvals.iter().all(|it| it.signers.len() < it.needed) {
+        return Err(Failure::new(ErrorCode::SignaturesMissing)
+            .detail("charter_proposal")
+            .hint("charter_proposal")
+            .with("file", path.display()));
+    }
+    Ok(chain)
+}
+
+fn check_contact(contact: &str) -> Result<(), Failure> {
+    if contact.is_empty() {
+        return Err(Failure::new(ErrorCode::MissingInput).with("flag", "--contact"));
+    }
+    let failure = Failure::new(ErrorCode::Usage)
+        .detail("values")
+        .with("flag", "--contact")
+        .with("value", contact);
+    let is_role = person::is_email(contact) && person::check_mailbox(contact).is_ok();
+    if is_role {
+        Ok(())
+    } else {
+        Err(failure.with("allowed", ROLE_MAILBOXES))
+    }
+}
+
+/// Describes the new publisher as its own node would.
+pub(super) fn publisher(plan: &Plan, id: &PublisherId) -> Publisher {
+    let holder = &plan.holder;
+    let claim = Claim {
+        class: holder.class(),
+        ags: holder.ags(),
+        name: &holder.full_name(),
+    };
+    Publisher {
+        id: id.to_string(),
+        ags: holder.ags().map(|ags| ags.to_string()),
+        slug: claim.slug(id),
+        name: claim.name().into(),
+        land: holder.ags().map(|ags| ags.land().to_owned()),
+        kind: holder.kind(),
+        admission: Admission::Own,
+        disputed: false,
+    }
+}

@@ -1,0 +1,14 @@
+//! Administration of a home: creation, recovery, backup and migration.
+//!
+//! [`init`], [`recover`], [`backup`] and [`migrate`] work without a running node. [`sheet`] writes
+//! and parses recovery sheets, and [`charter`] signs with them.
+
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
+pub mod backup;
+pub mod charter;
+pub mod init;
+pub mod migrate;
+pub mod recover;
+pub mod sheet;

@@ -1,0 +1,367 @@
+//! `recover`: publishes the county's catalog under a new epoch, with new signing and transport
+//! keys.
+//!
+//! [`perform`] drives the process. `local` reads the home and the `--from` file, `remote` queries
+//! peers, `selection` decides what to publish, and `install` writes the result. Nothing is written
+//! until the operator confirms the preview. An interrupted recovery can be rerun.
+
+mod install;
+mod local;
+mod remote;
+mod selection;
+#[cfg(test)]
+mod tests;
+mod vouches;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Answer, CatalogSource, RecoverData, Source};
+use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::naming::Claim;
+use kreisnetz_identity::{
+    Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
+};
+
+use crate::sheet::Sheet;
+use install::Installation;
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::system::entropy::Entropy;
+use kreisnetz_home::{Home, HomeLock, charter_file, peer_id};
+use local::{Held, SourceFile};
+use remote::{Fetched, Peers};
+use selection::Selection;
+
+/// Parameters of `recover`.
+#[derive(Debug, Default)]
+pub struct RecoverRequest {
+    /// Recovery sheets read from files. The operator is prompted for any missing keys.
+    pub sheets: Vec<Sheet>,
+    /// Backup or bundle to restore the catalog from.
+    pub from: Option<PathBuf>,
+    /// Charter file that overrides the one in the home or on the sheet.
+    pub network: Option<PathBuf>,
+    /// Slugs to omit. A trailing `*` matches any suffix.
+    pub drop: Vec<String>,
+    /// Slugs to take from the newest catalog, with the same syntax as `drop`.
+    pub keep: Vec<String>,
+    /// Do not contact any peers.
+    pub offline: bool,
+    /// Sign the county's final head. The new signing key is never saved and the old one is deleted.
+    pub retire: bool,
+    /// Only return the preview.
+    pub dry_run: bool,
+    /// Language of the titles in the preview.
+    pub language: Language,
+}
+
+/// Interaction with the user who runs the recovery.
+pub trait Operator {
+    /// Prompts for a recovery key. `number` is the 1-based index of the sheet.
+    ///
+    /// # Errors
+    ///
+    /// `missing_input` if the session is not interactive.
+    fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
+
+    /// Shows what will be published and asks for confirmation.
+    ///
+    /// # Errors
+    ///
+    /// `declined`, or `missing_input` if the session is not interactive.
+    fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure>;
+}
+
+/// A catalog with the bytes of its entries.
+#[derive(Debug)]
+struct Catalog {
+    /// If this is the trusted catalog during an alarm, `head` is the stored head and does not match
+    /// `leaves`.
+    head: Verified<Head>,
+    leaves: Vec<Leaf>,
+    entries: BTreeMap<Digest, Vec<u8>>,
+}
+
+impl From<VerifiedUpdate> for Catalog {
+    fn from(update: VerifiedUpdate) -> Self {
+        Self {
+            head: update.head().clone(),
+            leaves: update.leaves().to_vec(),
+            entries: update.entries().clone(),
+        }
+    }
+}
+
+/// Recovers the identity on the sheets into the home of `loaded`. The node must be stopped.
+///
+/// # Errors
+///
+/// `home_in_use`; `signature_invalid` if a sheet belongs to another identity; `key_missing` if
+/// there are too few sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
+/// `import_invalid` if it lacks entries; and any error from the [`Operator`]. Nothing is modified
+/// in these cases.
+pub fn perform(
+    loaded: &Loaded,
+    mut request: RecoverRequest,
+    operator: &mut dyn Operator,
+    clock: Clock,
+) -> Result<Answer<RecoverData>, Failure> {
+    let home = Home::new(loaded.home());
+    let lock = home
+        .root()
+        .exists()
+        .then(|| HomeLock::acquire(&home))
+        .transpose()?;
+    let held = Held::read(&home, loaded)?;
+    let file = request.from.as_deref().map(SourceFile::open).transpose()?;
+    if request.sheets.is_empty() {
+        // A manually entered key comes without a charter, so check for one before prompting.
+        local::charter(loaded, &request, file.as_ref(), None)?;
+        request.sheets.push(operator.key(1)?.into());
+    }
+    let known = known_identity(&home, &request.sheets, &held, file.as_ref())?;
+    let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
+    let settings = local::settings(loaded, file.as_ref())?;
+    let peers = Peers::new(
+        &settings,
+        &charter,
+        known.as_ref(),
+        &held.contacts,
+        request.offline,
+    )?;
+    let identity = match known {
+        Some(identity) => identity,
+        None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
+    };
+    charter_file::require_network(&charter, identity.network())?;
+    let roots = root_keys(&identity, &request.sheets, |number| operator.key(number))?;
+
+    let from_file = file
+        .as_ref()
+        .map(|file| file.catalog(&identity))
+        .transpose()?;
+    let fetched = peers.fetch(&identity);
+    let (source, base) = choose(&held, from_file.as_ref(), &fetched, request.offline)?;
+    let catalogs = [
+        held.catalog.as_ref(),
+        from_file.as_ref(),
+        fetched.catalog.as_ref(),
+    ];
+    let catalogs: Vec<&Catalog> = catalogs.into_iter().flatten().collect();
+    let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
+    let selection = Selection::new(base, &catalogs, &request.drop, &request.keep, is_blocked)?;
+    let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
+    let epoch = next_epoch(
+        clock.now(),
+        epochs.chain(fetched.epoch).chain(held.epoch).max(),
+    );
+
+    let (own, derived) = (identity.publisher(), held.derived.as_ref());
+    let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
+    let data = RecoverData {
+        dry_run: request.dry_run,
+        retire: request.retire,
+        publisher: identity.publisher().to_string(),
+        name: Claim::of(&identity).full_name().into(),
+        check_digits: identity.publisher().check_digits().to_string(),
+        network_check_digits: charter.check_digits().to_string(),
+        epoch,
+        source,
+        source_issued: base
+            .filter(|_| source != CatalogSource::Trusted)
+            .map(|base| moment_of(base.head.issued)),
+        peers_asked: fetched.asked as u64,
+        peers_answered: fetched.answered as u64,
+        entries: selection.entries(request.language),
+        dropped: selection.dropped(),
+        ended_vouches,
+        lapsing,
+        ignored: selection.ignored(),
+        peer_id: None,
+        next: Vec::new(),
+    };
+    let mut answer = Answer::new(data, moment_of(clock.now()), Source::Files);
+    if fetched.answered == 0 {
+        answer = answer.warn("recover_offline", None);
+    }
+    if !charter_file::is_founded(&charter) {
+        answer = answer.warn("recover_no_charter", None);
+    }
+    let mut entries = selection
+        .bytes()
+        .filter_map(|bytes| Entry::parse(bytes).ok());
+    let has_successor =
+        |entry: Entry| (entry.county()).is_some_and(|county| county.successors().next().is_some());
+    if request.retire && !entries.any(has_successor) {
+        answer = answer.warn("retire_no_successor", None);
+    }
+    if request.dry_run {
+        return Ok(answer);
+    }
+    operator.confirm(&answer)?;
+
+    let _lock = lock.map_or_else(|| HomeLock::acquire(&home), Ok)?;
+    let mut entropy = Entropy::system()?;
+    let roots: Vec<&SecretKey> = roots.values().collect();
+    let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch);
+    let (signer, transport) = (signer.map_err(Failure::internal)?, entropy.secret_key());
+    let installation = Installation {
+        loaded,
+        charter: &charter,
+        backup: file.as_ref().and_then(SourceFile::backup),
+        is_store_damaged: held.is_damaged,
+        selection: &selection,
+        signer: &signer,
+        transport: &transport,
+        retire: request.retire,
+    };
+    answer.warnings.extend(installation.write(clock.now())?);
+    answer.data.peer_id = Some(peer_id(&transport));
+    answer.data.next = vec![if request.retire {
+        "kreisnetz export bundle --publisher self -o last.bundle".to_owned()
+    } else {
+        home.start_command().to_owned()
+    }];
+    Ok(answer)
+}
+
+/// Returns the identity from the sheets, the home or the backup, in that order.
+fn known_identity(
+    home: &Home,
+    sheets: &[Sheet],
+    held: &Held,
+    file: Option<&SourceFile>,
+) -> Result<Option<Identity>, Failure> {
+    let of_sheet = sheets.iter().find_map(|sheet| sheet.identity.as_ref());
+    if let (Some(of_sheet), Some(of_home)) = (of_sheet, &held.identity)
+        && of_sheet != of_home
+    {
+        return Err(Failure::new(ErrorCode::AlreadyInitialised)
+            .with("home", home.root().display())
+            .with("name", of_home.name())
+            .with("digits", of_home.publisher().check_digits())
+            .with("sheet_name", of_sheet.name())
+            .with("sheet_digits", of_sheet.publisher().check_digits())
+            .detail("other_sheet")
+            .hint("other_sheet"));
+    }
+    let of_backup = file
+        .and_then(SourceFile::backup)
+        .map(|backup| &backup.identity);
+    Ok(of_sheet.or(held.identity.as_ref()).or(of_backup).cloned())
+}
+
+/// Looks up the identity for a manually entered key, in the bundle if one is given, otherwise in
+/// the network.
+fn find_identity(
+    sheet: &Sheet,
+    file: Option<&SourceFile>,
+    peers: &Peers,
+    charter: &Chain,
+) -> Result<Identity, Failure> {
+    let root = sheet.key.root_key().public();
+    let found = match file {
+        Some(file) => file.find_identity(&root)?,
+        None => peers.find_identity(&root, charter.network())?,
+    };
+    found.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("key_identity")
+            .hint("key_identity")
+    })
+}
+
+/// Verifies the keys on the sheets and prompts for more until the threshold is reached.
+pub(crate) fn root_keys<'a>(
+    identity: &Identity,
+    sheets: impl IntoIterator<Item = &'a Sheet>,
+    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
+) -> Result<BTreeMap<PublicKey, SecretKey>, Failure> {
+    let root_of = |key: &RecoveryKey| {
+        let root = key.root_key();
+        if identity.root_keys().contains(&root.public()) {
+            return Ok((root.public(), root));
+        }
+        Err(Failure::new(ErrorCode::SignatureInvalid)
+            .detail("sheet")
+            .hint("sheet")
+            .with("name", identity.name())
+            .with("digits", identity.publisher().check_digits()))
+    };
+    let roots = sheets.into_iter().map(|sheet| root_of(&sheet.key));
+    let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
+    while roots.len() < identity.threshold() {
+        let too_few = Failure::new(ErrorCode::KeyMissing)
+            .detail("sheets")
+            .hint("sheets")
+            .with("found", roots.len())
+            .with("needed", identity.threshold());
+        let (public, root) = match ask(roots.len() + 1) {
+            Err(failure) if failure.slug() == ErrorCode::MissingInput => return Err(too_few),
+            key => root_of(&key?)?,
+        };
+        if roots.insert(public, root).is_some() {
+            return Err(too_few);
+        }
+    }
+    Ok(roots)
+}
+
+/// Chooses the catalog that the recovery starts from.
+fn choose<'a>(
+    held: &'a Held,
+    from_file: Option<&'a Catalog>,
+    fetched: &'a Fetched,
+    offline: bool,
+) -> Result<(CatalogSource, Option<&'a Catalog>), Failure> {
+    if from_file.is_some() {
+        return Ok((CatalogSource::File, from_file));
+    }
+    let newer = fetched.catalog.as_ref().filter(|theirs| {
+        held.catalog
+            .as_ref()
+            .is_none_or(|ours| theirs.head.rank() > ours.head.rank())
+    });
+    // Only the root keys can start an epoch, so a higher epoch cannot come from a stolen signing
+    // key.
+    let has_moved = newer.is_some_and(|newer| {
+        held.catalog
+            .as_ref()
+            .is_none_or(|ours| newer.head.epoch > ours.head.epoch)
+    });
+    if held.trusted.is_some() && !has_moved {
+        return Ok((CatalogSource::Trusted, held.trusted.as_ref()));
+    }
+    if fetched.asked > 0 && fetched.answered == 0 {
+        return Err(remote::unreachable(
+            fetched.asked,
+            fetched.private,
+            held.catalog.is_some(),
+        ));
+    }
+    match (&held.catalog, newer) {
+        // The newer head was signed with this machine's key, but on another machine. Distrust it,
+        // as we would during an alarm.
+        (Some(ours), Some(_)) if held.has_key && !has_moved => {
+            Ok((CatalogSource::Home, Some(ours)))
+        }
+        (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
+        (Some(ours), None) => Ok((CatalogSource::Home, Some(ours))),
+        (None, None) if offline => Ok((CatalogSource::None, None)),
+        (None, None) => {
+            let wording = if fetched.asked == 0 {
+                "no_addresses"
+            } else {
+                "own_catalog"
+            };
+            Err(Failure::new(ErrorCode::NotFound)
+                .detail(wording)
+                .hint(wording))
+        }
+    }
+}

@@ -1,0 +1,208 @@
+//! Writes a confirmed recovery into the home.
+//!
+//! The store is written before the keys. After a crash in between, the old key cannot sign on top
+//! of the new head, and the next `recover` starts from that head.
+
+use std::fs;
+use std::path::Path;
+
+use kreisnetz_api::Warning;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Chain;
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::{KeyRole, SecretKey, Signer, Timestamp};
+use kreisnetz_store::{PublishError, Store};
+use toml_edit::{DocumentMut, value};
+
+use super::selection::Selection;
+use crate::backup::{WholeBackup, unpack_missing};
+use crate::init::Journal;
+use kreisnetz_authoring::holder::Holder;
+use kreisnetz_authoring::initial_drafts::node as node_draft;
+use kreisnetz_authoring::{FileLister, write_missing_drafts};
+use kreisnetz_home::config::{Config, Loaded};
+use kreisnetz_home::store::{self, fault_failure, read_failure};
+use kreisnetz_home::store_copy::StoreCopy;
+use kreisnetz_home::{
+    FOLDER_MODE, Home, PLAIN_MODE, Room, create_folder, io_failure, peer_id, read_text, replace,
+    write_key,
+};
+use kreisnetz_replica::files::{AssetFiles, OwnFiles, open_store};
+use kreisnetz_replica::index;
+
+pub(super) struct Installation<'a> {
+    pub(super) loaded: &'a Loaded,
+    pub(super) charter: &'a Chain,
+    pub(super) backup: Option<&'a WholeBackup>,
+    pub(super) is_store_damaged: bool,
+    pub(super) selection: &'a Selection<'a>,
+    pub(super) signer: &'a Signer,
+    pub(super) transport: &'a SecretKey,
+    /// Whether the signing key is discarded after this head.
+    pub(super) retire: bool,
+}
+
+impl Installation<'_> {
+    /// Writes the recovery and returns warnings about remaining manual steps. The caller must hold
+    /// the home lock.
+    pub(super) fn write(&self, now: Timestamp) -> Result<Vec<Warning>, Failure> {
+        let home = Home::new(self.loaded.home());
+        let mut warnings = Vec::new();
+        // A full disk must not prevent revoking a stolen key.
+        Room::of(&home).claim();
+        // Remove the journal of any interrupted `init`. Otherwise the next `init` would roll back
+        // that run and delete the recovered files.
+        Journal::end(&home)?;
+        match self.backup.filter(|_| !home.store().exists()) {
+            Some(backup) if backup.data.signed => unpack_missing(&home, backup)?,
+            Some(_) => warnings.push(Warning::new("recover_unsigned", None)),
+            None => {}
+        }
+        let config = self.write_settings(&home)?;
+        if self.is_store_damaged {
+            let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
+            fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
+            warnings.push(Warning::new(
+                "recover_store",
+                Some(aside.display().to_string()),
+            ));
+        }
+        // `migrate --undo` must not bring the old epoch back.
+        StoreCopy::of(&home).discard()?;
+        let mut store = self.open_store(&home)?;
+        self.sign(&mut store, now)?;
+        write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
+        if self.retire {
+            home.remove_signer()?;
+            return Ok(warnings);
+        }
+        home.write_signer(self.signer)?;
+
+        let drafts = home.resolve(&config.node.drafts);
+        let entries = self.selection.bytes();
+        let entries = entries.filter_map(|bytes| Entry::parse(bytes).ok());
+        let rest = [
+            self.write_node_draft(&drafts),
+            write_missing_drafts(entries, store.reader(), &drafts)
+                .map(|more| warnings.extend(more)),
+            self.import_files(&home, &config, &drafts),
+        ];
+        for failure in rest.into_iter().filter_map(Result::err) {
+            warnings.push(Warning::new("recover_drafts", Some(failure.to_string())));
+        }
+        if home.uses_credential() {
+            let key = home.signing_key().display().to_string();
+            warnings.push(Warning::new("renew_credential", Some(key)));
+        }
+        let trustee = self.charter.trustee(&self.signer.publisher());
+        if trustee.is_some_and(|trustee| !trustee.addresses.is_empty()) {
+            warnings.push(Warning::new(
+                "recover_trustee",
+                Some(peer_id(self.transport)),
+            ));
+        }
+        Ok(warnings)
+    }
+
+    /// Writes the identity file, the charter and `node.county`. Returns the reloaded settings,
+    /// which restoring a backup may have changed.
+    fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
+        let identity = self.signer.identity();
+        let config = self.loaded.config_of(home.root())?;
+        if config.node.county.is_empty()
+            && let Some(holder) = Holder::of(identity)
+        {
+            self.loaded
+                .set("node.county", &holder.key(), false, false)?;
+        }
+        replace(&home.charter(), PLAIN_MODE, &self.charter.encode())?;
+        replace(&home.identity(), PLAIN_MODE, identity.bytes())?;
+        Ok(config)
+    }
+
+    fn open_store(&self, home: &Home) -> Result<Store, Failure> {
+        if home.store().exists() {
+            return store::open(home);
+        }
+        for folder in [home.blobs(), home.index()] {
+            create_folder(&folder, FOLDER_MODE)?;
+        }
+        // The new store reuses sequence numbers that an old index has already seen.
+        index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
+        store::create(home, self.signer.identity())
+    }
+
+    fn sign(&self, store: &mut Store, now: Timestamp) -> Result<(), Failure> {
+        let (leaves, entries) = (
+            self.selection.leaves(),
+            self.selection.bytes().cloned().collect(),
+        );
+        match kreisnetz_store::recover(store, self.signer, &leaves, entries, now) {
+            Ok(_) => Ok(()),
+            Err(PublishError::Storage(fault)) => Err(fault_failure(&fault)),
+            Err(PublishError::Read(error)) => Err(read_failure(error)),
+            Err(error) => Err(Failure::new(ErrorCode::ExpectationFailed)
+                .detail("recover")
+                .hint("recover")
+                .with("why", error)),
+        }
+    }
+
+    /// Updates the peer ID in the `node` draft, preserving its other fields.
+    fn write_node_draft(&self, drafts: &Path) -> Result<(), Failure> {
+        let (path, peer) = (drafts.join("node.toml"), peer_id(self.transport));
+        let edited = read_draft(&path).and_then(|mut draft| {
+            *draft.get_mut("nodes")?.get_mut(0)?.get_mut("peer_id")? = value(&peer);
+            Some(draft.to_string())
+        });
+        let new = || Holder::of(self.signer.identity()).map(|holder| node_draft(&holder, &peer));
+        let Some(text) = edited.or_else(|| new().filter(|_| !path.exists())) else {
+            return Ok(());
+        };
+        create_folder(drafts, FOLDER_MODE)?;
+        replace(&path, PLAIN_MODE, text.as_bytes())
+    }
+
+    /// Imports the files of published assets from the drafts folder if they are unchanged. The node
+    /// fetches the rest from peers.
+    fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
+        let (own, files) = (
+            self.signer.publisher(),
+            OwnFiles::new(open_store(home, &config.assets)?),
+        );
+        let entries = self
+            .selection
+            .bytes()
+            .filter_map(|bytes| Entry::parse(bytes).ok());
+        for asset in entries.filter_map(|entry| AssetFiles::of(own, &entry)) {
+            let slug = &asset.subject.1;
+            if let Some(manifest) = manifest_of_draft(drafts, slug)
+                && manifest.digest() == asset.promised.digest
+            {
+                files.take_over(own, drafts, slug, &manifest)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn read_draft(path: &Path) -> Option<DocumentMut> {
+    read_text(path, DRAFT_BYTES_MAX as u64).ok()?.parse().ok()
+}
+
+fn manifest_of_draft(drafts: &Path, slug: &Slug) -> Option<Manifest> {
+    let draft = read_draft(&drafts.join(format!("{slug}.toml")))?;
+    let (listed, lister) = (draft.get("files")?, FileLister::new(drafts.to_owned()));
+    let mut files = Vec::new();
+    for file in (0..).map_while(|index| listed.get(index)) {
+        let path = file.get("path")?.as_str()?.parse().ok()?;
+        files.extend(lister.list(slug, &path).ok()?.files);
+    }
+    // A draft may list both a folder and a file inside it.
+    files.sort_by(|a, b| a.path().as_str().cmp(b.path().as_str()));
+    files.dedup();
+    Manifest::new(files).ok()
+}

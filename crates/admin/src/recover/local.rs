@@ -1,0 +1,289 @@
+//! Reads the local inputs of a recovery: the home, a backup or bundle, and the charter.
+
+use std::collections::BTreeMap;
+use std::io::BufReader;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_bundle::Bundle;
+use kreisnetz_catalog::{Chain, Head, Leaf};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::{Identity, PublicKey, Verified};
+use kreisnetz_net::memory::NetworkMemory;
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_store::{Reader, layout_of};
+
+use super::selection::NODE;
+use super::{Catalog, RecoverRequest};
+use crate::backup::{self, WholeBackup};
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::store::{ask_store, open_failure, own_identity_of, read_failure};
+use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
+use kreisnetz_replica::derived::{Derived, derive};
+
+/// The usable contents of a home, which may be empty or damaged.
+#[derive(Debug, Default)]
+pub(super) struct Held {
+    pub(super) identity: Option<Identity>,
+    pub(super) catalog: Option<Catalog>,
+    /// The catalog without the foreign changes. Only set during an alarm.
+    pub(super) trusted: Option<Catalog>,
+    /// Epoch of the signing key, if there is one.
+    pub(super) epoch: Option<u64>,
+    /// Whether the home has the key that signed `catalog`.
+    pub(super) has_key: bool,
+    /// Peers known from the store.
+    pub(super) contacts: Vec<Contact>,
+    /// Derived state, if the store is intact.
+    pub(super) derived: Option<Derived>,
+    /// Whether the store must be replaced.
+    pub(super) is_damaged: bool,
+}
+
+impl Held {
+    /// Reads a home. The caller must hold its lock.
+    pub(super) fn read(home: &Home, loaded: &Loaded) -> Result<Self, Failure> {
+        let mut held = Self::default();
+        if home.store().exists() {
+            match ask_store(home, || held.read_store(home)) {
+                Err(failure)
+                    if matches!(
+                        failure.slug(),
+                        ErrorCode::StoreDamaged | ErrorCode::NotInitialised
+                    ) =>
+                {
+                    held.is_damaged = true;
+                }
+                read => read?,
+            }
+        }
+        held.identity = held
+            .identity
+            .or_else(|| identity_file::read(&home.identity()).ok());
+        let home = home.clone().with_credential(loaded.variables());
+        let identity = held.identity.clone().map(Arc::new);
+        let signer = identity.and_then(|identity| home.read_signer(identity).ok());
+        held.epoch = signer.as_ref().map(|signer| signer.epoch());
+        held.has_key = match (&held.catalog, signer) {
+            (Some(catalog), Some(signer)) => catalog.head.is_under(signer.delegation()),
+            // Only the service can read a credential, so assume that it contains the key.
+            (_, None) => home.uses_credential(),
+            (None, Some(_)) => false,
+        };
+        Ok(held)
+    }
+
+    /// On error, keeps the fields that were already read.
+    fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
+        let path = home.store();
+        let failed = |error| open_failure(&path, &error);
+        // Called for its side effect of repairing the store after a crash.
+        layout_of(&path).map_err(failed)?;
+        let reader = Reader::open_read_only(&path).map_err(failed)?;
+        let identity = self.identity.insert(own_identity_of(&reader)?);
+        if let Some(head) = reader.head_of(identity).map_err(read_failure)? {
+            if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
+                self.trusted = Some(trusted(&reader, head.clone(), leaves)?);
+            }
+            let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
+            self.catalog = Some(catalog(&reader, head, leaves)?);
+        }
+        self.contacts = contacts(&reader, identity)?;
+        self.derived = Some(derive(&reader)?);
+        Ok(())
+    }
+}
+
+fn catalog(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
+    let entries = leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| {
+        let bytes = reader.entry(&digest).map_err(read_failure)?;
+        Ok((digest, bytes.ok_or(ErrorCode::StoreDamaged)?))
+    });
+    Ok(Catalog {
+        head,
+        entries: entries.collect::<Result<_, Failure>>()?,
+        leaves,
+    })
+}
+
+/// Loads the trusted catalog, including entries that an attacker erased if they are still in
+/// quarantine.
+fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
+    let mut entries = BTreeMap::new();
+    for leaf in &leaves {
+        let Some((digest, _)) = leaf.entry() else {
+            continue;
+        };
+        let bytes = match reader.entry(&digest) {
+            Ok(None) => reader.quarantined(&head.publisher, leaf),
+            stored => stored,
+        };
+        entries.extend(bytes.map_err(read_failure)?.map(|bytes| (digest, bytes)));
+    }
+    Ok(Catalog {
+        head,
+        leaves,
+        entries,
+    })
+}
+
+/// Returns the peers that the operator dialled, followed by those listed in other catalogs.
+fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
+    let memory = reader.memory("network").map_err(read_failure)?;
+    let memory: Option<NetworkMemory> =
+        memory.and_then(|bytes| serde_json::from_slice(&bytes).ok());
+    let mut contacts: Vec<Contact> = memory
+        .unwrap_or_default()
+        .addresses()
+        .into_values()
+        .flatten()
+        .collect();
+    let slug = NODE.parse().map_err(Failure::internal)?;
+    let publishers = reader.publishers().map_err(read_failure)?;
+    for publisher in publishers
+        .iter()
+        .filter(|publisher| **publisher != own.publisher())
+    {
+        let leaf = reader.leaf(publisher, &slug).map_err(read_failure)?;
+        let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
+            continue;
+        };
+        let bytes = reader.entry(&digest).map_err(read_failure)?;
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        let node = entry
+            .as_ref()
+            .and_then(|entry| entry.node()?.nodes().next());
+        contacts.extend(node.and_then(|node| Contact::of(node.peer_id()?, node.addresses()).ok()));
+    }
+    Ok(contacts)
+}
+
+/// The file passed to `--from`.
+#[derive(Debug)]
+pub(super) enum SourceFile {
+    Backup(Box<WholeBackup>),
+    Bundle(PathBuf),
+}
+
+impl SourceFile {
+    pub(super) fn open(path: &Path) -> Result<Self, Failure> {
+        match kreisnetz_bundle::Reader::open(source(path)?) {
+            Err(kreisnetz_bundle::OpenError::NotABundle) => {
+                Ok(Self::Backup(Box::new(backup::verify(path)?)))
+            }
+            Err(error) => Err(unreadable(path, &error)),
+            Ok(_) => Ok(Self::Bundle(path.to_owned())),
+        }
+    }
+
+    pub(super) fn backup(&self) -> Option<&WholeBackup> {
+        match self {
+            Self::Backup(backup) => Some(backup),
+            Self::Bundle(_) => None,
+        }
+    }
+
+    /// Searches a bundle for the identity with this root key.
+    pub(super) fn find_identity(&self, root: &PublicKey) -> Result<Option<Identity>, Failure> {
+        let Self::Bundle(path) = self else {
+            return Ok(None);
+        };
+        let report =
+            Bundle::verify(source(path)?, None).map_err(|error| unreadable(path, &error))?;
+        let mut identities = report.catalogs.into_iter().map(|catalog| catalog.identity);
+        Ok(identities.find(|identity| identity.root_keys().contains(root)))
+    }
+
+    pub(super) fn catalog(&self, identity: &Identity) -> Result<Catalog, Failure> {
+        let (file, update) = match self {
+            Self::Backup(backup) => {
+                let is_own = backup.identity == *identity;
+                (backup.data.file.clone(), is_own.then_some(backup.read()?.0))
+            }
+            Self::Bundle(path) => {
+                let mut reader = kreisnetz_bundle::Reader::open(source(path)?)
+                    .map_err(|error| unreadable(path, &error))?;
+                let found = reader.find(&identity.publisher());
+                let found = found.map_err(|error| unreadable(path, &error))?;
+                (path.display().to_string(), found.map(|(_, update)| update))
+            }
+        };
+        update.map(Catalog::from).ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("not_in_file")
+                .hint("not_in_file")
+                .with("file", file)
+                .with("name", identity.name())
+        })
+    }
+}
+
+fn source(path: &Path) -> Result<BufReader<std::fs::File>, Failure> {
+    open_file(path)
+        .map(BufReader::new)
+        .map_err(|error| io_failure(path, &error))
+}
+
+fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
+    Failure::new(ErrorCode::ImportInvalid)
+        .detail("source_file")
+        .hint("backup")
+        .with("file", path.display())
+        .with("why", error)
+}
+
+/// Returns the settings for the recovered node. If the home is empty, they come from the backup.
+pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loaded, Failure> {
+    let home = Home::new(loaded.home());
+    let is_empty = !home.store().exists() && home.config().symlink_metadata().is_err();
+    if let Some(backup) = file.and_then(SourceFile::backup).filter(|_| is_empty)
+        && let Some(text) = backup.config()?
+    {
+        return loaded.with_home_config(&text);
+    }
+    Ok(loaded.clone())
+}
+
+/// Determines the charter to use.
+///
+/// Starts from the `--network` file if given. Otherwise uses the first founded charter from the
+/// home, the backup, the machine or the sheets. Newer versions from these sources or from a bundle
+/// are then applied if a majority of trustees signed them.
+pub(super) fn charter(
+    loaded: &Loaded,
+    request: &RecoverRequest,
+    file: Option<&SourceFile>,
+    identity: Option<&Identity>,
+) -> Result<Chain, Failure> {
+    let given = request.network.as_deref().map(charter_file::read);
+    let (of_backup, of_bundle) = match file {
+        Some(SourceFile::Backup(backup)) => (backup.read()?.1, None),
+        Some(SourceFile::Bundle(path)) => {
+            let reader = kreisnetz_bundle::Reader::open(source(path)?);
+            (None, reader.ok().and_then(|reader| reader.charter()))
+        }
+        None => (None, None),
+    };
+    let of_path = |path: PathBuf| charter_file::read(&path).ok();
+    let local = [
+        of_path(Home::new(loaded.home()).charter()),
+        of_backup,
+        loaded.machine_charter_file().and_then(of_path),
+    ];
+    let of_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
+    let mut known: Vec<Chain> = local.into_iter().chain(of_sheets).flatten().collect();
+    known.retain(|chain| identity.is_none_or(|identity| identity.network() == chain.network()));
+    let first = known.iter().min_by_key(|it| !charter_file::is_founded(it));
+    let mut chain = given
+        .transpose()?
+        .or_else(|| first.cloned())
+        .ok_or_else(|| {
+            Failure::new(ErrorCode::MissingInput)
+                .with("flag", "--network")
+                .hint("charter")
+        })?;
+    let others = known.iter().chain(&of_bundle);
+    chain.extend(others.flat_map(|other| other.versions().cloned()));
+    Ok(chain)
+}

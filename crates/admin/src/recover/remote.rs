@@ -1,0 +1,274 @@
+//! Fetches the county's identity and catalog from peers, connecting as a guest. All responses are
+//! verified, so a dishonest peer can only withhold data.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
+use ipnet::IpNet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Chain, Head, Leaf, LeafTree, Ranked, Since, parse_head, verify_head};
+use kreisnetz_identity::{Identity, NetworkId, PublicKey, Verified};
+use kreisnetz_net::client::Client;
+use kreisnetz_net::dial_rules::{DialRules, Refusal};
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_net::streams::SyncStream;
+use kreisnetz_protocol::limits::{PUBLISHERS_MAX, REQUEST_MS_MAX};
+use kreisnetz_protocol::{Progress, Pull, Request, Response};
+use tokio::runtime::{Builder, Runtime};
+use tokio::time::timeout;
+
+use super::Catalog;
+use kreisnetz_home::config::Loaded;
+
+/// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
+const PEERS_MAX: usize = 16;
+const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
+/// Timeout for finding an identity. Generous because a node serves 50 inceptions per second and a
+/// network can have thousands of publishers.
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
+
+/// The peers to query.
+#[derive(Debug)]
+pub(super) struct Peers {
+    contacts: Vec<Contact>,
+    rules: DialRules,
+    runtime: Runtime,
+}
+
+/// Combined responses of all peers.
+#[derive(Debug, Default)]
+pub(super) struct Fetched {
+    pub(super) asked: usize,
+    /// Number of peers that sent a valid catalog or reported having none.
+    pub(super) answered: usize,
+    /// The highest-ranked valid catalog.
+    pub(super) catalog: Option<Catalog>,
+    /// Highest epoch among valid heads whose leaves were withheld.
+    pub(super) epoch: Option<u64>,
+    /// An address that was not dialled because it is outside `network.private_ranges`.
+    pub(super) private: Option<IpAddr>,
+}
+
+impl Fetched {
+    /// Keeps the higher-ranked of two catalogs, and fills in its missing entries from the
+    /// lower-ranked one.
+    pub(super) fn add(&mut self, mut catalog: Catalog) {
+        self.answered += 1;
+        if let Some(mut other) = self.catalog.take() {
+            if other.head.rank() > catalog.head.rank() {
+                std::mem::swap(&mut catalog, &mut other);
+            }
+            let listed = catalog.leaves.iter().filter_map(Leaf::entry);
+            let found = listed.filter_map(|(digest, _)| other.entries.remove_entry(&digest));
+            catalog.entries.extend(found);
+        }
+        self.catalog = Some(catalog);
+    }
+}
+
+enum Reply {
+    Absent,
+    Head(Verified<Head>),
+    Catalog(Catalog),
+}
+
+impl Peers {
+    /// Collects peer addresses from the settings, the charter and the store, in that order.
+    pub(super) fn new(
+        loaded: &Loaded,
+        charter: &Chain,
+        own: Option<&Identity>,
+        stored: &[Contact],
+        offline: bool,
+    ) -> Result<Self, Failure> {
+        let settings = &loaded.config.network;
+        let own = own.map(Identity::publisher);
+        let trustees = charter.trustees.iter();
+        let trustees = trustees.filter(|trustee| Some(trustee.publisher()) != own);
+        let trustees = trustees.flat_map(|trustee| &trustee.addresses);
+        let named = settings.bootstrap.iter().chain(trustees);
+        let named = Contact::merged(named.filter_map(|address| Contact::parse(address).ok()));
+        let ranges = settings.private_ranges.iter();
+        let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
+        let mut seen = BTreeSet::new();
+        let contacts = named
+            .into_iter()
+            .chain(stored.iter().cloned())
+            .filter(|contact| {
+                !offline && !contact.addresses().is_empty() && seen.insert(contact.peer())
+            });
+        let runtime = Builder::new_current_thread().enable_all().build();
+        let rules = DialRules::new(&ranges, &[]);
+        Ok(Self {
+            contacts: contacts.take(PEERS_MAX).collect(),
+            // Backups do not include the proxy's password file, and `--offline` must work without
+            // it.
+            rules: if offline {
+                rules
+            } else {
+                rules.with_proxy(loaded.proxy()?)
+            },
+            runtime: runtime.map_err(Failure::internal)?,
+        })
+    }
+
+    /// Requests the catalog from all peers concurrently.
+    pub(super) fn fetch(&self, identity: &Identity) -> Fetched {
+        let mut fetched = Fetched {
+            asked: self.contacts.len(),
+            private: self.private_address(),
+            ..Fetched::default()
+        };
+        self.runtime.block_on(async {
+            let pulls = self
+                .contacts
+                .iter()
+                .map(|contact| self.pull(contact, identity));
+            let mut pulls: FuturesUnordered<_> =
+                pulls.map(|pull| timeout(FETCH_TIMEOUT, pull)).collect();
+            while let Some(reply) = pulls.next().await {
+                match reply.ok().flatten() {
+                    None => {}
+                    Some(Reply::Absent) => fetched.answered += 1,
+                    Some(Reply::Head(head)) => fetched.epoch = fetched.epoch.max(Some(head.epoch)),
+                    Some(Reply::Catalog(catalog)) => fetched.add(catalog),
+                }
+            }
+        });
+        fetched
+    }
+
+    fn private_address(&self) -> Option<IpAddr> {
+        let mut addresses = self.contacts.iter().flat_map(Contact::addresses);
+        addresses.find_map(|address| match self.rules.judge(address) {
+            Err(Refusal::NotPublic(ip)) => Some(ip),
+            _ => None,
+        })
+    }
+
+    async fn pull(&self, contact: &Contact, identity: &Identity) -> Option<Reply> {
+        let mut client = Client::connect(&self.rules, contact.addresses())
+            .await
+            .ok()?;
+        let request = Request::Delta {
+            publisher: identity.publisher(),
+            since: None,
+        };
+        let (head, stream) = match client.ask(&request.encode()).await.ok()? {
+            (Response::Head { head, since: 0 }, stream) => (head, stream),
+            (Response::Absent, _) => return Some(Reply::Absent),
+            _ => return None,
+        };
+        let head = verify_head(parse_head(&head).ok()?, identity).ok()?;
+        let catalog = receive(&mut client, stream, head.clone()).await;
+        Some(catalog.map_or(Reply::Head(head), Reply::Catalog))
+    }
+
+    /// Searches the members for the identity with this root key.
+    ///
+    /// # Errors
+    ///
+    /// `timeout` if no peer completes the search.
+    pub(super) fn find_identity(
+        &self,
+        root: &PublicKey,
+        network: NetworkId,
+    ) -> Result<Option<Identity>, Failure> {
+        self.runtime.block_on(async {
+            let searches = self
+                .contacts
+                .iter()
+                .map(|contact| self.search(contact, root, network));
+            let mut searches: FuturesUnordered<_> = searches
+                .map(|search| timeout(SEARCH_TIMEOUT, search))
+                .collect();
+            let mut is_answered = self.contacts.is_empty();
+            while let Some(search) = searches.next().await {
+                match search {
+                    Ok(Ok(Some(identity))) => return Ok(Some(identity)),
+                    Ok(Ok(None)) => is_answered = true,
+                    Ok(Err(_)) | Err(_) => {}
+                }
+            }
+            let failure = || unreachable(self.contacts.len(), self.private_address(), false);
+            is_answered.then_some(None).ok_or_else(failure)
+        })
+    }
+
+    async fn search(
+        &self,
+        contact: &Contact,
+        root: &PublicKey,
+        network: NetworkId,
+    ) -> std::io::Result<Option<Identity>> {
+        let mut client = Client::connect(&self.rules, contact.addresses()).await?;
+        let (mut frame, mut stream) = client.ask(&Request::Frontier.encode()).await?;
+        let mut publishers = Vec::new();
+        while let Response::Frontier(items) = frame
+            && publishers.len() < PUBLISHERS_MAX
+        {
+            publishers.extend(items.iter().map(|item| item.publisher));
+            frame = client.next_frame(&mut stream).await?;
+        }
+        drop(stream);
+        for publisher in publishers {
+            let (response, _) = client
+                .ask(&Request::Identity { publisher }.encode())
+                .await?;
+            if let Response::Inception(bytes) = response
+                && let Ok(identity) = Identity::verify(&bytes, network)
+                && identity.root_keys().contains(root)
+            {
+                // Anyone can append a signature to an inception, producing a different ID with the
+                // same root keys. Only a valid head proves that the root keys signed a delegation
+                // for this ID.
+                let since = None;
+                let request = Request::Delta { publisher, since }.encode();
+                if let (Response::Head { head, .. }, _) = client.ask(&request).await?
+                    && parse_head(&head).is_ok_and(|head| verify_head(head, &identity).is_ok())
+                {
+                    return Ok(Some(identity));
+                }
+            }
+        }
+        Ok(None)
+    }
+}
+
+async fn receive(
+    client: &mut Client,
+    mut stream: SyncStream,
+    head: Verified<Head>,
+) -> Option<Catalog> {
+    let mut pull = Pull::begin(head, Since::Nothing);
+    loop {
+        match pull.take(client.next_frame(&mut stream).await.ok()?) {
+            (Some(more), Progress::More) => pull = more,
+            (_, Progress::Whole(delta)) => {
+                // Accept missing entries: another peer may have them, and `Selection` fails if none
+                // does. Preferring an older but complete catalog would allow a rollback.
+                let absent = delta.absent();
+                let update = delta.verify_without(&LeafTree::default(), &absent, |_| None);
+                return update.ok().map(Catalog::from);
+            }
+            _ => return None,
+        }
+    }
+}
+
+/// Builds the error for unreachable peers. Suggests `--offline` only if the home has a catalog,
+/// since an offline recovery would otherwise publish an empty one.
+pub(super) fn unreachable(asked: usize, private: Option<IpAddr>, has_catalog: bool) -> Failure {
+    let failure = Failure::new(ErrorCode::Timeout).with("asked", asked);
+    match private {
+        Some(address) if !has_catalog => failure
+            .detail("private")
+            .hint("private")
+            .with("address", address),
+        _ if has_catalog => failure.detail("unreachable").hint("held_catalog"),
+        _ => failure.detail("unreachable").hint("unreachable"),
+    }
+}

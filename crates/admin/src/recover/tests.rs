@@ -1,0 +1,669 @@
+#![allow(clippy::unwrap_used)]
+
+use std::fs;
+
+use kreisnetz_api::LeafChange;
+use kreisnetz_catalog::{Change, LeafTree, Revision};
+use kreisnetz_store::{Publication, publish};
+use tempfile::TempDir;
+
+use super::*;
+use crate::backup::BackupRequest;
+use crate::init::{self, InitRequest, Unattended, test_home};
+use kreisnetz_home::config::{Sources, find_home, load};
+use kreisnetz_home::store;
+
+/// Scripted operator that enters the given keys and then confirms or declines.
+struct Script(Vec<RecoveryKey>, bool);
+
+impl Operator for Script {
+    fn key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
+        self.0.pop().ok_or(ErrorCode::MissingInput.into())
+    }
+
+    fn confirm(&mut self, _: &Answer<RecoverData>) -> Result<(), Failure> {
+        self.1.then_some(()).ok_or(ErrorCode::Declined.into())
+    }
+}
+
+struct County {
+    folder: TempDir,
+    home: Home,
+}
+
+fn clock() -> Clock {
+    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+}
+
+fn put(slug: &str) -> Change {
+    #[derive(serde::Serialize)]
+    struct Bare<'a> {
+        v: u64,
+        kind: &'a str,
+        slug: &'a str,
+    }
+    let kind = "note";
+    Change::Put {
+        slug: slug.parse().unwrap(),
+        kind: kind.to_owned(),
+        entry: kreisnetz_canonical::encode(&Bare { v: 1, kind, slug }),
+    }
+}
+
+fn recall(slug: &str) -> Change {
+    Change::Withdraw {
+        slug: slug.parse().unwrap(),
+        reason: "recall".to_owned(),
+    }
+}
+
+impl County {
+    /// Creates Uelzen with the published entries `a`, `b` and `node`.
+    fn new() -> Self {
+        let folder = TempDir::new().unwrap();
+        let home = test_home(folder.path(), "uelzen", None);
+        let county = Self { folder, home };
+        county.publish(vec![put("a"), put("b"), put("node")]);
+        county
+    }
+
+    fn signer(&self) -> Signer {
+        let identity = store::own_identity(&self.home).unwrap();
+        self.home.read_signer(Arc::new(identity)).unwrap()
+    }
+
+    fn publish(&self, changes: Vec<Change>) -> VerifiedUpdate {
+        let publication = Publication {
+            changes,
+            issued: clock().now(),
+            seen: Vec::new(),
+        };
+        let signer = self.signer();
+        publish(&mut store::open(&self.home).unwrap(), &signer, publication).unwrap()
+    }
+
+    fn loaded(&self) -> Loaded {
+        let (system, variables) = (self.folder.path().join("etc"), BTreeMap::new());
+        let place = find_home(Some(self.home.root()), &variables, &system);
+        load(Sources {
+            place,
+            system,
+            variables,
+        })
+        .unwrap()
+    }
+
+    fn held(&self) -> Held {
+        Held::read(&self.home, &self.loaded()).unwrap()
+    }
+
+    /// Signs the next head with a stolen key, adding `evil` and recalling `a`.
+    fn stolen(&self) -> Catalog {
+        let held = self.held().catalog.unwrap();
+        let tree = LeafTree::new(&held.leaves);
+        let revision = Revision::after(Some(&held.head), &tree, vec![put("evil"), recall("a")], 0);
+        let entry = |digest: &Digest| held.entries.get(digest).cloned();
+        let signed = revision.unwrap().sign(
+            &self.signer(),
+            clock().now(),
+            held.head.seen_root,
+            &tree,
+            entry,
+        );
+        let mut catalog = Catalog::from(signed.unwrap());
+        catalog.entries.extend(held.entries);
+        catalog
+    }
+
+    fn raise_alarm(&self) {
+        let (
+            Catalog {
+                head,
+                leaves,
+                mut entries,
+            },
+            signer,
+        ) = (self.stolen(), self.signer());
+        let live = leaves
+            .iter()
+            .filter_map(|leaf| entries.remove(&leaf.entry()?.0))
+            .collect();
+        let since = kreisnetz_catalog::Since::Nothing;
+        let delta = kreisnetz_catalog::Delta {
+            head,
+            since,
+            leaves,
+            entries: live,
+        };
+        let mut store = store::open(&self.home).unwrap();
+        kreisnetz_store::repair(&mut store, &signer, delta, clock().now(), Vec::new()).unwrap();
+    }
+
+    fn backup(&self) -> PathBuf {
+        let (mut catalog, target) = (
+            tempfile::tempfile().unwrap(),
+            self.folder.path().join("backup"),
+        );
+        let reader = store::open_reader(&self.home).unwrap();
+        let charter = charter_file::of_home(&self.home).unwrap();
+        kreisnetz_replica::bundle::write_bundle(
+            &reader,
+            &charter,
+            &reader.publishers().unwrap(),
+            None,
+            &mut catalog,
+        )
+        .unwrap();
+        drop(reader);
+        let (slug, now) = ("uelzen".to_owned(), moment_of(clock().now()));
+        let request = BackupRequest::Create {
+            slug,
+            catalog,
+            target: target.clone(),
+            now,
+        };
+        crate::backup::perform(&self.loaded(), request).unwrap();
+        target
+    }
+
+    fn sheet(&self, name: &str) -> Sheet {
+        Sheet::parse(
+            name,
+            &fs::read_to_string(self.folder.path().join(name)).unwrap(),
+        )
+        .unwrap()
+    }
+
+    fn request(&self) -> RecoverRequest {
+        RecoverRequest {
+            sheets: vec![self.sheet("sheet.txt")],
+            ..RecoverRequest::default()
+        }
+    }
+
+    fn recover(&self, request: RecoverRequest) -> Result<RecoverData, Failure> {
+        perform(
+            &self.loaded(),
+            request,
+            &mut Script(Vec::new(), true),
+            clock(),
+        )
+        .map(|answer| answer.data)
+    }
+
+    /// Returns the stored slugs, with tombstones prefixed by `-`.
+    fn slugs(&self) -> Vec<String> {
+        let name = |leaf: &Leaf| {
+            format!(
+                "{}{}",
+                if leaf.entry().is_some() { "" } else { "-" },
+                leaf.slug()
+            )
+        };
+        self.held()
+            .catalog
+            .unwrap()
+            .leaves
+            .iter()
+            .map(name)
+            .collect()
+    }
+}
+
+#[test]
+fn replaces_keys_and_node_entry() {
+    let county = County::new();
+    let keys = || {
+        [county.home.signing_key(), county.home.transport_key()].map(|path| fs::read(path).unwrap())
+    };
+    let before = keys();
+    let data = county.recover(county.request()).unwrap();
+    assert!(
+        before
+            .iter()
+            .zip(keys())
+            .all(|(before, after)| *before != after)
+    );
+    assert_eq!(county.slugs(), ["a", "b"]);
+    let draft = fs::read_to_string(county.home.drafts().join("node.toml")).unwrap();
+    assert!(draft.contains(&data.peer_id.unwrap()));
+    let next = county.publish(vec![put("c")]);
+    assert_eq!(
+        (next.head().epoch, next.head().seq),
+        (clock().now().as_seconds(), 2)
+    );
+}
+
+#[test]
+fn reruns_after_crash_before_key_write() {
+    let county = County::new();
+    let old = county.signer();
+    let first = county
+        .recover(RecoverRequest {
+            drop: vec!["b".into()],
+            ..county.request()
+        })
+        .unwrap();
+    county.home.write_signer(&old).unwrap();
+    let second = county.recover(county.request()).unwrap();
+    assert_eq!(
+        (second.epoch, county.slugs()),
+        (first.epoch + 1, vec!["a".to_owned()])
+    );
+    county.publish(vec![put("c")]);
+}
+
+#[test]
+fn alarm_defaults_to_trusted_catalog() {
+    for (keep, expected) in [
+        (None, &["a", "b"][..]),
+        (Some("evil"), &["a", "b", "evil"]),
+        (Some("*"), &["-a", "b", "evil"]),
+    ] {
+        let county = County::new();
+        county.raise_alarm();
+        let keep = keep.into_iter().map(str::to_owned).collect();
+        let data = county
+            .recover(RecoverRequest {
+                keep,
+                ..county.request()
+            })
+            .unwrap();
+        assert_eq!(county.slugs(), expected);
+        assert_eq!(data.source, CatalogSource::Trusted);
+        assert!(county.held().trusted.is_none());
+        if expected.len() == 2 {
+            let ignored: Vec<_> = data
+                .ignored
+                .iter()
+                .map(|it| (it.slug.as_str(), it.change))
+                .collect();
+            assert_eq!(
+                ignored,
+                [("a", LeafChange::Withdrawn), ("evil", LeafChange::Added)]
+            );
+        }
+    }
+}
+
+#[test]
+fn restores_erased_entries_from_snapshot() {
+    let county = County::new();
+    let erase = |slug: &str| Change::Withdraw {
+        slug: slug.parse().unwrap(),
+        reason: "personal-data".to_owned(),
+    };
+    // The attacker erases in two steps. The county's own store keeps snapshots like any other
+    // replica.
+    county.publish(vec![erase("a")]);
+    let own = county.publish(vec![erase("b")]).head().publisher;
+    let path = county.folder.path().join("before.bundle");
+    let reader = store::open_reader(&county.home).unwrap();
+    let snapshot = Some(reader.snapshots(&own).unwrap()[0].1);
+    let charter = charter_file::of_home(&county.home).unwrap();
+    let file = fs::File::create(&path).unwrap();
+    kreisnetz_replica::bundle::write_bundle(&reader, &charter, &[own], snapshot, file).unwrap();
+    drop(reader);
+
+    let request = RecoverRequest {
+        from: Some(path),
+        ..county.request()
+    };
+    county.recover(request).unwrap();
+    assert_eq!(county.held().catalog.unwrap().entries.len(), 2);
+}
+
+#[test]
+fn only_blocked_entries_may_be_absent() {
+    let mut catalog = County::new().held().catalog.unwrap();
+    catalog
+        .entries
+        .remove(&catalog.leaves[0].entry().unwrap().0);
+    let blocking = |blocked| {
+        Selection::new(Some(&catalog), &[], &[], &[], |slug| {
+            slug.as_str() == blocked
+        })
+    };
+    assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
+    assert_eq!(blocking("b").unwrap_err().slug(), ErrorCode::ImportInvalid);
+}
+
+#[test]
+fn rejects_missing_entries_unless_dropped() {
+    let county = County::new();
+    let (path, backup) = (
+        county.folder.path().join("bundle"),
+        county.folder.path().join("backup"),
+    );
+    let (held, identity) = (
+        county.held().catalog.unwrap(),
+        county.held().identity.unwrap(),
+    );
+    let file = fs::File::create(&path).unwrap();
+    let mut writer = kreisnetz_bundle::Writer::begin(file, identity.network()).unwrap();
+    let entries = std::iter::empty::<Result<Vec<u8>, std::io::Error>>();
+    writer
+        .catalog(&identity, &held.head, &held.leaves, entries)
+        .unwrap();
+    writer.finish().unwrap();
+
+    let create = BackupRequest::Create {
+        slug: "uelzen".to_owned(),
+        catalog: fs::File::open(&path).unwrap(),
+        target: backup.clone(),
+        now: moment_of(clock().now()),
+    };
+    crate::backup::perform(&county.loaded(), create).unwrap();
+    let verify = BackupRequest::Verify {
+        file: backup.clone(),
+    };
+    let failure = crate::backup::perform(&county.loaded(), verify).unwrap_err();
+    assert_eq!(failure.slug(), ErrorCode::ProofInvalid);
+
+    let reader = store::open_reader(&county.home).unwrap();
+    let derived = kreisnetz_replica::derived::derive(&reader).unwrap();
+    let charter = charter_file::of_home(&county.home).unwrap();
+    let membership =
+        kreisnetz_replica::derived::MembershipView::founded(identity.publisher(), charter);
+    let bundle = kreisnetz_bundle::Reader::open(fs::File::open(&path).unwrap()).unwrap();
+    let check = kreisnetz_replica::bundle::Importing::new(&reader, (&derived, &membership), None);
+    assert_eq!(check.run(bundle).unwrap().catalogs.refused, 1);
+    drop(reader);
+
+    fs::remove_dir_all(county.home.root()).unwrap();
+    let recover = |from: &PathBuf, drop: &[&str]| {
+        county.recover(RecoverRequest {
+            from: Some(from.clone()),
+            drop: drop.iter().map(ToString::to_string).collect(),
+            offline: true,
+            ..county.request()
+        })
+    };
+    for from in [&path, &backup] {
+        assert_eq!(
+            recover(from, &["a"]).unwrap_err().slug(),
+            ErrorCode::ImportInvalid
+        );
+    }
+    assert_eq!(recover(&path, &["a", "b"]).unwrap().dropped, ["a", "b"]);
+}
+
+#[test]
+fn withheld_entries_come_from_other_peers() {
+    let county = County::new();
+    let mut newest = county.stolen();
+    let b = newest
+        .leaves
+        .iter()
+        .find(|leaf| leaf.slug().as_str() == "b");
+    newest.entries.remove(&b.unwrap().entry().unwrap().0);
+    let mut fetched = Fetched::default();
+    let select = |fetched: &Fetched| {
+        let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
+        selection
+            .map(|it| it.bytes().count())
+            .map_err(|failure| failure.slug())
+    };
+    fetched.add(newest);
+    assert_eq!(select(&fetched), Err(ErrorCode::ImportInvalid));
+    fetched.add(county.held().catalog.unwrap());
+    assert_eq!(select(&fetched), Ok(2));
+    assert_eq!(fetched.catalog.unwrap().head.seq, county.stolen().head.seq);
+}
+
+#[test]
+fn alarm_marks_recalled_slugs() {
+    let county = County::new();
+    county.raise_alarm();
+    let heads = kreisnetz_query::foreign_heads(&store::open_reader(&county.home).unwrap()).unwrap();
+    let (_, lines) =
+        kreisnetz_present::wording::heads::foreign(Language::English, &heads.listed[0], 0);
+    assert_eq!(
+        lines[0],
+        "foreign changes, now published: a (RECALLED), evil"
+    );
+}
+
+#[test]
+fn prefers_network_head_only_without_key() {
+    let county = County::new();
+    let fetched = Fetched {
+        asked: 1,
+        answered: 1,
+        catalog: Some(county.stolen()),
+        ..Fetched::default()
+    };
+    assert_eq!(
+        choose(&county.held(), None, &fetched, false).unwrap().0,
+        CatalogSource::Home
+    );
+    fs::remove_file(county.home.signing_key()).unwrap();
+    assert_eq!(
+        choose(&county.held(), None, &fetched, false).unwrap().0,
+        CatalogSource::Network
+    );
+    let silent = Fetched {
+        asked: 3,
+        ..Fetched::default()
+    };
+    assert_eq!(
+        choose(&county.held(), None, &silent, false)
+            .unwrap_err()
+            .slug(),
+        ErrorCode::Timeout
+    );
+}
+
+#[test]
+fn publishes_empty_catalog_only_on_request() {
+    let county = County::new();
+    fs::remove_dir_all(county.home.root()).unwrap();
+    assert_eq!(
+        county.recover(county.request()).unwrap_err().slug(),
+        ErrorCode::NotFound
+    );
+    assert!(!county.home.root().exists());
+    county
+        .recover(RecoverRequest {
+            offline: true,
+            ..county.request()
+        })
+        .unwrap();
+    assert_eq!(county.loaded().config.node.county, "03360");
+    charter_file::of_home(&county.home).unwrap();
+    county.publish(vec![put("c")]);
+}
+
+#[test]
+fn empty_home_uses_signed_backup_settings() {
+    for is_signed in [true, false] {
+        let county = County::new();
+        let peer = peer_id(&SecretKey::from_seed(&[7; 32]));
+        let bootstrap = format!("[\"/ip4/127.0.0.1/tcp/1/p2p/{peer}\"]");
+        county
+            .loaded()
+            .set("network.bootstrap", &bootstrap, false, false)
+            .unwrap();
+        if !is_signed {
+            fs::remove_file(county.home.signing_key()).unwrap();
+        }
+        let from = Some(county.backup());
+        fs::remove_dir_all(county.home.root()).unwrap();
+        let data = county.recover(RecoverRequest {
+            from,
+            dry_run: true,
+            ..county.request()
+        });
+        assert_eq!(data.unwrap().peers_asked, u64::from(is_signed));
+    }
+}
+
+#[test]
+fn error_explains_private_addresses() {
+    let county = County::new();
+    fs::remove_dir_all(county.home.root()).unwrap();
+    let refusal = |ranges: Option<&str>| {
+        let bootstrap = format!(
+            "/ip4/127.0.0.1/tcp/1024/p2p/{}",
+            peer_id(&SecretKey::from_seed(&[7; 32]))
+        );
+        let mut variables = BTreeMap::from([("KREISNETZ_NETWORK__BOOTSTRAP".into(), bootstrap)]);
+        variables.extend(
+            ranges.map(|ranges| ("KREISNETZ_NETWORK__PRIVATE_RANGES".into(), ranges.into())),
+        );
+        let system = county.folder.path().join("etc");
+        let place = find_home(Some(county.home.root()), &variables, &system);
+        let loaded = load(Sources {
+            place,
+            system,
+            variables,
+        })
+        .unwrap();
+        perform(
+            &loaded,
+            county.request(),
+            &mut Script(Vec::new(), true),
+            clock(),
+        )
+        .unwrap_err()
+        .to_string()
+    };
+    let (without, with) = (refusal(None), refusal(Some("127.0.0.0/8")));
+    assert!(without.contains("network.private_ranges"), "{without}");
+    assert!(with.contains("(1 tried)"), "{with}");
+}
+
+#[test]
+fn moves_a_damaged_store_aside() {
+    let county = County::new();
+    fs::write(county.home.store(), vec![0x5a; 8192]).unwrap();
+    let data = county
+        .recover(RecoverRequest {
+            offline: true,
+            ..county.request()
+        })
+        .unwrap();
+    assert!(
+        county
+            .home
+            .resolve(format!("store.damaged-{}.redb", data.epoch))
+            .exists()
+    );
+    county.publish(vec![put("c")]);
+}
+
+#[test]
+fn refusals_change_nothing() {
+    let (county, other) = (County::new(), County::new());
+    let typed = vec![other.sheet("sheet.txt").key.into()];
+    for (request, code) in [
+        (other.request(), ErrorCode::AlreadyInitialised),
+        (
+            RecoverRequest {
+                sheets: typed,
+                ..county.request()
+            },
+            ErrorCode::SignatureInvalid,
+        ),
+        (
+            RecoverRequest {
+                drop: vec!["typo".into()],
+                ..county.request()
+            },
+            ErrorCode::NotFound,
+        ),
+        (county.request(), ErrorCode::Declined),
+    ] {
+        let refused = perform(
+            &county.loaded(),
+            request,
+            &mut Script(Vec::new(), false),
+            clock(),
+        );
+        assert_eq!(refused.unwrap_err().slug(), code);
+    }
+    county
+        .recover(RecoverRequest {
+            dry_run: true,
+            ..county.request()
+        })
+        .unwrap();
+    assert_eq!(
+        county.publish(vec![put("c")]).head().epoch,
+        kreisnetz_identity::FIRST_EPOCH
+    );
+}
+
+#[test]
+fn threshold_needs_distinct_sheets() {
+    let folder = TempDir::new().unwrap();
+    let county = County {
+        home: Home::new(folder.path().join("home")),
+        folder,
+    };
+    let request = InitRequest {
+        home: county.home.root().to_owned(),
+        county: "uelzen".to_owned(),
+        name: None,
+        partner: None,
+        root_keys: "2/3".parse().unwrap(),
+        contact: "digital@uelzen.example".to_owned(),
+        sheet: Some(county.folder.path().join("sheet.html")),
+        language: Language::German,
+        network: None,
+        proxy: "none".to_owned(),
+        dry_run: false,
+    };
+    init::init(&request, clock(), &mut Unattended).unwrap();
+    let recover = |files: &[&str], typed: &[&str]| {
+        let sheets = files.iter().map(|name| county.sheet(name)).collect();
+        let request = RecoverRequest {
+            sheets,
+            offline: true,
+            ..RecoverRequest::default()
+        };
+        let keys = typed.iter().map(|name| county.sheet(name).key).collect();
+        let done = perform(&county.loaded(), request, &mut Script(keys, true), clock());
+        done.map(drop).map_err(|failure| failure.slug())
+    };
+    assert_eq!(
+        recover(&["sheet-1.html", "sheet-1.html"], &[]),
+        Err(ErrorCode::KeyMissing)
+    );
+    assert_eq!(
+        recover(&["sheet-1.html"], &["sheet-1.html"]),
+        Err(ErrorCode::KeyMissing)
+    );
+    assert_eq!(recover(&["sheet-3.html", "sheet-1.html"], &[]), Ok(()));
+    assert_eq!(recover(&[], &["sheet-2.html", "sheet-3.html"]), Ok(()));
+}
+
+#[test]
+fn drops_tombstone_flood() {
+    let mut catalog = County::new().held().catalog.unwrap();
+    let tombstone = |slug: String, reason: &str| {
+        Leaf::withdrawn(slug.parse().unwrap(), "note".into(), 1, reason.into())
+    };
+    catalog.leaves.push(tombstone("recalled".into(), "recall"));
+    for (reason, remaining) in [("mistake", 3), ("legal", 2)] {
+        catalog
+            .leaves
+            .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
+        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[], |_| false).unwrap();
+        assert_eq!(selection.leaves().len(), remaining);
+    }
+}
+
+#[test]
+fn exact_slug_overrides_a_pattern() {
+    let catalog = County::new().stolen();
+    let selection = Selection::new(
+        Some(&catalog),
+        &[&catalog],
+        &["*".into()],
+        &["b".into()],
+        |_| false,
+    )
+    .unwrap();
+    assert_eq!(selection.dropped(), ["a", "evil"]);
+}

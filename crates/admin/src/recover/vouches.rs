@@ -1,0 +1,40 @@
+//! Determines which vouches a recovery ends and which members lapse as a result.
+
+use std::sync::Arc;
+
+use kreisnetz_api::Publisher;
+use kreisnetz_catalog::Chain;
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_entries::Vouch;
+use kreisnetz_identity::PublisherId;
+
+use super::selection::Selection;
+use kreisnetz_replica::derived::{Derived, MembershipView};
+
+/// Returns the subjects of the ended vouches (as AGS or ID) and the members that lapse.
+///
+/// The second value is `None` if `derived` lacks the catalog of any subject, for example on a new
+/// machine.
+pub(super) fn ended(
+    selection: &Selection<'_>,
+    own: PublisherId,
+    charter: &Chain,
+    derived: Option<&Derived>,
+) -> (Vec<String>, Option<Vec<Publisher>>) {
+    let (before, after) = selection.vouches();
+    let ended: Vec<&Vouch> = before.iter().filter(|it| !after.contains(it)).collect();
+    let name = |vouch: &&Vouch| {
+        (vouch.ags()).map_or_else(|| vouch.publisher().to_string(), |ags| ags.to_string())
+    };
+    let names = ended.iter().map(name).collect();
+    let is_held =
+        |derived: &&Derived| (ended.iter()).all(|vouch| derived.head(&vouch.publisher()).is_some());
+    let lapsing = derived.filter(is_held).map(|derived| {
+        let mut register = derived.register(charter, Policy::default());
+        register.set_vouches(own, before.iter().copied());
+        let view = MembershipView::new(own, Arc::new(charter.clone()), Arc::new(register.clone()));
+        register.set_vouches(own, after.iter().copied());
+        view.publishers(derived, view.admission.lapsed_in(&register.admit()))
+    });
+    (names, lapsing)
+}

@@ -1,0 +1,289 @@
+//! The recovery sheet: a recovery key, instructions, and the public data that `recover` needs on a
+//! fresh machine.
+//!
+//! Parsing is language-independent. The key is the line below the group numbers, and the inception
+//! and charter are delimited as in RFC 7468. The HTML version has the same lines in `<pre>`
+//! elements.
+
+use std::path::Path;
+
+use kreisnetz_api::Moment;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, Language, args, day_of};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
+use kreisnetz_identity::{Identity, RecoveryKey, RecoveryKeyError};
+use zeroize::Zeroizing;
+
+use kreisnetz_home::charter_file::is_founded;
+
+/// Maximum size of a sheet's file.
+pub const SHEET_BYTES_MAX: u64 = 3 * CHAIN_BYTES_MAX as u64;
+const GROUP_NUMBERS: &str = "1     2     3     4     5     6     7     8";
+const IDENTITY: &str = "KREISNETZ IDENTITY";
+const CHARTER: &str = "KREISNETZ CHARTER";
+/// Bytes of public data per line.
+const LINE_BYTES: usize = 36;
+const ENTITIES: [(&str, &str); 3] = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")];
+const STYLE: &str = "@page{size:A4;margin:1.2cm}body{font:9.5pt/1.25 sans-serif;max-width:18.6cm;margin:auto}\
+    h1{font-size:15pt}p{margin:.5em 0}pre{font-size:6.5pt;line-height:1.2;white-space:pre-wrap;overflow-wrap:anywhere}\
+    pre.key{font-size:15pt;font-weight:bold;border:2px solid;padding:.3cm;margin:.3cm 0}\
+    @media print{pre.charter{display:none}}";
+
+/// A sheet for `init` to write or display.
+#[derive(Clone, Copy, Debug)]
+pub struct NewSheet<'a> {
+    pub key: &'a RecoveryKey,
+    /// Number of this sheet, 1-based.
+    pub number: usize,
+    pub identity: &'a Identity,
+    pub charter: &'a Chain,
+    pub(crate) created: Moment,
+    pub language: Language,
+}
+
+impl NewSheet<'_> {
+    /// Renders the part to be copied by hand. It fits on a 24-line terminal.
+    #[must_use]
+    pub fn for_screen(&self) -> Zeroizing<String> {
+        let parts = [self.say("sheet-title"), self.facts()];
+        let note = self.say("sheet-screen");
+        Zeroizing::new(
+            [&parts.join("\n\n"), &*self.key_lines(), &note]
+                .map(String::as_str)
+                .join("\n\n"),
+        )
+    }
+
+    /// Returns the complete sheet: HTML if the path ends in `.html`, else plain text.
+    pub(crate) fn for_file(&self, path: &Path) -> Zeroizing<String> {
+        let (title, facts, key) = (self.say("sheet-title"), self.facts(), self.key_lines());
+        let is_shared = self.identity.root_keys().len() > 1;
+        let notes = [
+            if is_shared {
+                "sheet-purpose-shared"
+            } else {
+                "sheet-purpose"
+            },
+            "sheet-use",
+            if is_founded(self.charter) {
+                "sheet-data"
+            } else {
+                "sheet-no-charter"
+            },
+        ];
+        let notes = notes.map(|note| self.say(note));
+        let notes = notes.join("\n\n");
+        let identity = delimit(IDENTITY, self.identity.bytes());
+        let charter = delimit(CHARTER, &self.charter.encode());
+        let is_html = path
+            .extension()
+            .is_some_and(|end| end.eq_ignore_ascii_case("html"));
+        if !is_html {
+            return Zeroizing::new(
+                [&title, &facts, &*key, &notes, &identity, &charter]
+                    .map(String::as_str)
+                    .join("\n\n"),
+            );
+        }
+        let (language, title) = (self.language.tag(), escape(&title));
+        let before = format!(
+            "<!DOCTYPE html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
+             <title>{title}</title>\n<style>{STYLE}</style>\n<h1>{title}</h1>\n<p>{}</p>\n\
+             <pre class=\"key\">\n",
+            escape(&facts).replace('\n', "<br>\n")
+        );
+        let notes = escape(&notes).replace("\n\n", "</p>\n<p>");
+        // Hide the charter when printing: it can span pages and is available from any member.
+        let after = format!(
+            "\n</pre>\n<p>{notes}</p>\n<pre>\n{identity}</pre>\n\
+             <pre class=\"charter\">\n{charter}</pre>\n</html>\n"
+        );
+        Zeroizing::new([&before, &*key, &after].map(String::as_str).concat())
+    }
+
+    fn say(&self, key: &str) -> String {
+        self.language.text(key, &self.args())
+    }
+
+    fn args(&self) -> Args {
+        let publisher = self.identity.publisher();
+        args![
+            "name" => self.identity.name(),
+            "id" => publisher.to_string(),
+            "digits" => publisher.check_digits().to_string(),
+            "network" => &self.charter.name,
+            "day" => day_of(self.language, self.created),
+            "number" => self.number,
+            "count" => self.identity.root_keys().len(),
+            "needed" => self.identity.threshold(),
+        ]
+    }
+
+    fn facts(&self) -> String {
+        self.say("sheet-facts")
+    }
+
+    fn key_lines(&self) -> Zeroizing<String> {
+        Zeroizing::new(["  ", GROUP_NUMBERS, "\n", &self.key.to_text()].concat())
+    }
+}
+
+/// A parsed sheet, or a key that was typed in.
+#[derive(Debug)]
+pub struct Sheet {
+    pub key: RecoveryKey,
+    pub identity: Option<Identity>,
+    pub charter: Option<Chain>,
+}
+
+impl From<RecoveryKey> for Sheet {
+    fn from(key: RecoveryKey) -> Self {
+        Self {
+            key,
+            identity: None,
+            charter: None,
+        }
+    }
+}
+
+impl Sheet {
+    /// Parses a text or HTML sheet, or a bare key. `file` is only used in error messages.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid`. For a mistyped key, it includes the group number.
+    pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
+        let invalid = |detail: &str| {
+            let failure = Failure::new(ErrorCode::ImportInvalid).with("file", file);
+            failure.detail(detail).hint(detail)
+        };
+        let lines: Vec<&str> = text
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty())
+            .collect();
+        let is_numbers = |line: &&str| line.split_whitespace().eq(GROUP_NUMBERS.split_whitespace());
+        let key = match lines.as_slice() {
+            [only] => Some(only),
+            lines => lines.iter().skip_while(|line| !is_numbers(line)).nth(1),
+        };
+        let key = key.ok_or_else(|| invalid("no_sheet"))?;
+        let key = key
+            .parse()
+            .map_err(|error| mistyped(error).with("file", file))?;
+        let damaged = |why: &dyn std::fmt::Display| invalid("sheet_data").with("why", why);
+        let identity = delimited(&lines, IDENTITY).map(|lines| {
+            let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
+            Identity::verify_in_any_network(&bytes).map_err(|error| damaged(&error))
+        });
+        let charter = delimited(&lines, CHARTER).map(|lines| {
+            let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
+            Chain::parse(&bytes).map_err(|error| damaged(&error))
+        });
+        Ok(Self {
+            key,
+            identity: identity.transpose()?,
+            charter: charter.transpose()?,
+        })
+    }
+}
+
+/// Converts a recovery key parse error into an API error.
+#[must_use]
+pub fn mistyped(error: RecoveryKeyError) -> Failure {
+    let failure = Failure::new(ErrorCode::ImportInvalid).hint("mistyped");
+    match error {
+        RecoveryKeyError::Group(group) => failure.detail("group").with("group", group),
+        RecoveryKeyError::Length(groups) => failure.detail("groups").with("groups", groups),
+    }
+}
+
+fn delimit(label: &str, bytes: &[u8]) -> String {
+    let lines = bytes
+        .chunks(LINE_BYTES)
+        .map(|line| hex::encode(line) + "\n");
+    let lines: String = lines.collect();
+    format!("-----BEGIN {label}-----\n{lines}-----END {label}-----\n")
+}
+
+fn delimited<'a>(lines: &'a [&'a str], label: &str) -> Option<&'a [&'a str]> {
+    let begin = format!("-----BEGIN {label}-----");
+    let rest = &lines[lines.iter().position(|line| *line == begin)? + 1..];
+    rest.split(|line| line.starts_with("-----END")).next()
+}
+
+fn escape(text: &str) -> String {
+    let replace = |text: String, (plain, entity): &(&str, &str)| text.replace(plain, entity);
+    ENTITIES.iter().fold(text.to_owned(), replace)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_identity::{Class, NetworkId};
+
+    use super::*;
+    use kreisnetz_home::system::entropy::Entropy;
+
+    fn with_sheet(language: Language, test: impl FnOnce(NewSheet<'_>)) {
+        let charter = Chain::unfounded(NetworkId::real(), "testnet");
+        let key = RecoveryKey::generate(&mut Entropy::of_seed(b"1", "sheet"));
+        let roots = [&key.root_key()];
+        let identity = Identity::create(
+            charter.network(),
+            Class::Partner,
+            None,
+            "A <b> & C",
+            &roots,
+            1,
+        );
+        test(NewSheet {
+            key: &key,
+            number: 1,
+            identity: &identity.unwrap(),
+            charter: &charter,
+            created: "2026-11-23T13:00:00Z".parse().unwrap(),
+            language,
+        });
+    }
+
+    #[test]
+    fn every_form_round_trips() {
+        for language in Language::ALL {
+            with_sheet(language, |sheet| {
+                for file in ["sheet.txt", "sheet.html"] {
+                    let text = sheet.for_file(Path::new(file));
+                    assert!(text.contains(&sheet.identity.publisher().check_digits().to_string()));
+                    assert_eq!(text.contains("A <b> & C"), file == "sheet.txt", "{}", *text);
+                    let parsed = Sheet::parse(file, &text.replace('\n', "\r\n")).unwrap();
+                    assert_eq!(parsed.key.to_text(), sheet.key.to_text());
+                    assert_eq!(parsed.identity.as_ref(), Some(sheet.identity));
+                    assert_eq!(parsed.charter.unwrap().encode(), sheet.charter.encode());
+                }
+                let screen = sheet.for_screen();
+                assert!(screen.lines().count() < 22, "{}", *screen);
+                for text in [screen, sheet.key.to_text()] {
+                    assert_eq!(
+                        Sheet::parse("-", &text).unwrap().key.to_text(),
+                        sheet.key.to_text()
+                    );
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn reports_typo_without_leaking_key() {
+        with_sheet(Language::English, |sheet| {
+            let key = sheet.key.to_text();
+            let mut typo = key.to_string();
+            typo.replace_range(24..25, if &key[24..25] == "A" { "B" } else { "A" });
+            let text = sheet.for_file(Path::new("sheet.txt")).replace(&*key, &typo);
+            let message = Sheet::parse("sheet.txt", &text).unwrap_err().to_string();
+            assert!(
+                message.contains("group 5") && !message.contains(&key[..5]),
+                "{message}"
+            );
+        });
+    }
+}

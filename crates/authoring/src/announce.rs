@@ -1,0 +1,55 @@
+//! Interface between authoring and the network: announces new heads and tracks their replication.
+
+use kreisnetz_catalog::Head;
+use kreisnetz_identity::{Digest, PublisherId, Verified};
+
+use kreisnetz_replica::storage::Signed;
+
+/// Announces our new heads to the network.
+pub trait Announce: Clone + Send + Sync + 'static {
+    /// Announces a head that has been persisted. Does not block.
+    fn announce(&self, signed: &Signed);
+
+    /// Sends a greeting to every peer, so that delivery of the last announcement does not rely on
+    /// gossip alone.
+    fn urge(&self);
+
+    /// Returns the number of other nodes known to have our latest head. Sends no requests.
+    fn holders(&self) -> usize;
+
+    /// Returns the publishers whose connected nodes are known to have this head or a newer one.
+    fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
+
+    /// Returns the number of other publishers that have the files of one of our assets, identified
+    /// by its manifest digest.
+    fn files_held_by(&self, manifest: &Digest) -> u64;
+
+    /// Whether any peer is connected.
+    fn is_connected(&self) -> impl Future<Output = bool> + Send;
+}
+
+/// No-op implementation for standalone nodes and tests.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NoNetwork;
+
+impl Announce for NoNetwork {
+    fn announce(&self, _signed: &Signed) {}
+
+    fn urge(&self) {}
+
+    fn holders(&self) -> usize {
+        0
+    }
+
+    fn held_by(&self, _head: &Verified<Head>) -> Vec<PublisherId> {
+        Vec::new()
+    }
+
+    fn files_held_by(&self, _manifest: &Digest) -> u64 {
+        0
+    }
+
+    async fn is_connected(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,274 @@
+//! Context for validating drafts during publishing: our catalog, other stored catalogs, the draft's
+//! files and the current date.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use jiff::civil::Date;
+use kreisnetz_entries::draft::{Context, FilesError, Found, RefError};
+use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::{Slug, ThisNode};
+use kreisnetz_identity::{Ags, PublisherId};
+use kreisnetz_store::Reader;
+
+use super::View;
+use super::files::FileLister;
+use kreisnetz_replica::derived::{KnownPublisher, NamingError};
+use kreisnetz_replica::storage::versions_named;
+
+/// Provides the lookups needed to resolve drafts into entries.
+pub(crate) struct DraftContext {
+    view: View,
+    reader: Reader,
+    own: KnownPublisher,
+    today: Date,
+    files: FileLister,
+    predecessors: BTreeSet<Ags>,
+    /// Sequence number of the head that this run will sign.
+    next_seq: u64,
+    /// The publishing node, if its entry is maintained automatically.
+    node: Option<ThisNode>,
+    /// Entries resolved so far in this run.
+    made: RefCell<BTreeMap<Slug, Entry>>,
+}
+
+impl DraftContext {
+    /// Creates the context for one run. `files` is the folder that contains one subfolder per
+    /// asset.
+    pub(crate) fn new(
+        view: View,
+        reader: Reader,
+        own: KnownPublisher,
+        today: Date,
+        files: PathBuf,
+        next_seq: u64,
+    ) -> Self {
+        let predecessors = view.derived.former_keys();
+        Self {
+            view,
+            reader,
+            own,
+            today,
+            files: FileLister::new(files),
+            predecessors,
+            next_seq,
+            node: None,
+            made: RefCell::default(),
+        }
+    }
+
+    /// Fills in the `node` entry from the current state of the publishing node.
+    pub(crate) fn with_node(self, node: Option<ThisNode>) -> Self {
+        Self { node, ..self }
+    }
+
+    /// Registers an entry so that later drafts in this run can refer to it.
+    pub(crate) fn made(&self, entry: Entry) {
+        self.made.borrow_mut().insert(entry.slug().clone(), entry);
+    }
+
+    /// Whether `name`, the part of a reference before the `/`, resolves to our own publisher.
+    pub(crate) fn is_own(&self, name: &str) -> bool {
+        self.resolve(name)
+            .is_ok_and(|(id, _)| id == self.view.own())
+    }
+
+    /// Whether our catalog has a live entry for `slug`.
+    pub(crate) fn is_published(&self, slug: &Slug) -> bool {
+        self.reader
+            .leaf(&self.view.own(), slug)
+            .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_some()))
+    }
+
+    /// Whether our catalog has a tombstone for `slug`.
+    pub(crate) fn is_withdrawn(&self, slug: &Slug) -> bool {
+        self.reader
+            .leaf(&self.view.own(), slug)
+            .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.entry().is_none()))
+    }
+
+    /// Whether our catalog has a permanent tombstone for `slug`.
+    pub(crate) fn is_recalled(&self, slug: &Slug) -> bool {
+        self.reader
+            .leaf(&self.view.own(), slug)
+            .is_ok_and(|leaf| leaf.is_some_and(|leaf| leaf.is_permanent()))
+    }
+
+    fn resolve(&self, name: &str) -> Result<(PublisherId, u64), RefError> {
+        match self.view.membership.resolve(&self.view.derived, name) {
+            Ok((id, known)) => Ok((id, known.head.as_ref().map_or(0, |head| head.seq))),
+            Err(NamingError::Ambiguous { slugs }) => Err(RefError::Ambiguous(slugs)),
+            Err(NamingError::Unknown { .. } | NamingError::NoCatalog { .. }) => {
+                Err(RefError::Publisher)
+            }
+        }
+    }
+
+    /// Looks for `pin` among the older versions that our published entries already refer to. This
+    /// way, the draft of an adoption or evaluation can be republished after the entry it is about
+    /// has changed.
+    fn named_before(
+        &self,
+        publisher: &PublisherId,
+        reference: &Reference,
+        pin: &Pin,
+    ) -> Option<EntryRef> {
+        let subject = (*publisher, reference.slug().clone());
+        let named = versions_named(&self.view.derived, self.view.own(), &subject);
+        let (seq, digest) = named.into_iter().find(|(seq, digest)| {
+            let bytes = self.reader.entry(digest).ok().flatten();
+            let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+            entry.is_some_and(|entry| is_pinned(&entry, *seq, *seq, pin))
+        })?;
+        Some(
+            EntryRef::new(subject.0, subject.1, seq, digest)
+                .with_ags(self.ags_of(publisher))
+                .with_part(reference.part().map(str::to_owned)),
+        )
+    }
+
+    fn ags_of(&self, publisher: &PublisherId) -> Option<Ags> {
+        self.view.derived.publisher(publisher)?.identity.ags()
+    }
+
+    /// Returns a live entry with the `rev` of its leaf.
+    fn live(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
+        let leaf = self
+            .reader
+            .leaf(publisher, slug)
+            .map_err(|_| RefError::Unchecked)?
+            .ok_or(RefError::NotFound)?;
+        let (digest, _) = leaf.entry().ok_or(RefError::Withdrawn)?;
+        let bytes = self
+            .reader
+            .entry(&digest)
+            .map_err(|_| RefError::Unchecked)?
+            .ok_or(RefError::NotFound)?;
+        Entry::parse(&bytes)
+            .map(|entry| (leaf.rev(), entry))
+            .map_err(|_| RefError::NotFound)
+    }
+}
+
+impl Context for DraftContext {
+    fn author(&self) -> Writer {
+        self.own.writer()
+    }
+
+    fn today(&self) -> Date {
+        self.today
+    }
+
+    fn previous(&self, slug: &Slug) -> Option<Entry> {
+        self.live(&self.view.own(), slug)
+            .ok()
+            .map(|(_, entry)| entry)
+    }
+
+    fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {
+        let own = self.view.own();
+        let suggesting = |error| match error {
+            RefError::NotFound | RefError::Publisher => {
+                let typed = reference.to_string();
+                let similar = self.view.suggester(&self.reader).references(&typed);
+                similar.into_iter().next().map_or(error, RefError::Similar)
+            }
+            other => other,
+        };
+        let (publisher, newest) = match reference.publisher() {
+            Some(name) => self.resolve(name).map_err(suggesting)?,
+            None => (own, self.next_seq),
+        };
+        let made = if publisher == own {
+            self.made.borrow().get(reference.slug()).cloned()
+        } else {
+            None
+        };
+        let (seq, newest, entry) = match made {
+            Some(entry) if self.previous(entry.slug()).as_ref() != Some(&entry) => {
+                (self.next_seq, self.next_seq, entry)
+            }
+            _ => match (self.live(&publisher, reference.slug()), reference.pin()) {
+                (Err(RefError::Withdrawn), Some(pin)) => {
+                    return self
+                        .named_before(&publisher, reference, pin)
+                        .ok_or(RefError::Withdrawn);
+                }
+                (found, _) => found
+                    .map(|(rev, entry)| (rev, newest, entry))
+                    .map_err(suggesting)?,
+            },
+        };
+        if !kinds.is_empty() && !kinds.contains(&entry.kind_name()) {
+            return Err(RefError::Kind(entry.kind_name().to_owned()));
+        }
+        if let Some(pin) = reference
+            .pin()
+            .filter(|pin| !is_pinned(&entry, seq, newest, pin))
+        {
+            return self
+                .named_before(&publisher, reference, pin)
+                .ok_or(RefError::Version);
+        }
+        if reference.part().is_some_and(|part| !has_part(&entry, part)) {
+            return Err(RefError::Part);
+        }
+        let part = reference.part().map(str::to_owned);
+        Ok(
+            EntryRef::new(publisher, entry.slug().clone(), seq, entry.digest())
+                .with_ags(self.ags_of(&publisher))
+                .with_part(part),
+        )
+    }
+
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+        self.files.list(slug, path)
+    }
+
+    fn unnamed_files(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
+        self.files.unnamed(slug, named)
+    }
+
+    fn predecessors(&self) -> &BTreeSet<Ags> {
+        &self.predecessors
+    }
+
+    fn this_node(&self) -> Option<&ThisNode> {
+        self.node.as_ref()
+    }
+}
+
+/// Whether `pin` matches the entry's version name, or the sequence number of a head that contains
+/// this revision.
+fn is_pinned(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
+    entry.content_version() == Some(pin.version())
+        || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))
+}
+
+/// Whether `part` exists in the entry. For a strategy, it is the ID of a goal or measure. For an
+/// asset, it is a listed path or a path inside a listed folder.
+fn has_part(entry: &Entry, part: &str) -> bool {
+    if entry.kind() == Some(Kind::Strategy) {
+        let lists = entry
+            .body()
+            .map(|body| [body.items("goals"), body.items("measures")])
+            .unwrap_or_default();
+        return lists
+            .iter()
+            .flat_map(|list| list.iter())
+            .any(|item| item.as_map().and_then(|item| item.text("id")) == Some(part));
+    }
+    let Some(asset) = entry.asset() else {
+        return false;
+    };
+    asset.files().filter_map(|file| file.path()).any(|path| {
+        part == path
+            || part
+                .strip_prefix(path)
+                .is_some_and(|rest| rest.starts_with('/'))
+    })
+}

@@ -1,0 +1,95 @@
+//! `draft`: lists the drafts of the home.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, DraftItem, DraftListData, DraftState, Foreign, ProblemLevel, Source};
+use kreisnetz_entries::draft::{Context, Draft};
+
+use super::folder::{self, DraftFile};
+use super::{DraftsFolder, lint, review};
+use crate::DraftContext;
+use crate::drafts::offline_context;
+use kreisnetz_home::system::clock::moment_of;
+
+/// Lists the drafts and compares each with its published entry.
+///
+/// While a node is running, the store is locked. All valid drafts are then reported as new, and the
+/// caller must ask the node for their actual state.
+///
+/// # Errors
+///
+/// Fails if the drafts cannot be read or the store is damaged.
+pub fn list(place: &DraftsFolder<'_>) -> Result<Answer<DraftListData>, Failure> {
+    let files = folder::read(&place.home(), &place.drafts(), &[])?;
+    let texts: Vec<(&str, &str)> = files
+        .iter()
+        .map(|file| (file.shown.as_str(), file.text.as_str()))
+        .collect();
+    let problems = lint::problems(place, &texts);
+    let items = |context: Option<&DraftContext>| -> Vec<DraftItem> {
+        let items = files.iter().map(|file| {
+            let of_file = |level| {
+                problems
+                    .iter()
+                    .filter(|problem| problem.file == file.shown && problem.level == level)
+                    .count() as u64
+            };
+            item(
+                file,
+                context,
+                of_file(ProblemLevel::Error),
+                of_file(ProblemLevel::Warning),
+            )
+        });
+        items.collect()
+    };
+    let items = match offline_context::ask_bench(place, |context| items(Some(context))) {
+        // Report a damaged store. Listing without the store would show every draft as new.
+        Err(failure) if failure.slug() == ErrorCode::StoreDamaged => return Err(failure),
+        found => found.unwrap_or_else(|_| items(None)),
+    };
+    let data = DraftListData {
+        items,
+        proposals: review::waiting(place)?,
+    };
+    Ok(Answer::new(
+        data,
+        moment_of(place.clock.now()),
+        Source::Store,
+    ))
+}
+
+fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings: u64) -> DraftItem {
+    let draft = Draft::parse(&file.shown, &file.text).ok();
+    let name = file.shown.rsplit('/').next().unwrap_or(&file.shown);
+    let resolved = context
+        .zip(draft.as_ref())
+        .and_then(|(context, draft)| draft.resolve(context).ok());
+    let is_published = context
+        .zip(draft.as_ref())
+        .is_some_and(|(context, draft)| context.previous(draft.slug()).is_some());
+    let is_withdrawn = context
+        .zip(draft.as_ref())
+        .is_some_and(|(context, draft)| context.is_withdrawn(draft.slug()));
+    let title = draft.as_ref().and_then(Draft::title).map(Foreign::from);
+    DraftItem {
+        slug: draft.as_ref().map_or_else(
+            || name.trim_end_matches(".toml").to_owned(),
+            |draft| draft.slug().to_string(),
+        ),
+        kind: draft
+            .as_ref()
+            .and_then(Draft::kind)
+            .map(|kind| kind.name().to_owned()),
+        title,
+        path: file.shown.clone(),
+        state: match resolved {
+            _ if errors > 0 => DraftState::Invalid,
+            Some(resolved) if !resolved.is_changed() => DraftState::Published,
+            _ if is_published => DraftState::Changed,
+            _ if is_withdrawn => DraftState::Withdrawn,
+            _ => DraftState::New,
+        },
+        errors,
+        warnings,
+    }
+}

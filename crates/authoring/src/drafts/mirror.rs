@@ -1,0 +1,353 @@
+//! `draft import --source`: mirrors a public directory of publiccode.yml files as drafts.
+//!
+//! Software is identified by its repository, so names and paths may change between imports. Each
+//! import must contain the complete directory: if software from an earlier import of the same
+//! source is missing, its draft is marked as delisted.
+
+mod candidate;
+mod collection;
+mod drafts;
+mod limited;
+mod stamp;
+#[cfg(test)]
+mod tests;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    Answer, MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData, Problem, Source,
+};
+use kreisnetz_entries::schema::mirror::{KEY, SOURCE_CHARS_MAX};
+use kreisnetz_entries::text;
+
+use self::candidate::{Candidate, refusal};
+use self::collection::Member;
+pub use self::collection::is_collection;
+pub(super) use self::drafts::forget_erased;
+use self::drafts::{Drafts, ERASED, Existing, Generated, read_erased};
+use self::stamp::Stamp;
+pub(crate) use self::stamp::is_same_source;
+use super::offline_context::Offline;
+use super::{DraftsFolder, update};
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::Repository;
+
+/// Age in days at which an unchanged draft is re-dated, so that its entry does not look stale.
+/// Re-dating on every import would resend the entire mirror to every node.
+const REDATE_AFTER_DAYS: i32 = 90;
+
+/// Parameters of a mirror import.
+#[derive(Clone, Copy, Debug)]
+pub struct MirrorImport<'a> {
+    /// A folder, or a tar, tar.gz or zip archive.
+    pub path: &'a Path,
+    /// Name or URL of the directory, 1 to 100 characters.
+    pub source: &'a str,
+    /// Current state of our catalog.
+    pub published: &'a MirrorsData,
+    /// Only report the changes, without writing them.
+    pub dry_run: bool,
+}
+
+/// Creates, updates and delists the drafts of a source. Rejected files are listed in the response.
+///
+/// # Errors
+///
+/// `usage` if the source name is invalid; `too_large`; `import_invalid` if the collection is
+/// damaged or has no usable file; `draft_invalid` if a mirrored draft is no longer valid TOML.
+/// Nothing is written in these cases.
+pub fn import(
+    place: &DraftsFolder<'_>,
+    request: &MirrorImport<'_>,
+) -> Result<Answer<MirrorImportData>, Failure> {
+    let source = text::clean_line(request.source).text;
+    if !(1..=SOURCE_CHARS_MAX).contains(&source.chars().count()) {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("mirror_source")
+            .with("limit", SOURCE_CHARS_MAX));
+    }
+    let stamp = Stamp {
+        source,
+        as_of: place.clock.today(),
+        delisted: false,
+    };
+    let members = collection::read(request.path)?;
+    let mut drafts = Drafts::read(place.drafts(), request.published)?;
+    let (candidates, mut refused) = candidates(&members, &stamp, &Offline::of(place));
+    if candidates.is_empty() {
+        return Err(Failure::new(ErrorCode::ImportInvalid)
+            .detail("collection_empty")
+            .with("file", request.path.display())
+            .with_problems(refused));
+    }
+    let mut still_listed = still_listed(&members, &refused, &drafts);
+    still_listed.extend(candidates.iter().map(|candidate| candidate.repository));
+
+    let (mut items, erased) = (Vec::new(), read_erased(&place.drafts())?);
+    for candidate in without_duplicates(candidates, &drafts, &mut refused) {
+        if let Some(slug) = erased.get(&candidate.repository.digest().to_string()) {
+            let args = [("slug", slug.as_str()), ("list", ERASED)];
+            refused.push(refusal(&candidate.file, "mirror_erased", &args));
+            continue;
+        }
+        match drafts.existing.remove(&candidate.repository) {
+            Some(other) if !other.stamp.delisted && !other.stamp.has_source_of(&stamp) => {
+                let args = [
+                    ("source", other.stamp.source.as_str()),
+                    ("slug", &other.slug),
+                ];
+                refused.push(refusal(&candidate.file, "mirror_other_source", &args));
+            }
+            existing => items.push(take(&mut drafts, candidate, existing, &stamp)?),
+        }
+    }
+    for (repository, existing) in std::mem::take(&mut drafts.existing) {
+        if existing.stamp.delisted || !existing.stamp.has_source_of(&stamp) {
+            continue;
+        }
+        let mut item = MirrorItem {
+            slug: existing.slug,
+            ..MirrorItem::default()
+        };
+        if !still_listed.contains(&repository) {
+            item.outcome = MirrorOutcome::Delisted;
+            let delisted = Stamp {
+                delisted: true,
+                ..stamp.clone()
+            };
+            let was_published = request.published.taken.contains(&item.slug);
+            drafts.changes.insert(
+                item.slug.clone(),
+                was_published.then(|| delisted.on(existing.draft)),
+            );
+        }
+        items.push(item);
+    }
+    if !request.dry_run {
+        drafts.write()?;
+    }
+
+    for item in &mut items {
+        let published = request.published.mirrors.get(&item.slug);
+        item.superseded_by = published.and_then(|mirror| mirror.superseded_by.clone());
+    }
+    items.sort_by(|a, b| a.slug.cmp(&b.slug));
+    refused.sort_by(|a, b| a.file.cmp(&b.file));
+    let data = MirrorImportData {
+        dry_run: request.dry_run,
+        source: stamp.source,
+        files: members.len() as u64,
+        items,
+        refused,
+    };
+    Ok(Answer::new(
+        data,
+        moment_of(place.clock.now()),
+        Source::Files,
+    ))
+}
+
+/// Deletes the drafts of a source after its entries have been withdrawn.
+///
+/// `before` is the state of our catalog before that withdrawal. If an entry is already withdrawn in
+/// `before`, its draft is kept, so that a later import does not revive the entry.
+///
+/// # Errors
+///
+/// Fails if the drafts cannot be read or written.
+pub fn delete_drafts(
+    place: &DraftsFolder<'_>,
+    source: &str,
+    before: &MirrorsData,
+) -> Result<(), Failure> {
+    let mut drafts = Drafts::read(place.drafts(), before)?;
+    for Existing { slug, stamp, .. } in std::mem::take(&mut drafts.existing).into_values() {
+        let was_withdrawn = before.taken.contains(&slug) && !before.mirrors.contains_key(&slug);
+        if is_same_source(&stamp.source, source) && !was_withdrawn {
+            drafts.generated.remove(&slug);
+            drafts.changes.insert(slug, None);
+        }
+    }
+    drafts.write()
+}
+
+fn candidates(
+    members: &[Member],
+    stamp: &Stamp,
+    context: &Offline,
+) -> (Vec<Candidate>, Vec<Problem>) {
+    let (mut candidates, mut refused) = (Vec::new(), Vec::new());
+    for member in members {
+        match Candidate::of(member, stamp, context) {
+            Ok(candidate) => candidates.push(candidate),
+            Err(problem) => refused.push(*problem),
+        }
+    }
+    (candidates, refused)
+}
+
+/// Keeps one file per repository. Forks copy the original's `url` and can claim any release date,
+/// so the choice is based only on [`Evidence`]. If files with different content have equally strong
+/// evidence, all are rejected.
+fn without_duplicates(
+    candidates: Vec<Candidate>,
+    drafts: &Drafts,
+    refused: &mut Vec<Problem>,
+) -> Vec<Candidate> {
+    let mut groups: BTreeMap<Repository, Vec<Candidate>> = BTreeMap::new();
+    for candidate in candidates {
+        groups
+            .entry(candidate.repository)
+            .or_default()
+            .push(candidate);
+    }
+    let unusable: BTreeSet<String> = refused.iter().map(|problem| problem.file.clone()).collect();
+    let mut refuse = |candidate: &Candidate, slug, other: &str| {
+        refused.push(refusal(&candidate.file, slug, &[("other", other)]));
+    };
+    let mut chosen = Vec::new();
+    for (repository, mut group) in groups {
+        let previous = drafts
+            .existing
+            .get(&repository)
+            .and_then(|existing| drafts.generated.get(&existing.slug));
+        let evidence = |candidate: &Candidate| Evidence::of(candidate, previous);
+        group
+            .sort_by_cached_key(|candidate| (Reverse(evidence(candidate)), candidate.file.clone()));
+        let best = group.remove(0);
+        let (strongest, text) = (evidence(&best), best.draft.to_string());
+        let rival = group
+            .iter()
+            .find(|other| evidence(other) == strongest && other.draft.to_string() != text);
+        // A fork must not replace the original while the original's file is invalid.
+        let broken = previous.filter(|previous| {
+            unusable.contains(&previous.file) && !strongest.path_names_repository
+        });
+        let other = broken
+            .map(|previous| &previous.file)
+            .or(rival.map(|rival| &rival.file));
+        let reason = other.map_or("mirror_duplicate", |_| "mirror_ambiguous");
+        for duplicate in &group {
+            refuse(duplicate, reason, &best.file);
+        }
+        match other {
+            Some(other) => refuse(&best, reason, other),
+            None => chosen.push(best),
+        }
+    }
+    chosen.sort_by(|a, b| a.file.cmp(&b.file));
+    chosen
+}
+
+/// Indications that a file is the original rather than a fork's copy, strongest first.
+#[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
+struct Evidence {
+    path_names_repository: bool,
+    same_path_as_before: bool,
+    same_text_as_before: bool,
+}
+
+impl Evidence {
+    fn of(candidate: &Candidate, previous: Option<&Generated>) -> Self {
+        let words = |path: &str| format!("-{}-", text::slug_of(path));
+        let repository = candidate.url.splitn(4, '/').nth(3).unwrap_or_default();
+        let repository = repository.trim_end_matches('/').trim_end_matches(".git");
+        Self {
+            path_names_repository: words(&candidate.file).contains(&words(repository)),
+            same_path_as_before: previous.is_some_and(|previous| previous.file == candidate.file),
+            same_text_as_before: previous
+                .is_some_and(|previous| previous.text == candidate.draft.to_string()),
+        }
+    }
+}
+
+/// Returns the repositories that rejected files belong to. They still count as listed, so that an
+/// upstream typo does not delist an entry. A file is matched to its repository by its `url` line or
+/// its path.
+fn still_listed(members: &[Member], refused: &[Problem], drafts: &Drafts) -> BTreeSet<Repository> {
+    let files: BTreeSet<&String> = refused.iter().map(|problem| &problem.file).collect();
+    let by_url = members
+        .iter()
+        .filter(|member| files.contains(&member.path))
+        .filter_map(|member| {
+            let text = String::from_utf8_lossy(&member.bytes);
+            let url = text.lines().find_map(|line| line.strip_prefix("url:"))?;
+            Repository::at(url.split_whitespace().next()?.trim_matches(['"', '\'']))
+        });
+    let by_path = drafts.existing.iter().filter_map(|(repository, existing)| {
+        let generated = drafts.generated.get(&existing.slug)?;
+        files.contains(&generated.file).then_some(*repository)
+    });
+    by_url.chain(by_path).collect()
+}
+
+/// Creates or updates the draft of a candidate.
+fn take(
+    drafts: &mut Drafts,
+    candidate: Candidate,
+    existing: Option<Existing>,
+    stamp: &Stamp,
+) -> Result<MirrorItem, Failure> {
+    let text = candidate.draft.to_string();
+    let mut item = match existing {
+        Some(existing) => renew(drafts, existing, &text, stamp)?,
+        None => {
+            let slug = drafts.reserve_slug(&candidate);
+            drafts
+                .changes
+                .insert(slug.clone(), Some(stamp.on(candidate.draft)));
+            MirrorItem {
+                slug,
+                outcome: MirrorOutcome::New,
+                ..MirrorItem::default()
+            }
+        }
+    };
+    item.file = Some(candidate.file.as_str().into());
+    item.left_out = candidate.left_out;
+    drafts.generated.insert(
+        item.slug.clone(),
+        Generated {
+            file: candidate.file,
+            text,
+        },
+    );
+    Ok(item)
+}
+
+fn renew(
+    drafts: &mut Drafts,
+    mut existing: Existing,
+    now: &str,
+    stamp: &Stamp,
+) -> Result<MirrorItem, Failure> {
+    existing.draft.remove(KEY);
+    let (slug, draft) = (existing.slug, existing.draft.to_string());
+    let before = drafts
+        .generated
+        .get(&slug)
+        .map_or(&draft, |generated| &generated.text);
+    let merged = update::merge(&slug, &draft, before, now)?;
+    let outcome = if existing.stamp.delisted {
+        MirrorOutcome::New
+    } else if merged.changes.is_empty() {
+        MirrorOutcome::Unchanged
+    } else {
+        MirrorOutcome::Changed
+    };
+    let age = (stamp.as_of - existing.stamp.as_of).get_days();
+    if outcome != MirrorOutcome::Unchanged || !(0..REDATE_AFTER_DAYS).contains(&age) {
+        let draft = merged.text.parse().map_err(Failure::internal)?;
+        drafts.changes.insert(slug.clone(), Some(stamp.on(draft)));
+    }
+    Ok(MirrorItem {
+        slug,
+        outcome,
+        changes: merged.changes,
+        kept: merged.kept,
+        ..MirrorItem::default()
+    })
+}

@@ -1,0 +1,264 @@
+//! Reads the YAML files of a folder, or of a tar, tar.gz or zip archive, into memory.
+//!
+//! Nothing is extracted to disk and symlinks are not followed, so paths serve only as labels.
+//! Reading is all-or-nothing, because missing files count as delisted.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, BufReader, ErrorKind, Read};
+use std::path::{Path, PathBuf};
+
+use flate2::read::MultiGzDecoder;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::ENTRIES_MAX;
+use kreisnetz_interop::publiccode::BYTES_MAX;
+
+use super::limited::{Allowance, Limited};
+use kreisnetz_home::{io_failure, open_file, read_beginning};
+
+const MIB: u64 = 1024 * 1024;
+/// Maximum size of an archive file.
+const PACKED_MAX: u64 = 128 * MIB;
+/// Maximum number of bytes read from an archive, including skipped files.
+const UNPACKED_MAX: u64 = 1024 * MIB;
+/// Maximum total size of all YAML files and their paths.
+const KEPT_MAX: u64 = 128 * MIB;
+/// Maximum number of files and folders of any type.
+const MEMBERS_MAX: usize = 1_000_000;
+/// Maximum header size per tar member. The `tar` crate buffers headers in memory.
+const TAR_HEADERS_MAX: u64 = 64 * 1024;
+/// Maximum size of a zip central directory, which is also buffered in memory.
+const ZIP_DIRECTORY_MAX: u64 = 16 * MIB;
+const TAR_BLOCK: u64 = 512;
+
+/// A file presumed to be a publiccode.yml.
+pub(super) struct Member {
+    /// Path within the collection.
+    pub(super) path: String,
+    /// Contents. Oversized files are truncated to one byte over the limit.
+    pub(super) bytes: Vec<u8>,
+}
+
+enum Format {
+    Tar,
+    TarGz,
+    Zip,
+}
+
+impl Format {
+    /// Detects the format from magic bytes, since a download may have any name.
+    fn of(path: &Path) -> io::Result<Option<Self>> {
+        Ok(match read_beginning(path, TAR_BLOCK)?.as_slice() {
+            [0x1f, 0x8b, ..] => Some(Self::TarGz),
+            [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Some(Self::Zip),
+            block if block.contains(&0) && block.get(257..262) == Some(b"ustar") => Some(Self::Tar),
+            _ => None,
+        })
+    }
+}
+
+/// Whether `path` is a folder or a supported archive.
+#[must_use]
+pub fn is_collection(path: &Path) -> bool {
+    path.is_dir() || path.is_file() && matches!(Format::of(path), Ok(Some(_)))
+}
+
+/// Returns the files of a collection, sorted by path. Fails if there are none or more than
+/// [`ENTRIES_MAX`].
+pub(super) fn read(path: &Path) -> Result<Vec<Member>, Failure> {
+    let mut collection = Collection::default();
+    if path.is_dir() {
+        collection.folder(path)?;
+    } else {
+        collection.archive(path)?;
+    }
+    let members = collection.finish();
+    match members.len() {
+        0 => Err(invalid(path).detail("collection_empty")),
+        1..=ENTRIES_MAX => Ok(members),
+        _ => Err(too_large(path)),
+    }
+}
+
+#[derive(Default)]
+struct Collection {
+    members: Vec<Member>,
+    seen: usize,
+    kept: u64,
+}
+
+impl Collection {
+    fn folder(&mut self, root: &Path) -> Result<(), Failure> {
+        let failed = |path: &Path, error: io::Error| match error.kind() {
+            ErrorKind::FileTooLarge => too_large(root),
+            _ => io_failure(path, &error),
+        };
+        let mut waiting = vec![root.to_owned()];
+        while let Some(folder) = waiting.pop() {
+            for entry in fs::read_dir(&folder).map_err(|error| failed(&folder, error))? {
+                let entry = entry.map_err(|error| failed(&folder, error))?;
+                waiting.extend(
+                    self.visit(root, &entry)
+                        .map_err(|error| failed(&entry.path(), error))?,
+                );
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads `entry` if it is a YAML file, or returns its path if it is a folder to descend into.
+    fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
+        self.count()?;
+        let (kind, path) = (entry.file_type()?, entry.path());
+        let name = path.strip_prefix(root).unwrap_or(&path).to_string_lossy();
+        if kind.is_file() && is_wanted(&name) {
+            self.keep(&name, open_file(&path)?)?;
+        }
+        Ok((kind.is_dir() && !is_hidden(&name)).then_some(path))
+    }
+
+    fn archive(&mut self, path: &Path) -> Result<(), Failure> {
+        let failed = |error| io_failure(path, &error);
+        let Some(format) = Format::of(path).map_err(failed)? else {
+            return Err(invalid(path).detail("collection_format"));
+        };
+        let file = open_file(path).map_err(failed)?;
+        if file.metadata().map_err(failed)?.len() > PACKED_MAX {
+            return Err(too_large(path));
+        }
+        let allowance = Allowance::default();
+        let read = match format {
+            Format::Tar => self.tar(BufReader::new(file), &allowance),
+            Format::TarGz => self.tar(MultiGzDecoder::new(file), &allowance),
+            Format::Zip => self.zip(file, &allowance),
+        };
+        read.map_err(|error| {
+            if allowance.is_spent() || error.kind() == ErrorKind::FileTooLarge {
+                too_large(path)
+            } else {
+                invalid(path)
+                    .detail("collection_damaged")
+                    .with("why", error)
+            }
+        })
+    }
+
+    fn tar(&mut self, bytes: impl Read, allowance: &Allowance) -> io::Result<()> {
+        allowance.grant(TAR_HEADERS_MAX, UNPACKED_MAX);
+        let mut archive = tar::Archive::new(Limited(bytes, allowance));
+        for entry in archive.entries()? {
+            let entry = entry?;
+            self.count()?;
+            let kind = entry.header().entry_type();
+            // The size of a sparse file differs from the space it occupies in the archive.
+            let size = if kind.is_gnu_sparse() {
+                0
+            } else {
+                entry.size()
+            };
+            if size > UNPACKED_MAX {
+                return Err(ErrorKind::FileTooLarge.into());
+            }
+            allowance.grant(size.saturating_add(TAR_HEADERS_MAX), UNPACKED_MAX);
+            let name = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
+            if kind.is_file() && is_wanted(&name) {
+                self.keep(&name, entry)?;
+            }
+        }
+        // Read to the end to detect truncation: tar ends with a second empty block, followed by the
+        // gzip checksum.
+        allowance.grant(UNPACKED_MAX, UNPACKED_MAX);
+        if io::copy(&mut archive.into_inner(), &mut io::sink())? < TAR_BLOCK {
+            return Err(ErrorKind::UnexpectedEof.into());
+        }
+        Ok(())
+    }
+
+    fn zip(&mut self, file: File, allowance: &Allowance) -> io::Result<()> {
+        allowance.grant(ZIP_DIRECTORY_MAX, UNPACKED_MAX);
+        let mut archive = zip::ZipArchive::new(Limited(BufReader::new(file), allowance))?;
+        // Reading more than the archive's size is only possible if members overlap.
+        allowance.grant(PACKED_MAX, UNPACKED_MAX);
+        for index in 0..archive.len() {
+            self.count()?;
+            let name = archive.name_for_index(index).transpose()?;
+            let name = name.unwrap_or_default().replace('\\', "/");
+            if is_wanted(&name) {
+                let entry = archive.by_index(index)?;
+                if entry.is_file() {
+                    self.keep(&name, entry)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn count(&mut self) -> io::Result<()> {
+        self.seen += 1;
+        if self.seen > MEMBERS_MAX {
+            return Err(ErrorKind::FileTooLarge.into());
+        }
+        Ok(())
+    }
+
+    fn keep(&mut self, path: &str, content: impl Read) -> io::Result<()> {
+        let mut bytes = Vec::new();
+        content.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+        bytes.shrink_to_fit();
+        self.kept += (path.len() + bytes.len()) as u64;
+        if self.kept > KEPT_MAX {
+            return Err(ErrorKind::FileTooLarge.into());
+        }
+        let path = path.trim_start_matches("./").to_owned();
+        self.members.push(Member { path, bytes });
+        Ok(())
+    }
+
+    /// Filters and sorts the files. A folder with a `publiccode.yml` is treated as a checkout.
+    /// Other YAML files in a checkout are kept only if they contain `publiccodeYmlVersion`.
+    fn finish(mut self) -> Vec<Member> {
+        let checkout_of = |member: &Member| {
+            let folder = member.path.rsplit_once('.')?.0.strip_suffix("publiccode")?;
+            (folder.is_empty() || folder.ends_with('/')).then(|| folder.to_owned())
+        };
+        let checkouts: BTreeSet<String> = self.members.iter().filter_map(checkout_of).collect();
+        self.members.retain(|member| {
+            let mut folders = member
+                .path
+                .match_indices('/')
+                .map(|(at, _)| &member.path[..=at])
+                .chain([""]);
+            checkout_of(member).is_some()
+                || !folders.any(|folder| checkouts.contains(folder))
+                || String::from_utf8_lossy(&member.bytes).contains("publiccodeYmlVersion")
+        });
+        self.members.sort_by(|a, b| a.path.cmp(&b.path));
+        self.members
+    }
+}
+
+fn is_wanted(path: &str) -> bool {
+    let ending = path
+        .rsplit_once('.')
+        .map(|(_, ending)| ending.to_lowercase());
+    matches!(ending.as_deref(), Some("yml" | "yaml")) && !is_hidden(path)
+}
+
+fn is_hidden(path: &str) -> bool {
+    path.split('/')
+        .any(|part| part.starts_with('.') && !matches!(part, "." | ".."))
+}
+
+fn invalid(path: &Path) -> Failure {
+    Failure::new(ErrorCode::ImportInvalid).with("file", path.display())
+}
+
+fn too_large(path: &Path) -> Failure {
+    Failure::new(ErrorCode::TooLarge)
+        .detail("collection")
+        .with("file", path.display())
+        .with("files", ENTRIES_MAX)
+        .with("packed", PACKED_MAX / MIB)
+        .with("unpacked", UNPACKED_MAX / MIB)
+        .with("yaml", KEPT_MAX / MIB)
+}

@@ -1,0 +1,443 @@
+//! Records the last published state of each draft in `published.sha256`, a checksum list compatible
+//! with `sha256sum -c`.
+//!
+//! `adopt` and `withdraw` change entries without touching their drafts, and another copy of the
+//! home may also have published. The node therefore needs to know which drafts have been edited,
+//! and which version of its entry each draft is based on. The file is stored in the drafts folder
+//! so that backups and version control include it.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{Change, DraftText, Problem, ProblemLevel, PublishData};
+use kreisnetz_identity::Digest;
+
+use super::folder::{all_of, text};
+use crate::skipped_drafts::BEHIND;
+
+/// File name of the checksum list in the drafts folder.
+const NAME: &str = "published.sha256";
+/// Maximum size of the checksum list. Sufficient for 10,000 drafts at one line each.
+const BYTES_MAX: u64 = 2 * 1024 * 1024;
+
+/// Prefix of lines with an entry's digest and slug. `sha256sum` treats them as comments.
+const ENTRY: &str = "# entry ";
+/// Placeholder digest used while a publication is in progress.
+const UNKNOWN: &str = "?";
+
+/// Reads all drafts in `folder` with their recorded state, sorted by slug. A missing folder counts
+/// as empty.
+///
+/// # Errors
+///
+/// Fails if a draft cannot be read.
+pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure> {
+    let full = home.join(folder);
+    let published = Published::of(&full);
+    let mut drafts = Vec::new();
+    for path in all_of(&full)? {
+        let Some(slug) = path.file_stem().and_then(|stem| stem.to_str()) else {
+            continue;
+        };
+        let shown = path
+            .strip_prefix(home)
+            .unwrap_or(&path)
+            .display()
+            .to_string();
+        let draft = DraftText {
+            slug: slug.to_owned(),
+            path: shown,
+            text: text(&path)?,
+            published: false,
+            entry: None,
+        };
+        drafts.push(DraftText {
+            published: published.has(&draft),
+            entry: published.entry(&draft),
+            ..draft
+        });
+    }
+    drafts.sort_by(|one, other| one.slug.cmp(&other.slug));
+    Ok(drafts)
+}
+
+/// Hex-encoded SHA-256 digests of the published drafts and their entries.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Published {
+    /// SHA-256 of each draft, by file name.
+    drafts: BTreeMap<String, String>,
+    /// Digest of each draft's entry, by slug.
+    entries: BTreeMap<String, String>,
+}
+
+impl Published {
+    /// Reads the checksum list from `folder`. An unreadable list is treated as empty, so every
+    /// draft counts as edited.
+    #[must_use]
+    pub fn of(folder: &Path) -> Self {
+        let Ok(text) = kreisnetz_home::read_text(&folder.join(NAME), BYTES_MAX) else {
+            return Self::default();
+        };
+        let rows = |line: &str| {
+            line.split_once("  ")
+                .map(|(digest, name)| (name.to_owned(), digest.to_owned()))
+        };
+        let (entries, drafts): (Vec<&str>, Vec<&str>) =
+            text.lines().partition(|line| line.starts_with(ENTRY));
+        Self {
+            drafts: drafts.into_iter().filter_map(rows).collect(),
+            entries: entries
+                .into_iter()
+                .filter_map(|line| rows(line.strip_prefix(ENTRY)?))
+                .collect(),
+        }
+    }
+
+    /// Returns the value of [`DraftText::entry`].
+    fn entry(&self, draft: &DraftText) -> Option<String> {
+        match self.entries.get(&draft.slug) {
+            Some(digest) => (digest != UNKNOWN).then(|| digest.clone()),
+            None => (!self.drafts.contains_key(&file_name(draft))).then(String::new),
+        }
+    }
+
+    /// Whether the draft is unchanged since it was last published.
+    fn has(&self, draft: &DraftText) -> bool {
+        self.drafts
+            .get(&file_name(draft))
+            .is_some_and(|digest| *digest == digest_of(draft))
+    }
+
+    /// Whether the draft file for `slug` is unchanged since it was published. Returns `false` if it
+    /// is unreadable.
+    #[must_use]
+    pub fn is_unedited(&self, folder: &Path, slug: &str) -> bool {
+        let name = format!("{slug}.toml");
+        text(&folder.join(&name)).is_ok_and(|text| {
+            self.drafts.get(&name) == Some(&Digest::of(text.as_bytes()).to_string())
+        })
+    }
+
+    /// Records a publication of the drafts in `named`, or of all drafts if `named` is empty.
+    ///
+    /// `published` is `None` if no response arrived, in which case the affected entry digests
+    /// become unknown. Records of deleted drafts are removed, and those of skipped drafts are left
+    /// unchanged.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the list cannot be written.
+    pub fn note(
+        mut self,
+        folder: &Path,
+        drafts: &[DraftText],
+        named: &[String],
+        published: Option<&PublishData>,
+    ) -> Result<(), Failure> {
+        self.drafts
+            .retain(|name, _| drafts.iter().any(|draft| file_name(draft) == *name));
+        self.entries
+            .retain(|slug, _| drafts.iter().any(|draft| draft.slug == *slug));
+        let is_left_out = |draft: &DraftText| {
+            let leaves_out = |said: &Problem| {
+                said.file == draft.path
+                    && (said.slug == BEHIND || said.level == ProblemLevel::Error)
+            };
+            published.is_some_and(|data| data.problems.iter().any(leaves_out))
+        };
+        for draft in drafts.iter().filter(|draft| {
+            (named.is_empty() || named.contains(&draft.slug)) && !is_left_out(draft)
+        }) {
+            let is_unedited = named.is_empty() && self.has(draft);
+            self.drafts.insert(file_name(draft), digest_of(draft));
+            let is_of = |change: &&Change| change.reference.rsplit('/').next() == Some(&draft.slug);
+            match published.map(|data| {
+                data.changes
+                    .iter()
+                    .find(is_of)
+                    .and_then(|change| change.digest.clone())
+            }) {
+                Some(Some(digest)) => drop(self.entries.insert(draft.slug.clone(), digest)),
+                Some(None) => {}
+                None if is_unedited => {}
+                None => drop(self.entries.remove(&draft.slug)),
+            }
+        }
+        if self == Self::of(folder) {
+            Ok(())
+        } else {
+            self.write(folder)
+        }
+    }
+
+    /// Marks the entry digests of the drafts in `named` as unknown. If `named` is empty, does so
+    /// for all edited drafts.
+    ///
+    /// Unedited drafts keep their digest, so that they can be detected as stale after a snapshot is
+    /// restored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the checksum list cannot be written.
+    pub fn forget_entries(
+        &self,
+        folder: &Path,
+        drafts: &[DraftText],
+        named: &[String],
+    ) -> Result<(), Failure> {
+        let mut unknown = self.clone();
+        for draft in drafts {
+            if named.contains(&draft.slug) || (named.is_empty() && !self.has(draft)) {
+                unknown.entries.insert(draft.slug.clone(), UNKNOWN.into());
+            }
+        }
+        if unknown == *self {
+            Ok(())
+        } else {
+            unknown.write(folder)
+        }
+    }
+
+    /// Records a draft that was generated from the published entry with digest `entry`.
+    pub fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
+        self.drafts.insert(
+            format!("{slug}.toml"),
+            Digest::of(text.as_bytes()).to_string(),
+        );
+        self.entries.insert(slug.to_owned(), entry.to_string());
+    }
+
+    /// Returns the slugs of all published drafts.
+    pub fn slugs(&self) -> impl Iterator<Item = &str> {
+        self.drafts
+            .keys()
+            .filter_map(|name| name.strip_suffix(".toml"))
+    }
+
+    /// Removes a draft's record and returns whether it existed.
+    pub fn remove(&mut self, slug: &str) -> bool {
+        let draft = self.drafts.remove(&format!("{slug}.toml"));
+        self.entries.remove(slug).or(draft).is_some()
+    }
+
+    /// Writes the checksum list. Does nothing if the drafts folder does not exist.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written.
+    pub fn write(&self, folder: &Path) -> Result<(), Failure> {
+        if !folder.is_dir() {
+            return Ok(());
+        }
+        let drafts = self
+            .drafts
+            .iter()
+            .map(|(name, digest)| format!("{digest}  {name}\n"));
+        let entries = self
+            .entries
+            .iter()
+            .map(|(slug, digest)| format!("{ENTRY}{digest}  {slug}\n"));
+        kreisnetz_home::replace(
+            &folder.join(NAME),
+            0o640,
+            drafts.chain(entries).collect::<String>().as_bytes(),
+        )
+    }
+}
+
+fn file_name(draft: &DraftText) -> String {
+    format!("{}.toml", draft.slug)
+}
+
+fn digest_of(draft: &DraftText) -> String {
+    Digest::of(draft.text.as_bytes()).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use kreisnetz_api::Operation;
+
+    fn draft(slug: &str, text: &str) -> DraftText {
+        DraftText {
+            path: format!("drafts/{slug}.toml"),
+            slug: slug.to_owned(),
+            text: text.to_owned(),
+            published: false,
+            entry: None,
+        }
+    }
+
+    fn answer(changes: Vec<Change>) -> PublishData {
+        let data = serde_json::json!({
+            "dry_run": false, "publisher": { "id": "7f", "ags": "03360", "slug": "uelzen", "name": "Uelzen", "land": "03", "kind": "county", "admission": "self" },
+            "epoch": 1, "seq_before": 1, "seq_after": 2, "head": null, "root": "", "count": 1, "changes": [], "problems": [],
+            "held_by": [], "shown": "", "undo": null
+        });
+        PublishData {
+            changes,
+            ..serde_json::from_value(data).unwrap()
+        }
+    }
+
+    #[test]
+    fn entry_digest_unknown_during_publish() {
+        let folder = tempfile::tempdir().unwrap();
+        let (kuubu, bus) = (
+            draft("kuubu", "kind = \"asset\"\n"),
+            draft("buergerbus", "kind = \"service\"\n"),
+        );
+        let entries = [("kuubu", "1f"), ("buergerbus", "2e")]
+            .map(|(slug, digest)| (slug.to_owned(), digest.to_owned()));
+        let published = Published {
+            drafts: BTreeMap::new(),
+            entries: BTreeMap::from(entries),
+        };
+        published.write(folder.path()).unwrap();
+        let drafts = [kuubu.clone(), bus.clone()];
+        published
+            .forget_entries(folder.path(), &drafts, &["kuubu".to_owned()])
+            .unwrap();
+        let known = || [&kuubu, &bus].map(|draft| Published::of(folder.path()).entry(draft));
+        assert_eq!(known(), [None, Some("2e".to_owned())]);
+        published
+            .forget_entries(folder.path(), &drafts, &[])
+            .unwrap();
+        assert_eq!(known(), [None, None]);
+
+        let left_out = PublishData {
+            problems: vec![Problem::new(
+                ProblemLevel::Warning,
+                &kuubu.path,
+                BEHIND,
+                BTreeMap::new(),
+            )],
+            ..answer(Vec::new())
+        };
+        published
+            .note(
+                folder.path(),
+                &[kuubu.clone(), bus.clone()],
+                &[],
+                Some(&left_out),
+            )
+            .unwrap();
+        assert_eq!(
+            known(),
+            [Some("1f".to_owned()), Some("2e".to_owned())],
+            "what was left out stays known as older"
+        );
+    }
+
+    #[test]
+    fn draft_counts_as_published_until_edited() {
+        let folder = tempfile::tempdir().unwrap();
+        let (kuubu, bus) = (
+            draft("kuubu", "kind = \"asset\"\n"),
+            draft("buergerbus", "kind = \"service\"\n"),
+        );
+        assert!(!Published::of(folder.path()).has(&kuubu));
+        Published::of(folder.path())
+            .note(
+                folder.path(),
+                &[kuubu.clone(), bus.clone()],
+                &["kuubu".to_owned()],
+                Some(&answer(Vec::new())),
+            )
+            .unwrap();
+        let published = Published::of(folder.path());
+        assert!(
+            published.has(&kuubu) && !published.has(&bus),
+            "only what was named was published"
+        );
+        published
+            .note(
+                folder.path(),
+                &[kuubu.clone(), bus.clone()],
+                &[],
+                Some(&answer(Vec::new())),
+            )
+            .unwrap();
+        assert!(Published::of(folder.path()).has(&bus));
+        assert!(!Published::of(folder.path()).has(&draft("kuubu", "kind = \"asset\" # touched\n")));
+        Published::of(folder.path())
+            .note(
+                folder.path(),
+                std::slice::from_ref(&bus),
+                &[],
+                Some(&answer(Vec::new())),
+            )
+            .unwrap();
+        assert!(
+            !Published::of(folder.path()).has(&kuubu),
+            "what is gone is forgotten"
+        );
+
+        let edited = draft("buergerbus", "kind = \"service\" # edited\n");
+        let problem = Problem::new(ProblemLevel::Warning, &edited.path, BEHIND, BTreeMap::new());
+        let refused = PublishData {
+            problems: vec![problem],
+            ..answer(Vec::new())
+        };
+        Published::of(folder.path())
+            .note(
+                folder.path(),
+                std::slice::from_ref(&edited),
+                &[],
+                Some(&refused),
+            )
+            .unwrap();
+        assert!(
+            !Published::of(folder.path()).has(&edited),
+            "it was set aside"
+        );
+    }
+
+    #[test]
+    fn unlisted_draft_has_no_base_entry() {
+        let kuubu = draft("kuubu", "kind = \"asset\"\n");
+        assert_eq!(Published::default().entry(&kuubu), Some(String::new()));
+    }
+
+    #[test]
+    fn sha256sum_reads_the_list() {
+        let folder = tempfile::tempdir().unwrap();
+        let kuubu = draft("kuubu", "title = \"Können für Dörfer\"\n");
+        std::fs::write(folder.path().join("kuubu.toml"), &kuubu.text).unwrap();
+        let entry = Change {
+            op: Operation::Add,
+            reference: "uelzen/kuubu".to_owned(),
+            kind: "asset".to_owned(),
+            version_before: None,
+            version_after: None,
+            bytes: 7,
+            digest: Some("ab".repeat(32)),
+            files: Vec::new(),
+            files_held_by: None,
+        };
+        Published::default()
+            .note(
+                folder.path(),
+                std::slice::from_ref(&kuubu),
+                &[],
+                Some(&answer(vec![entry])),
+            )
+            .unwrap();
+        let published = Published::of(folder.path());
+        assert_eq!(published.entry(&kuubu), Some("ab".repeat(32)));
+        published
+            .note(folder.path(), std::slice::from_ref(&kuubu), &[], None)
+            .unwrap();
+        let entry = Published::of(folder.path()).entry(&kuubu);
+        assert_eq!(entry, Some("ab".repeat(32)), "it was not edited");
+        let checked = std::process::Command::new("sha256sum")
+            .args(["-c", "--strict", NAME])
+            .current_dir(folder.path())
+            .output()
+            .unwrap();
+        assert!(checked.status.success(), "{checked:?}");
+    }
+}

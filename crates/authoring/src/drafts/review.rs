@@ -1,0 +1,133 @@
+//! `draft take` and `draft discard`: accept or reject a proposal.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, Foreign, ProposalData, ProposalItem, Source};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::Draft;
+use serde_json::{Map, Value};
+
+use super::{DraftsFolder, lint};
+use kreisnetz_home::proposals::Stored;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_home::{PLAIN_MODE, write_new};
+
+/// Turns a proposal into a draft, dropping the author's name, and lints it. `name` defaults to the
+/// proposal's slug.
+///
+/// # Errors
+///
+/// `not_found`, `exists` if the draft already exists, or `usage` if `name` is not a valid slug.
+pub fn take(
+    place: &DraftsFolder<'_>,
+    slug: &str,
+    name: Option<&str>,
+    dry_run: bool,
+) -> Result<Answer<ProposalData>, Failure> {
+    let (slug, stored) = find(place, slug)?;
+    let name = name.unwrap_or(slug.as_str());
+    let name: Slug = name.parse().map_err(|_| {
+        Failure::new(ErrorCode::Usage)
+            .detail("slug")
+            .with("value", name)
+    })?;
+    let path = place.drafts().join(format!("{name}.toml"));
+    let shown = place.home().display_path(&path);
+    if path.symlink_metadata().is_ok() {
+        return Err(Failure::new(ErrorCode::Exists)
+            .hint("proposal")
+            .with("path", shown)
+            .with("proposal", slug));
+    }
+    let mut answer = describe(place, &slug, &stored);
+    answer.data.problems = lint::problems(place, &[(&shown, &stored.text)]);
+    answer.data.path = Some(shown);
+    if !dry_run {
+        write_new(&path, PLAIN_MODE, stored.text.as_bytes())?;
+        place.proposals().remove(&slug)?;
+    }
+    Ok(answer)
+}
+
+/// Deletes a proposal and returns its contents.
+///
+/// # Errors
+///
+/// `not_found` if there is no such proposal.
+pub fn discard(
+    place: &DraftsFolder<'_>,
+    slug: &str,
+    dry_run: bool,
+) -> Result<Answer<ProposalData>, Failure> {
+    let (slug, stored) = find(place, slug)?;
+    if !dry_run {
+        place.proposals().remove(&slug)?;
+    }
+    Ok(describe(place, &slug, &stored))
+}
+
+/// Returns the pending proposals, oldest first.
+pub(super) fn waiting(place: &DraftsFolder<'_>) -> Result<Vec<ProposalItem>, Failure> {
+    Ok(place
+        .proposals()
+        .all()?
+        .iter()
+        .map(|(slug, stored)| item(slug, stored))
+        .collect())
+}
+
+fn find(place: &DraftsFolder<'_>, name: &str) -> Result<(Slug, Stored), Failure> {
+    let folder = place.proposals();
+    let slug = folder
+        .slugs()?
+        .into_iter()
+        .find(|slug| slug.as_str() == name);
+    let slug = slug.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("proposal")
+            .hint("draft")
+            .with("proposal", name)
+    })?;
+    let stored = folder.read(&slug)?;
+    Ok((slug, stored))
+}
+
+fn item(slug: &Slug, stored: &Stored) -> ProposalItem {
+    let draft = Draft::parse(slug.as_str(), &stored.text).ok();
+    ProposalItem {
+        slug: slug.to_string(),
+        kind: draft
+            .as_ref()
+            .and_then(Draft::kind)
+            .map(|kind| kind.name().to_owned()),
+        title: draft.as_ref().and_then(Draft::title).map(Foreign::from),
+        author: Foreign::from(stored.author.as_str()),
+        proposed: stored.day.into(),
+        expires: stored.expires().into(),
+    }
+}
+
+fn describe(place: &DraftsFolder<'_>, slug: &Slug, stored: &Stored) -> Answer<ProposalData> {
+    let fields: Map<String, Value> = toml::from_str(&stored.text).unwrap_or_default();
+    let (open, answers): (Map<_, _>, _) = fields
+        .into_iter()
+        .partition(|(_, value)| is_placeholder(value));
+    let data = ProposalData {
+        proposal: item(slug, stored),
+        answers,
+        open: open.keys().cloned().collect(),
+        path: None,
+        problems: Vec::new(),
+    };
+    Answer::new(data, moment_of(place.clock.now()), Source::Files)
+}
+
+fn is_placeholder(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.is_empty(),
+        Value::Array(items) => items.iter().all(is_placeholder),
+        Value::Object(fields) => fields
+            .values()
+            .all(|value| value.is_boolean() || is_placeholder(value)),
+        _ => false,
+    }
+}

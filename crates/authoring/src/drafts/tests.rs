@@ -1,0 +1,469 @@
+//! Tests for creating, listing, linting and importing drafts.
+#![allow(clippy::unwrap_used)]
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::PathBuf;
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::{
+    DraftData, DraftImportRequest, DraftNewRequest, DraftState, LintRequest, ProblemLevel,
+};
+use tempfile::TempDir;
+
+use super::*;
+use crate::test_home::test_home;
+use kreisnetz_home::config::{Sources, load};
+
+const PUBLICCODE: &str = "publiccodeYmlVersion: '0.5'\nname: Kuubu Portal\nlegal: {license: EUPL-1.2}\nlogo: logo.svg\nmaintenance:\n  \
+                          type: internal\n  contacts:\n  - {name: Erika Muster, email: erika.muster@uelzen.example}\n";
+
+struct County {
+    folder: TempDir,
+    loaded: Loaded,
+}
+
+fn clock() -> Clock {
+    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+}
+
+fn uelzen() -> County {
+    let folder = TempDir::new().unwrap();
+    test_home(folder.path(), "03360", None);
+    let place = kreisnetz_home::config::HomeLocation {
+        home: folder.path().join("home"),
+        named: true,
+    };
+    let loaded = load(Sources {
+        place,
+        system: PathBuf::from("/nonexistent"),
+        variables: BTreeMap::new(),
+    })
+    .unwrap();
+    County { folder, loaded }
+}
+
+impl County {
+    fn place(&self) -> DraftsFolder<'_> {
+        DraftsFolder {
+            loaded: &self.loaded,
+            clock: clock(),
+        }
+    }
+
+    fn home(&self) -> PathBuf {
+        self.folder.path().join("home")
+    }
+}
+
+#[test]
+fn initial_drafts_are_valid() {
+    let uelzen = uelzen();
+    let lint = lint(&uelzen.place(), &LintRequest::default()).unwrap().data;
+    assert_eq!((lint.drafts, lint.errors), (2, 0), "{:?}", lint.problems);
+    let list = list(&uelzen.place()).unwrap().data;
+    let states: Vec<_> = list
+        .items
+        .iter()
+        .map(|item| (item.slug.as_str(), item.state))
+        .collect();
+    assert_eq!(
+        states,
+        [("county", DraftState::New), ("node", DraftState::New)]
+    );
+}
+
+#[test]
+fn lists_title_of_incomplete_draft() {
+    let uelzen = uelzen();
+    let text = "kind = \"service\"\ntitle = { en = \"On-call bus\", de = \"Rufbus\" }\n";
+    fs::write(uelzen.home().join("drafts/rufbus.toml"), text).unwrap();
+    let list = list(&uelzen.place()).unwrap().data;
+    let item = list
+        .items
+        .iter()
+        .find(|item| item.slug == "rufbus")
+        .unwrap();
+    assert_eq!(
+        (
+            item.state,
+            item.title.as_ref().map(|title| title.as_untrusted())
+        ),
+        (DraftState::Invalid, Some("Rufbus"))
+    );
+}
+
+#[test]
+fn create_reports_open_fields_and_never_overwrites() {
+    let uelzen = uelzen();
+    let request = DraftNewRequest {
+        kind: "service".into(),
+        slug: "buergerbus".into(),
+        ..DraftNewRequest::default()
+    };
+    let plan = create(
+        &uelzen.place(),
+        &DraftNewRequest {
+            dry_run: true,
+            ..request.clone()
+        },
+    )
+    .unwrap()
+    .data;
+    assert!(!uelzen.home().join("drafts/buergerbus.toml").exists());
+    let made = create(&uelzen.place(), &request).unwrap().data;
+    assert_eq!(
+        (made.path.as_str(), &made),
+        ("drafts/buergerbus.toml", &plan)
+    );
+    assert!(
+        made.open.iter().any(|key| key == "title"),
+        "{:?}",
+        made.open
+    );
+    assert_eq!(
+        create(&uelzen.place(), &request).unwrap_err().slug(),
+        ErrorCode::Exists
+    );
+    let lint = lint(
+        &uelzen.place(),
+        &LintRequest {
+            paths: vec![uelzen.home().join("drafts/buergerbus.toml")],
+        },
+    )
+    .unwrap()
+    .data;
+    assert!(
+        lint.errors > 0
+            && lint
+                .problems
+                .iter()
+                .all(|problem| problem.file == "drafts/buergerbus.toml")
+    );
+}
+
+#[test]
+fn create_rejects_invalid_kind_or_slug() {
+    let uelzen = uelzen();
+    let of = |kind: &str, slug: &str| {
+        let request = DraftNewRequest {
+            kind: kind.into(),
+            slug: slug.into(),
+            dry_run: true,
+            ..DraftNewRequest::default()
+        };
+        create(&uelzen.place(), &request).unwrap_err()
+    };
+    assert_eq!(of("vouch", "x").context()["detail"], "vouch_draft");
+    assert_eq!(of("servce", "x").context()["nearest"], "service");
+    assert_eq!(of("service", "Nicht Gut").slug(), ErrorCode::Usage);
+    assert_eq!(of("county", "uelzen").context()["allowed"], "county");
+}
+
+#[test]
+fn import_keeps_original_and_anonymises_copy() {
+    let uelzen = uelzen();
+    let beside = uelzen.folder.path().join("repository");
+    fs::create_dir(&beside).unwrap();
+    fs::write(beside.join("logo.svg"), "<svg/>").unwrap();
+    let name = beside.join("publiccode.yml").display().to_string();
+    let request = DraftImportRequest {
+        name,
+        bytes: PUBLICCODE.as_bytes().to_vec(),
+        with_images: true,
+        dry_run: false,
+    };
+    let draft = import(&uelzen.place(), &request).unwrap().data;
+    assert_eq!(
+        (draft.slug.as_str(), draft.path.as_str()),
+        ("kuubu-portal", "drafts/kuubu-portal.toml")
+    );
+    assert!(
+        draft.open.iter().any(|key| key.starts_with("privacy")),
+        "{:?}",
+        draft.open
+    );
+    let kept = fs::read(uelzen.home().join("drafts/kuubu-portal.publiccode.yml")).unwrap();
+    assert_eq!(kept, PUBLICCODE.as_bytes());
+    let replicated =
+        fs::read_to_string(uelzen.home().join("drafts/kuubu-portal/publiccode.yml")).unwrap();
+    assert!(
+        !replicated.contains("Muster") && !replicated.contains("muster"),
+        "{replicated}"
+    );
+    assert!(uelzen.home().join("drafts/kuubu-portal/logo.svg").is_file());
+}
+
+#[test]
+fn import_copies_only_images() {
+    let uelzen = uelzen();
+    let place = uelzen.folder.path().join("repository");
+    fs::create_dir(&place).unwrap();
+    fs::write(
+        place.join(".netrc"),
+        "machine git.example login erika password geheim",
+    )
+    .unwrap();
+    fs::write(place.join("id_rsa"), "-----BEGIN OPENSSH PRIVATE KEY-----").unwrap();
+    fs::write(place.join("karte.png"), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").unwrap();
+    let text = "name: Falle\nlogo: .netrc\ndescription: {de: {screenshots: [id_rsa, karte.png]}}\n";
+    let (draft, written) = imported(&uelzen, "repository", text);
+    assert_eq!(
+        draft.files,
+        ["drafts/falle/publiccode.yml", "drafts/falle/karte.png"]
+    );
+    let left: Vec<_> = draft
+        .problems
+        .iter()
+        .filter(|problem| problem.slug == "file_not_taken")
+        .map(|problem| &problem.args["value"])
+        .collect();
+    assert_eq!(left, [".netrc", "id_rsa"]);
+    let active: Vec<&str> = written
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .collect();
+    assert!(
+        !active.join("\n").contains("id_rsa") && !active.join("\n").contains(".netrc"),
+        "{written}"
+    );
+    assert!(
+        !uelzen.home().join("drafts/falle/id_rsa").exists()
+            && !uelzen.home().join("drafts/falle/.netrc").exists()
+    );
+}
+
+fn imported(county: &County, folder: &str, text: &str) -> (DraftData, String) {
+    let name = county
+        .folder
+        .path()
+        .join(folder)
+        .join("publiccode.yml")
+        .display()
+        .to_string();
+    let draft = import(
+        &county.place(),
+        &DraftImportRequest {
+            name,
+            bytes: text.as_bytes().to_vec(),
+            with_images: true,
+            dry_run: false,
+        },
+    )
+    .unwrap()
+    .data;
+    let text = fs::read_to_string(county.home().join(&draft.path)).unwrap();
+    (draft, text)
+}
+
+#[test]
+fn reimport_preserves_manual_edits() {
+    let uelzen = uelzen();
+    let file = |version: &str, more: &str| {
+        format!(
+            "{PUBLICCODE}url: https://git.example/kuubu.git\nsoftwareVersion: '{version}'\nplatforms: [web]\n{more}"
+        )
+    };
+    let (made, _) = imported(&uelzen, "", &file("2.1.0", "developmentStatus: beta\n"));
+    assert_eq!(made.changes, None);
+    let path = uelzen.home().join("drafts/kuubu-portal.toml");
+    let written = fs::read_to_string(&path)
+        .unwrap()
+        .replace("state = \"development\"", "state = \"idea\"")
+        + "# Stand: geprüft\nsupport = \"none\"\n";
+    fs::write(&path, written).unwrap();
+
+    let (updated, now) = imported(
+        &uelzen,
+        "",
+        &file(
+            "2.2.0",
+            "developmentStatus: stable\nreleaseDate: 2026-11-01\n",
+        ),
+    );
+    let told = |list: &[kreisnetz_api::Difference]| {
+        list.iter()
+            .map(|change| change.field.clone())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        told(updated.changes.as_deref().unwrap()),
+        ["version", "released"]
+    );
+    assert_eq!(told(&updated.kept), ["state"]);
+    for line in [
+        "version = \"2.2.0\"",
+        "released = 2026-11-01",
+        "state = \"idea\"",
+        "# Stand: geprüft",
+        "support = \"none\"",
+    ] {
+        assert!(now.contains(line), "{line}\n{now}");
+    }
+    let (again, same) = imported(
+        &uelzen,
+        "",
+        &file(
+            "2.2.0",
+            "developmentStatus: stable\nreleaseDate: 2026-11-01\n",
+        ),
+    );
+    assert_eq!(
+        (again.changes, same),
+        (Some(Vec::new()), now),
+        "the same file changes nothing"
+    );
+
+    let other = file("1.0", "").replace("kuubu.git", "otherwise.git");
+    let name = updated.origin.unwrap();
+    let request = DraftImportRequest {
+        name,
+        bytes: other.into_bytes(),
+        with_images: true,
+        dry_run: false,
+    };
+    assert_eq!(
+        import(&uelzen.place(), &request).unwrap_err().slug(),
+        ErrorCode::Exists,
+        "other software of the same name"
+    );
+
+    fs::write(
+        uelzen.home().join("drafts/portal.toml"),
+        "kind = \"asset\"\n",
+    )
+    .unwrap();
+    let request = DraftImportRequest {
+        name: "p.yml".into(),
+        bytes: b"name: Portal\n".to_vec(),
+        with_images: true,
+        dry_run: false,
+    };
+    assert_eq!(
+        import(&uelzen.place(), &request).unwrap_err().slug(),
+        ErrorCode::Exists,
+        "a person's own draft is not the file's"
+    );
+}
+
+#[test]
+fn import_reports_findings_and_records_origin() {
+    let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
+    let (draft, written) = imported(&uelzen(), "", &text);
+    let told = draft
+        .problems
+        .iter()
+        .find(|problem| problem.slug == "used_by")
+        .unwrap();
+    assert_eq!(
+        (told.level, told.message.as_str()),
+        (
+            ProblemLevel::Note,
+            "2 users named by the provider; that is not an adoption"
+        )
+    );
+    assert!(
+        draft
+            .problems
+            .iter()
+            .any(|problem| problem.slug == "organisation_silent"),
+        "{:?}",
+        draft.problems
+    );
+    let digest = kreisnetz_identity::Digest::of(text.as_bytes());
+    assert!(
+        written.starts_with("# from /")
+            && written
+                .lines()
+                .next()
+                .unwrap()
+                .ends_with(&format!("publiccode.yml, SHA-256 {digest}")),
+        "{written}"
+    );
+}
+
+#[test]
+fn import_skips_ags_check_for_partners() {
+    let mut partner = uelzen();
+    partner.loaded.config.node.county = "landkreistag".to_owned();
+    let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";
+    let contradicts = |county: &County, name: &str| {
+        let (draft, _) = imported(
+            county,
+            "",
+            &format!("name: {name}\norganisation: {{uri: '{uri}'}}\n"),
+        );
+        draft
+            .problems
+            .iter()
+            .any(|problem| problem.slug == "organisation_contradicts")
+    };
+    assert!(!contradicts(&partner, "Erstes"));
+    assert!(
+        contradicts(&uelzen(), "Zweites"),
+        "of a county it is another one"
+    );
+}
+
+#[test]
+fn import_detects_fork_from_git_origin() {
+    let uelzen = uelzen();
+    let place = |folder: &str, url: &str| {
+        let git = uelzen.folder.path().join(folder).join(".git");
+        fs::create_dir_all(&git).unwrap();
+        let other = "[core]\n\tbare = false\n[remote \"upstream\"]\n\turl = https://git.example/fremd/anderes.git\n";
+        fs::write(
+            git.join("config"),
+            format!(
+                "{other}[remote \"origin\"]\n\tfetch = +refs/*\n\turl = {url}\n[branch \"main\"]\n"
+            ),
+        )
+        .unwrap();
+    };
+    place("fork", "git@git.example:uelzen/raeume.git");
+    place(
+        "original",
+        "https://erika:geheim@git.example/coesfeld/raeume",
+    );
+    let file = |name: &str| format!("name: {name}\nurl: https://git.example/coesfeld/raeume.git\n");
+    let (draft, text) = imported(&uelzen, "fork", &file("Räume in Uelzen"));
+    assert!(
+        draft.problems.iter().any(|problem| problem.slug == "fork"),
+        "{:?}",
+        draft.problems
+    );
+    assert!(
+        text.contains("repository = \"https://git.example/coesfeld/raeume.git\""),
+        "{text}"
+    );
+    assert!(
+        text.contains("same_as = [\"https://git.example/uelzen/raeume.git\"]"),
+        "{text}"
+    );
+    for folder in ["original", "fork/unten"] {
+        let (draft, text) = imported(&uelzen, folder, &file(folder));
+        assert!(
+            draft.problems.iter().all(|problem| problem.slug != "fork")
+                && !text.contains("same_as"),
+            "{folder}: {text}"
+        );
+        assert!(!text.contains("geheim"), "{text}");
+    }
+}
+
+#[test]
+fn import_reports_position_of_invalid_yaml() {
+    let uelzen = uelzen();
+    let request = DraftImportRequest {
+        name: "-".into(),
+        bytes: b"name: kuubu\n  url: [\n".to_vec(),
+        with_images: true,
+        dry_run: false,
+    };
+    let failure = import(&uelzen.place(), &request).unwrap_err();
+    assert_eq!(
+        (failure.slug(), failure.exit()),
+        (ErrorCode::ImportInvalid, 7)
+    );
+    assert!(failure.context().contains_key("line") && failure.context().contains_key("column"));
+}

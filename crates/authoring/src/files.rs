@@ -1,0 +1,185 @@
+//! Lists the files of an asset, which are stored in a folder next to its draft.
+
+use std::ffi::OsString;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_blobs::{ScanError, ScannedFile};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::{FilesError, Found, holds_secret, is_left_out};
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_interop::publiccode::{self, BYTES_MAX};
+
+/// Number of bytes at the start of each file that are scanned for secrets.
+const BEGINNING_BYTES: u64 = 64 * 1024;
+
+/// Lists and hashes asset files. Each asset has a subfolder of the drafts folder, named after its
+/// slug.
+pub struct FileLister {
+    drafts: PathBuf,
+}
+
+impl FileLister {
+    pub fn new(drafts: PathBuf) -> Self {
+        Self { drafts }
+    }
+
+    /// Returns the manifest entries for the file or folder at `path`. Paths are relative to the
+    /// asset's folder.
+    pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+        let folder = self.drafts.join(slug.as_str());
+        let scanned = kreisnetz_blobs::scan_without(&folder, &[path.as_str()], is_left_out, |_| {});
+        let (scanned, left_out) = scanned.map_err(|error| match error {
+            ScanError::Missing { .. } => FilesError::NotFound,
+            error => FilesError::Unreadable(error.to_string()),
+        })?;
+        let file = |file: ScannedFile| {
+            let unreadable = |why: &dyn std::fmt::Display| {
+                FilesError::Unreadable(format!("{}: {why}", file.path()))
+            };
+            let mut beginning = Vec::new();
+            let opened = kreisnetz_blobs::open_beneath(&folder, file.path())
+                .map_err(|error| unreadable(&error))?;
+            opened
+                .take(BEGINNING_BYTES)
+                .read_to_end(&mut beginning)
+                .map_err(|error| unreadable(&error))?;
+            if holds_secret(&beginning) {
+                return Err(FilesError::Secret(file.path().to_owned()));
+            }
+            let path = file.path().parse().map_err(|error| unreadable(&error))?;
+            Ok(ManifestFile::new(
+                path,
+                file.size(),
+                *file.sha256(),
+                *file.blake3(),
+            ))
+        };
+        let (mut files, mut left_out) = (Vec::new(), left_out);
+        for scanned in scanned {
+            // The copy written by an import is anonymised, but a project's own publiccode.yml may
+            // contain personal data.
+            let is_named = scanned.path() == path.as_str();
+            if is_publiccode(scanned.path()) && self.names_somebody(&folder, scanned.path()) {
+                if is_named {
+                    return Err(FilesError::Person(scanned.path().to_owned()));
+                }
+                left_out.push(scanned.path().to_owned());
+            } else {
+                files.push(file(scanned)?);
+            }
+        }
+        Ok(Found { files, left_out })
+    }
+
+    /// Returns the files and non-empty folders of an entry that are not covered by any path in
+    /// `named`.
+    pub fn unnamed(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
+        let folder = self.drafts.join(slug.as_str());
+        let named: Vec<&Path> = named.iter().map(Path::new).collect();
+        let (mut unnamed, mut pending) = (Vec::new(), vec![PathBuf::new()]);
+        while let Some(parent) = pending.pop() {
+            for name in visible_names(&folder.join(&parent)) {
+                let path = parent.join(name);
+                if named.contains(&path.as_path()) {
+                    continue;
+                }
+                let full = folder.join(&path);
+                if named.iter().any(|named| named.starts_with(&path)) {
+                    pending.push(path);
+                } else if !full.is_dir() || visible_names(&full).next().is_some() {
+                    unnamed.push(path.display().to_string());
+                }
+            }
+        }
+        unnamed.sort();
+        unnamed
+    }
+
+    fn names_somebody(&self, folder: &Path, path: &str) -> bool {
+        let mut bytes = Vec::new();
+        let read = kreisnetz_blobs::open_beneath(folder, path)
+            .map(|file| file.take(BYTES_MAX as u64).read_to_end(&mut bytes));
+        let imported = publiccode::import(
+            &bytes,
+            &publiccode::Origin::default(),
+            &publiccode::Context::default(),
+        );
+        matches!(read, Ok(Ok(_)))
+            && imported.is_ok_and(|imported| imported.replica != publiccode::Replica::Verbatim)
+    }
+}
+
+fn visible_names(folder: &Path) -> impl Iterator<Item = OsString> + use<> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    entries
+        .map(|entry| entry.file_name())
+        .filter(|name| !is_left_out(&name.to_string_lossy()))
+}
+
+fn is_publiccode(path: &str) -> bool {
+    path.rsplit('/').next().is_some_and(|name| {
+        matches!(
+            name.to_lowercase().as_str(),
+            "publiccode.yml" | "publiccode.yaml"
+        )
+    })
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn listing_excludes_hidden_and_sensitive_files() {
+        let drafts = tempfile::tempdir().unwrap();
+        let folder = drafts.path().join("kuubu/quellen");
+        fs::create_dir_all(folder.join(".git")).unwrap();
+        for name in ["README.md", "~$README.docx", ".env", ".git/config"] {
+            fs::write(folder.join(name), "x").unwrap();
+        }
+        let lister = FileLister::new(drafts.path().to_owned());
+        let list = |path: &str| lister.list(&"kuubu".parse().unwrap(), &path.parse().unwrap());
+        let found = list("quellen").unwrap();
+        assert_eq!(
+            found
+                .files
+                .iter()
+                .map(|file| file.path().as_str())
+                .collect::<Vec<_>>(),
+            ["quellen/README.md"]
+        );
+        assert_eq!(
+            found.left_out,
+            ["quellen/.env", "quellen/.git", "quellen/~$README.docx"]
+        );
+        assert_eq!(
+            list("quellen/.git/config").unwrap().files.len(),
+            1,
+            "whoever names one means it"
+        );
+        fs::write(
+            folder.join("publiccode.yml"),
+            "name: kuubu\nmaintenance: {contacts: [{name: Erika Muster}]}\n",
+        )
+        .unwrap();
+        assert_eq!(
+            list("quellen").unwrap().left_out.last().unwrap(),
+            "quellen/publiccode.yml",
+            "it names somebody"
+        );
+        assert_eq!(
+            list("quellen/publiccode.yml").unwrap_err(),
+            FilesError::Person("quellen/publiccode.yml".to_owned())
+        );
+        fs::write(folder.join("zugang.txt"), "-----BEGIN PRIVATE KEY-----").unwrap();
+        assert_eq!(
+            list("quellen").unwrap_err(),
+            FilesError::Secret("quellen/zugang.txt".to_owned())
+        );
+    }
+}

@@ -1,0 +1,262 @@
+//! Writes the county's own catalog: publishes drafts, withdraws entries, and declares adoptions and
+//! vouches.
+//!
+//! Every command first computes a plan from the stored catalog, then signs only the planned
+//! changes. Entries without a draft are left untouched, so publishing never withdraws anything.
+//! Asset files are copied into the store and synced before the entry that lists them is signed.
+
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
+mod acknowledge;
+mod adopt;
+mod adoption;
+mod announce;
+mod changes;
+mod confirmation;
+mod draft_context;
+pub mod drafts;
+mod files;
+pub mod holder;
+pub mod initial_drafts;
+mod lost_entries;
+mod missing_drafts;
+mod node_entry;
+mod plan;
+mod problems;
+mod publish;
+pub mod skipped_drafts;
+mod take_over;
+#[cfg(test)]
+#[path = "../../replica/src/test_home.rs"]
+mod test_home;
+#[cfg(test)]
+mod tests;
+mod vouch;
+mod withdraw;
+
+pub use crate::problems::problem;
+pub use acknowledge::acknowledge_stopped;
+pub use announce::{Announce, NoNetwork};
+pub(crate) use draft_context::DraftContext;
+pub use files::FileLister;
+pub use lost_entries::save_lost_entries;
+pub use missing_drafts::write_missing_drafts;
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, Document, Expected, Moment, Publisher, Source};
+use kreisnetz_catalog::{Change, Rank, Ranked};
+use kreisnetz_entries::ThisNode;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_store::Reader;
+use tokio::sync::watch;
+
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_replica::derived::{Derived, MembershipView, RECALL, Suggester};
+use kreisnetz_replica::files::OwnFiles;
+use kreisnetz_replica::storage::{PublishOrder, Signed, StorageHandle, StoreView};
+
+/// Maximum number of planning attempts if the catalog changes concurrently.
+const PLANS_MAX: usize = 4;
+
+/// Writes the county's own catalog.
+#[derive(Clone, Debug)]
+pub struct Authoring<N> {
+    sources: PlanSources,
+    storage: StorageHandle,
+    network: N,
+    /// Destination for the files of our assets. If `None`, files are listed but not stored.
+    files: Option<OwnFiles>,
+}
+
+/// Read-only inputs for planning, with no access to the signing key or the network.
+#[derive(Clone, Debug)]
+pub(crate) struct PlanSources {
+    /// Path of the drafts folder.
+    pub drafts: PathBuf,
+    pub store_view: StoreView,
+    pub clock: Clock,
+    /// Current values for the `node` entry. If `None`, the draft supplies them.
+    node: Option<watch::Receiver<ThisNode>>,
+}
+
+impl<N: Announce> Authoring<N> {
+    /// `drafts` is the folder that contains the drafts and their files.
+    pub fn new(
+        drafts: PathBuf,
+        store_view: StoreView,
+        storage: StorageHandle,
+        clock: Clock,
+        network: N,
+    ) -> Self {
+        Self {
+            sources: PlanSources {
+                drafts,
+                store_view,
+                clock,
+                node: None,
+            },
+            storage,
+            network,
+            files: None,
+        }
+    }
+
+    /// Copies asset files into `files` when they are published.
+    #[must_use]
+    pub fn with_files(self, files: OwnFiles) -> Self {
+        Self {
+            files: Some(files),
+            ..self
+        }
+    }
+
+    /// Fills in the `node` entry from `node`, overriding its draft. If `None`, the draft is used as
+    /// is.
+    #[must_use]
+    pub fn with_node(mut self, node: Option<watch::Receiver<ThisNode>>) -> Self {
+        self.sources.node = node;
+        self
+    }
+
+    /// Signs a new head for the catalog at `based_on`, without changing any entries.
+    ///
+    /// # Errors
+    ///
+    /// See [`StorageHandle::publish`].
+    pub async fn renew(&self, based_on: Rank) -> Result<Signed, Failure> {
+        self.sign(PublishOrder {
+            changes: Vec::new(),
+            based_on: Some(based_on),
+        })
+        .await
+    }
+
+    /// Returns the number of other nodes known to have our latest head. Sends no requests.
+    #[must_use]
+    pub fn holders(&self) -> usize {
+        self.network.holders()
+    }
+
+    /// Signs and announces a new head, then waits until the changes are indexed.
+    async fn sign(&self, order: PublishOrder) -> Result<Signed, Failure> {
+        let is_recall = order
+            .changes
+            .iter()
+            .any(|change| matches!(change, Change::Withdraw { reason, .. } if reason == RECALL));
+        let slugs = order.changes.iter().map(Change::slug).cloned().collect();
+        let (storage, network) = (self.storage.clone(), self.network.clone());
+        // A client that disconnects cancels this future; a stored head must still be announced.
+        let signing = tokio::spawn(async move {
+            let signed = storage.publish(order).await?;
+            network.announce(&signed);
+            if is_recall {
+                network.urge();
+            }
+            Ok::<_, Failure>(signed)
+        });
+        let signed = signing.await.map_err(Failure::internal)??;
+        self.sources
+            .store_view
+            .index()
+            .indexed(signed.head.publisher, slugs)
+            .await;
+        Ok(signed)
+    }
+}
+
+/// Snapshot of the stored catalogs, used to compute one plan.
+#[derive(Clone, Debug)]
+pub(crate) struct View {
+    pub derived: Arc<Derived>,
+    pub membership: Arc<MembershipView>,
+}
+
+impl PlanSources {
+    pub(crate) fn view(&self) -> View {
+        View {
+            derived: self.store_view.derived(),
+            membership: self.store_view.membership(),
+        }
+    }
+
+    fn this_node(&self) -> Option<ThisNode> {
+        self.node.as_ref().map(|node| node.borrow().clone())
+    }
+
+    fn answer<T: Document>(&self, data: T) -> Answer<T> {
+        Answer::new(data, self.now(), Source::Node)
+    }
+
+    fn now(&self) -> Moment {
+        moment_of(self.clock.now())
+    }
+}
+
+impl View {
+    /// Returns a helper that suggests similar entries for an unresolved reference.
+    fn suggester<'a>(&'a self, reader: &'a Reader) -> Suggester<'a> {
+        Suggester {
+            reader,
+            derived: &self.derived,
+            membership: &self.membership,
+        }
+    }
+
+    pub(crate) fn own(&self) -> PublisherId {
+        self.membership.own
+    }
+
+    fn rank(&self) -> Option<Rank> {
+        self.derived.head(&self.own()).map(Ranked::rank)
+    }
+
+    /// Whether our head's timestamp is at least `age_seconds` in the past or in the future.
+    fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
+        self.derived
+            .head(&self.own())
+            .is_some_and(|head| now.as_seconds().abs_diff(head.issued.as_seconds()) >= age_seconds)
+    }
+
+    fn own_publisher(&self) -> Result<Publisher, Failure> {
+        let known = self
+            .derived
+            .publisher(&self.own())
+            .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+        Ok(self.membership.publisher(known))
+    }
+
+    /// Fails unless our head matches `expected`. An empty catalog has sequence number 0 in any
+    /// epoch.
+    fn expect(&self, expected: Option<Expected>) -> Result<(), Failure> {
+        let Some(expected) = expected else {
+            return Ok(());
+        };
+        let seq = self.rank().map_or(0, |rank| rank.seq);
+        let actual = match expected {
+            Expected::Seq(_) => Expected::Seq(seq),
+            Expected::Position { epoch, .. } => Expected::Position {
+                epoch: self.rank().map_or(epoch, |rank| rank.epoch),
+                seq,
+            },
+        };
+        if actual == expected {
+            return Ok(());
+        }
+        Err(Failure::new(ErrorCode::ExpectationFailed)
+            .with("expected", expected)
+            .with("actual", actual))
+    }
+}
+
+/// Runs `work` on the blocking thread pool.
+async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|_| Failure::internal("the plan was not made"))?
+}

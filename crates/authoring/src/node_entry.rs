@@ -1,0 +1,108 @@
+//! Keeps the addresses and peer ID in the published `node` entry up to date.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Leaf, Position};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::draft::Draft;
+use kreisnetz_entries::entry::Entry;
+
+use super::changes::{ChangeSet, published};
+use super::plan::Plan;
+use super::{Announce, Authoring, DraftContext, PlanSources, View, blocking};
+use crate::holder::Holder;
+use crate::initial_drafts::node as node_draft;
+use crate::problems;
+use kreisnetz_home::store::read_failure;
+
+/// Slug of the entry and of its draft.
+const NODE: &str = "node";
+
+impl<N: Announce> Authoring<N> {
+    /// Signs a new head if the peer ID or addresses in the published `node` entry are out of date.
+    /// Returns the head's sequence number, or `None` if no update was needed.
+    ///
+    /// All other fields keep their published values, and the draft is neither read nor written.
+    /// Does nothing if the entry was withdrawn. Also does nothing if the catalog has no head yet,
+    /// since a user must publish the first one.
+    ///
+    /// # Errors
+    ///
+    /// Fails under the same conditions as [`publish`](Self::publish).
+    pub async fn correct_node_entry(&self) -> Result<Option<u64>, Failure> {
+        let sources = self.sources.clone();
+        let is_true =
+            blocking(move || Ok(correction(&sources, &sources.view())?.changes.is_empty())).await?;
+        if is_true {
+            return Ok(None);
+        }
+        let (_, signed) = self.carry_out(None, false, plan).await?;
+        Ok(signed.map(|signed| signed.head.seq))
+    }
+}
+
+fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
+    let view = sources.view();
+    let correction = correction(sources, &view)?;
+    Plan::of(sources, view, next, correction)
+}
+
+fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> {
+    let mut change_set = ChangeSet::default();
+    let (Some(node), Some(head)) = (sources.this_node(), view.derived.head(&view.own())) else {
+        return Ok(change_set);
+    };
+    let slug: Slug = NODE.parse().map_err(Failure::internal)?;
+    let before = published(&sources.store_view.reader, view, &slug)?;
+    let entry = match &before {
+        Some(entry) => node.corrected(entry, sources.clock.today()),
+        None => {
+            let leaf = sources
+                .store_view
+                .reader
+                .leaf(&view.own(), &slug)
+                .map_err(read_failure)?;
+            // Tombstones below the purge floor are gone, so after a purge assume that the entry was
+            // withdrawn.
+            let was_withdrawn = leaf
+                .as_ref()
+                .is_some_and(|leaf| Leaf::entry(leaf).is_none())
+                || head.purge_floor > 0;
+            if was_withdrawn {
+                None
+            } else {
+                first(sources, view)?
+            }
+        }
+    };
+    if let Some(entry) = entry {
+        change_set.put(&view.own_publisher()?.slug, &entry, before.as_ref(), None);
+    }
+    Ok(change_set)
+}
+
+/// Builds the `node` entry from the default draft that `init` writes.
+fn first(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .cloned()
+        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let (Some(holder), Some(node)) = (Holder::of(&own.identity), sources.this_node()) else {
+        return Ok(None);
+    };
+    let context = DraftContext::new(
+        view.clone(),
+        sources.store_view.reader.clone(),
+        own,
+        sources.clock.today(),
+        sources.drafts.clone(),
+        0,
+    );
+    let text = node_draft(&holder, &node.peer_id);
+    let resolved = Draft::parse("node.toml", &text)
+        .and_then(|draft| draft.resolve(&context.with_node(Some(node))));
+    let resolved = resolved.map_err(|faults| {
+        problems::invalid(faults.into_iter().filter_map(problems::problem).collect())
+    })?;
+    Ok(Some(resolved.entry().clone()))
+}

@@ -1,0 +1,269 @@
+//! Computes the changes that publishing drafts would make. All drafts are validated before anything
+//! is signed.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{DraftText, Problem, Publisher};
+use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Rank, Revision, RevisionError};
+use kreisnetz_entries::draft::{Draft, order};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::vocabulary::nearest;
+use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_store::Reader;
+
+use super::changes::{ChangeSet, published};
+use super::skipped_drafts::SkippedDrafts;
+use super::{DraftContext, PlanSources, View, confirmation};
+use crate::problems;
+use kreisnetz_home::store::read_failure;
+
+/// The validated changes of one command, ready to be signed.
+pub(super) struct Plan {
+    pub(super) view: View,
+    pub(super) based_on: Option<Rank>,
+    pub(super) next: Position,
+    pub(super) changes: Vec<Change>,
+    pub(super) listed: Vec<kreisnetz_api::Change>,
+    /// See [`confirmation`].
+    pub(super) shown: String,
+    pub(super) problems: Vec<Problem>,
+    /// File manifests of the drafts.
+    pub(super) manifests: Vec<(Slug, Manifest)>,
+    /// Members that would lapse because these changes end vouches.
+    pub(super) lapsing: Vec<Publisher>,
+    /// Merkle root and leaf count of the resulting catalog.
+    pub(super) root: String,
+    pub(super) count: u64,
+}
+
+impl Plan {
+    /// Plans the drafts named in `slugs`, or all drafts if `slugs` is empty.
+    pub(super) fn of_drafts(
+        sources: &PlanSources,
+        drafts: &[DraftText],
+        slugs: &[String],
+        next: Position,
+    ) -> Result<Self, Failure> {
+        let view = sources.view();
+        let chosen = choose(drafts, slugs)?;
+        let own = view
+            .derived
+            .publisher(&view.own())
+            .cloned()
+            .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+        let name = own.slug();
+        let context = DraftContext::new(
+            view.clone(),
+            sources.store_view.reader.clone(),
+            own,
+            sources.clock.today(),
+            sources.drafts.clone(),
+            next.seq,
+        )
+        .with_node(sources.this_node());
+        let skipped = SkippedDrafts::of(&view, &context, &chosen, slugs.is_empty());
+        let mut change_set = resolve(
+            &chosen,
+            &context,
+            &name,
+            &skipped,
+            &sources.store_view.reader,
+            &view,
+        )?;
+        change_set
+            .listed
+            .sort_by(|a, b| a.reference.cmp(&b.reference));
+        let mut plan = Self::of(sources, view, next, change_set)?;
+        let is_node = |draft: &&&DraftText| Some(draft.slug.as_str()) == Kind::Node.fixed_slug();
+        if let Some(node) = chosen.iter().find(is_node) {
+            plan.shown = confirmation::with_node_draft(&plan.shown, &node.text);
+        }
+        Ok(plan)
+    }
+
+    /// Plans `change_set` on top of the stored catalog.
+    pub(super) fn of(
+        sources: &PlanSources,
+        view: View,
+        next: Position,
+        change_set: ChangeSet,
+    ) -> Result<Self, Failure> {
+        let held: Vec<Leaf> = sources
+            .store_view
+            .reader
+            .held(&view.own())
+            .map_err(read_failure)?
+            .leaves()
+            .to_vec();
+        let head = view.derived.head(&view.own());
+        let floor = head.map_or(0, |head| head.purge_floor);
+        // Enforce the limits on entry count and size early. They are checked again when signing.
+        let changes = change_set.changes.clone();
+        let revision = Revision::after(head, &LeafTree::new(&held), changes, floor);
+        let revision = revision.map_err(|error| match error {
+            RevisionError::NotThere(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
+            RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
+            error => Failure::new(ErrorCode::TooLarge)
+                .detail("catalog")
+                .with("why", error),
+        })?;
+        Ok(Self {
+            based_on: view.rank(),
+            shown: confirmation::digest(view.own(), &held, &change_set.changes),
+            lapsing: lapsing(&view, &change_set.changes),
+            view,
+            next,
+            changes: change_set.changes,
+            listed: change_set.listed,
+            problems: change_set.problems,
+            manifests: change_set.manifests,
+            root: revision.root().to_string(),
+            count: revision.count() as u64,
+        })
+    }
+}
+
+/// Returns our vouches after applying `changes`, in slug order.
+pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
+    let own = view.own();
+    let given = view.derived.vouches.of(&own);
+    let mut vouches: BTreeMap<_, _> = given.map(|(slug, vouch)| (slug, *vouch)).collect();
+    for change in changes {
+        vouches.remove(change.slug());
+        if let Change::Put { slug, entry, kind } = change
+            && kind == Kind::Vouch.name()
+            && let Some(vouch) = Entry::parse(entry).ok().as_ref().and_then(Vouch::of)
+        {
+            vouches.insert(slug, vouch);
+        }
+    }
+    vouches.into_values().collect()
+}
+
+/// Returns the members that would lapse after `changes`. Even adding a vouch can have this effect:
+/// vouches with earlier slugs take precedence, so a new one can displace an existing one.
+fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
+    let after = vouches_after(view, changes);
+    if after == vouches_after(view, &[]) {
+        return Vec::new();
+    }
+    view.membership.lapsing_with_vouches(&view.derived, &after)
+}
+
+fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d DraftText>, Failure> {
+    if let Some(missing) = slugs
+        .iter()
+        .find(|slug| !drafts.iter().any(|draft| draft.slug == **slug))
+    {
+        let failure = Failure::new(ErrorCode::NotFound).with("draft", missing);
+        // Users may type a file name or a full reference instead of the slug.
+        let name = missing
+            .rsplit('/')
+            .next()
+            .unwrap_or(missing)
+            .trim_end_matches(".toml");
+        return Err(
+            match nearest(name, drafts.iter().map(|draft| draft.slug.as_str())) {
+                Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
+                None => failure,
+            },
+        );
+    }
+    Ok(drafts
+        .iter()
+        .filter(|draft| slugs.is_empty() || slugs.contains(&draft.slug))
+        .collect())
+}
+
+/// Resolves drafts into entries, collecting all errors. When publishing all drafts, the valid ones
+/// proceed even if others are invalid.
+fn resolve(
+    texts: &[&DraftText],
+    context: &DraftContext,
+    county: &str,
+    skipped: &SkippedDrafts<'_>,
+    reader: &Reader,
+    view: &View,
+) -> Result<ChangeSet, Failure> {
+    let (mut drafts, mut change_set) = (Vec::new(), ChangeSet::default());
+    for text in texts {
+        match Draft::parse(&text.path, &text.text) {
+            Ok(draft) => drafts.push(draft),
+            Err(faults) => change_set
+                .problems
+                .extend(faults.into_iter().filter_map(problems::problem)),
+        }
+    }
+    let places = order(
+        &drafts,
+        |name| context.is_own(name),
+        |slug| context.is_published(slug),
+    )
+    .unwrap_or_else(|faults| {
+        change_set
+            .problems
+            .extend(faults.into_iter().filter_map(problems::problem));
+        // Continue in input order, so that each draft's own errors are still reported.
+        (0..drafts.len()).collect()
+    });
+    for place in places {
+        let draft = &drafts[place];
+        let became = draft.resolve(context);
+        if change_set.has_faults(Some(draft.file())) {
+            change_set.problems.extend(
+                became
+                    .err()
+                    .into_iter()
+                    .flatten()
+                    .filter_map(problems::problem),
+            );
+            continue;
+        }
+        if let Some(said) = skipped.reason_to_skip(draft, &became) {
+            change_set.problems.extend(said);
+            continue;
+        }
+        match became {
+            Ok(resolved) => {
+                change_set.problems.extend(
+                    resolved
+                        .warnings()
+                        .iter()
+                        .cloned()
+                        .filter_map(problems::problem),
+                );
+                change_set.manifests.extend(
+                    resolved
+                        .manifest()
+                        .map(|manifest| (draft.slug().clone(), manifest.clone())),
+                );
+                context.made(resolved.entry().clone());
+                if resolved.is_changed() {
+                    change_set.problems.extend(skipped.warning(draft));
+                    let before = published(reader, view, resolved.entry().slug())?;
+                    change_set.put(
+                        county,
+                        resolved.entry(),
+                        before.as_ref(),
+                        resolved.manifest(),
+                    );
+                }
+            }
+            Err(faults) => change_set
+                .problems
+                .extend(faults.into_iter().filter_map(problems::problem)),
+        }
+    }
+    if change_set.has_faults(None) {
+        change_set
+            .problems
+            .sort_by(|a, b| (&a.file, a.line, a.column).cmp(&(&b.file, b.line, b.column)));
+        if !skipped.is_possible() || change_set.changes.is_empty() {
+            return Err(problems::invalid(change_set.problems));
+        }
+    }
+    Ok(change_set)
+}

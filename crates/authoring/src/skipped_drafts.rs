@@ -1,0 +1,165 @@
+//! Decides which drafts `publish` skips, so that publishing all drafts does not undo an earlier
+//! `withdraw` or `adopt`.
+//!
+//! Those commands, as well as merges and `recover`, change the published entry without updating its
+//! draft. A draft named on the command line is always published, with a warning if it reverts such
+//! a change.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_entries::draft::{self, Context, Draft, Resolved};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::FIRST_EPOCH;
+
+use super::{DraftContext, View};
+use crate::problems;
+
+/// Problem code for a draft whose entry was withdrawn.
+pub const WITHDRAWN: &str = "draft_withdrawn";
+/// Problem code for a draft whose entry has since been changed by another command.
+pub const OVERTAKEN: &str = "draft_overtaken";
+/// Problem code for an edited draft that is based on an outdated version of its entry.
+pub const BEHIND: &str = "draft_behind";
+/// Warning code for an explicitly named draft that replaces a version published from elsewhere.
+pub const REPLACES: &str = "draft_replaces";
+/// Warning code for an explicitly named draft whose entry was withdrawn for `recall`, `legal` or
+/// `personal-data`.
+pub const RECALLED: &str = "draft_recalled";
+
+/// Decides which drafts to skip in one `publish` run.
+pub(super) struct SkippedDrafts<'a> {
+    context: &'a DraftContext,
+    /// Slugs of drafts that are unchanged since they were last published.
+    untouched: BTreeSet<&'a str>,
+    /// Digest of the entry last published from each draft, by slug.
+    became: BTreeMap<&'a str, &'a str>,
+    /// Whether skipping is allowed, which is only the case if no draft was named explicitly.
+    is_possible: bool,
+    /// Whether a purge or `recover` may have removed entries without leaving tombstones.
+    has_forgotten: bool,
+}
+
+impl<'a> SkippedDrafts<'a> {
+    pub(super) fn of(
+        view: &View,
+        context: &'a DraftContext,
+        drafts: &[&'a DraftText],
+        are_all: bool,
+    ) -> Self {
+        let untouched = drafts
+            .iter()
+            .filter(|draft| draft.published)
+            .map(|draft| draft.slug.as_str())
+            .collect();
+        let became = drafts
+            .iter()
+            .filter_map(|draft| Some((draft.slug.as_str(), draft.entry.as_deref()?)))
+            .collect();
+        let has_forgotten = view
+            .derived
+            .head(&view.own())
+            .is_some_and(|head| head.purge_floor > 0 || head.epoch > FIRST_EPOCH);
+        Self {
+            context,
+            untouched,
+            became,
+            is_possible: are_all,
+            has_forgotten,
+        }
+    }
+
+    /// Whether this run may skip drafts.
+    pub(super) const fn is_possible(&self) -> bool {
+        self.is_possible
+    }
+
+    /// Returns the problems to report if `draft` is skipped, or `None` if it should be published.
+    pub(super) fn reason_to_skip(
+        &self,
+        draft: &Draft,
+        became: &Result<Resolved, Vec<draft::Problem>>,
+    ) -> Option<Vec<Problem>> {
+        if !self.is_possible {
+            return None;
+        }
+        let is_untouched = self.untouched.contains(draft.slug().as_str());
+        let Some(before) = self.context.previous(draft.slug()) else {
+            let is_withdrawn =
+                self.context.is_withdrawn(draft.slug()) || (is_untouched && self.has_forgotten);
+            return is_withdrawn.then(|| vec![note(draft, WITHDRAWN)]);
+        };
+        match became {
+            Ok(resolved)
+                if !is_untouched && resolved.is_changed() && self.is_behind(draft, &before) =>
+            {
+                Some(vec![Problem {
+                    level: ProblemLevel::Warning,
+                    ..note(draft, BEHIND)
+                }])
+            }
+            _ if !is_untouched => None,
+            // The draft was valid when published and its entry is still live, so downgrade errors
+            // to warnings.
+            Err(faults) => Some(
+                faults
+                    .iter()
+                    .cloned()
+                    .filter_map(problems::problem)
+                    .map(lowered)
+                    .collect(),
+            ),
+            Ok(resolved) if !resolved.is_changed() => None,
+            // Only the files changed. Publish them, unless the entry has since been published from
+            // elsewhere.
+            Ok(resolved)
+                if has_other_files(&before, resolved) && !self.is_behind(draft, &before) =>
+            {
+                None
+            }
+            Ok(_) => Some(vec![note(draft, OVERTAKEN)]),
+        }
+    }
+}
+
+impl SkippedDrafts<'_> {
+    /// Returns a warning if publishing `draft` reverts another change.
+    pub(super) fn warning(&self, draft: &Draft) -> Option<Problem> {
+        let slug = match self.context.previous(draft.slug()) {
+            Some(before) => self.is_behind(draft, &before).then_some(REPLACES),
+            None => self.context.is_recalled(draft.slug()).then_some(RECALLED),
+        }?;
+        Some(Problem {
+            level: ProblemLevel::Warning,
+            ..note(draft, slug)
+        })
+    }
+
+    /// Whether the entry was published from elsewhere after this draft was last published. Never
+    /// true for the `node` entry, which is updated automatically.
+    fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
+        let became = self.became.get(draft.slug().as_str());
+        draft.kind() != Some(Kind::Node)
+            && became.is_some_and(|became| **became != published.digest().to_string())
+    }
+}
+
+/// Whether the draft's files differ from those of the published entry.
+fn has_other_files(before: &Entry, resolved: &Resolved) -> bool {
+    let held = before.asset().and_then(|asset| asset.manifest());
+    held.map(|held| held.digest()) != resolved.manifest().map(Manifest::digest)
+}
+
+fn note(draft: &Draft, slug: &str) -> Problem {
+    let args = BTreeMap::from([("slug".to_owned(), draft.slug().to_string())]);
+    Problem::new(ProblemLevel::Note, draft.file(), slug, args)
+}
+
+fn lowered(problem: Problem) -> Problem {
+    Problem {
+        level: problem.level.max(ProblemLevel::Warning),
+        ..problem
+    }
+}

@@ -1,0 +1,1556 @@
+//! Tests for publishing, withdrawing and adopting. Replication is simulated by passing deltas
+//! directly.
+#![allow(clippy::unwrap_used)]
+
+mod cancelled;
+mod forked;
+mod lost_drafts;
+mod vouching;
+
+use std::fs;
+use std::path::Path;
+use std::thread::JoinHandle;
+
+use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, WithdrawRequest};
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_catalog::{Chain, Delta, Since};
+use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_search::Query;
+use tempfile::TempDir;
+
+use super::*;
+use crate::test_home::test_home;
+use kreisnetz_home::{Home, own_identity};
+use kreisnetz_replica::storage;
+
+/// Maximum number of index polls, 10 ms apart, before a test fails.
+const POLLS_MAX: usize = 40_000;
+const SERVICE: &str = r#"
+kind = "service"
+title = { de = "Bürgerbus Wendland", en = "Citizens' bus Wendland" }
+summary = { de = "Ein Bus, der auf Anruf durch die Dörfer fährt.", en = "A bus that drives through the villages on call." }
+description = { de = "Der Bürgerbus fährt auf Anruf durch alle Dörfer des Landkreises. Ehrenamtliche Fahrerinnen und Fahrer holen Menschen ab, die sonst nicht zum Arzt, zum Einkauf oder zum Amt kämen. Gebucht wird am Telefon." }
+topics = ["mobility"]
+state = "operation"
+since = 2024-05-01
+channels = [{ type = "phone" }]
+audience = ["citizens"]
+operating_model = "self-hosted"
+accessibility = "partial"
+"#;
+
+const ADOPTION: &str = r#"
+kind = "adoption"
+summary = "Einführung mit zwei Vereinen."
+about = "uelzen/buergerbus"
+stage = "rollout"
+dates = { agreed = 2026-05-20, rollout = 2026-06-01 }
+operating_model = "it-provider"
+"#;
+const OFFER: &str = r#"
+kind = "support-offer"
+title = "Hospitation beim Bürgerbus"
+summary = "Zwei Tage mit den Fahrerinnen und Fahrern."
+topics = ["mobility"]
+state = "open"
+about = ["uelzen/buergerbus"]
+forms = ["shadowing"]
+cost = "free"
+valid_until = 2027-06-30
+"#;
+
+/// A test county with its home and storage thread.
+struct Place {
+    folder: TempDir,
+    authoring: Authoring<NoNetwork>,
+    store_view: StoreView,
+    thread: JoinHandle<Result<(), Failure>>,
+}
+
+fn clock() -> Clock {
+    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+}
+
+/// Creates a network in which all `counties` are founders.
+fn network<const N: usize>(counties: [&str; N]) -> [Place; N] {
+    network_founded_by(N, counties)
+}
+
+/// Creates a network in which the first `founders` counties are founders.
+fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [Place; N] {
+    let folders = counties.map(|county| {
+        let folder = TempDir::new().unwrap();
+        let home = test_home(folder.path(), county, None);
+        (folder, std::sync::Arc::new(own_identity(&home).unwrap()))
+    });
+    let founders: Vec<_> = folders[..founders]
+        .iter()
+        .map(|(_, it)| it.clone())
+        .collect();
+    let charter = crate::test_home::founded_by(&founders).encode();
+    folders.map(|(folder, _)| {
+        fs::write(folder.path().join("home/charter.cbor"), &charter).unwrap();
+        open(folder)
+    })
+}
+
+fn open(folder: TempDir) -> Place {
+    open_with(folder, |home, network, clock| {
+        storage::open(home, network, Policy::default(), clock)
+    })
+}
+
+fn open_with(
+    folder: TempDir,
+    opened: impl FnOnce(
+        &Home,
+        std::sync::Arc<Chain>,
+        Clock,
+    ) -> Result<(storage::Storage, StoreView), Failure>,
+) -> Place {
+    let home = Home::new(folder.path().join("home"));
+    let network = kreisnetz_home::charter_file::of_home(&home).unwrap();
+    let (storage, store_view) = opened(&home, network, clock()).unwrap();
+    let (handle, thread) = storage.start().unwrap();
+    let drafts = home.drafts();
+    let authoring = Authoring::new(drafts, store_view.clone(), handle, clock(), NoNetwork);
+    Place {
+        folder,
+        authoring,
+        store_view,
+        thread,
+    }
+}
+
+impl Place {
+    fn drafts(&self) -> std::path::PathBuf {
+        self.folder.path().join("home/drafts")
+    }
+
+    fn write(&self, slug: &str, text: &str) {
+        fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
+    }
+
+    /// Reads all drafts, like the CLI.
+    fn request(&self) -> PublishRequest {
+        let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
+            .unwrap()
+            .map(|entry| entry.unwrap().path())
+            .filter(|path| {
+                path.extension()
+                    .is_some_and(|extension| extension == "toml")
+            })
+            .map(|path| {
+                let slug = path.file_stem().unwrap().to_str().unwrap().to_owned();
+                DraftText {
+                    path: format!("drafts/{slug}.toml"),
+                    text: fs::read_to_string(&path).unwrap(),
+                    slug,
+                    published: false,
+                    entry: None,
+                }
+            })
+            .collect();
+        drafts.sort_by(|a, b| a.slug.cmp(&b.slug));
+        PublishRequest {
+            drafts,
+            ..PublishRequest::default()
+        }
+    }
+
+    /// Reads all drafts and marks them as unchanged since publication.
+    fn untouched(&self) -> PublishRequest {
+        let request = self.request();
+        PublishRequest {
+            drafts: request
+                .drafts
+                .into_iter()
+                .map(|draft| DraftText {
+                    published: true,
+                    ..draft
+                })
+                .collect(),
+            ..request
+        }
+    }
+
+    fn seq(&self) -> u64 {
+        let view = self.authoring.sources.view();
+        view.derived.head(&view.own()).map_or(0, |head| head.seq)
+    }
+
+    /// Searches the catalogs of members only, like a real query.
+    fn found(&self, text: &str) -> Vec<String> {
+        let membership = self.store_view.membership();
+        let allowed = self
+            .store_view
+            .derived()
+            .publishers
+            .keys()
+            .filter(|id| membership.is_searched(id))
+            .map(|id| *id.as_bytes())
+            .collect();
+        let query = Query {
+            text: text.to_owned(),
+            limit: 10,
+            allowed_publishers: Some(allowed),
+            ..Query::default()
+        };
+        self.store_view
+            .index()
+            .search(&query)
+            .unwrap()
+            .hits
+            .into_iter()
+            .filter(|hit| hit.substitutes.is_empty())
+            .map(|hit| hit.reference)
+            .collect()
+    }
+
+    /// Waits until a search returns `number` hits. Pulled catalogs are indexed asynchronously.
+    async fn finds(&self, text: &str, number: usize) -> Vec<String> {
+        for _ in 0..POLLS_MAX {
+            let found = self.found(text);
+            if found.len() == number {
+                return found;
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+        }
+        self.found(text)
+    }
+
+    /// Copies the entire catalog to `other`, simulating a pull.
+    async fn hand_to(&self, other: &Self) -> StoreOutcome {
+        let view = self.authoring.sources.view();
+        let identity = view
+            .derived
+            .publisher(&view.own())
+            .unwrap()
+            .identity
+            .clone();
+        other
+            .authoring
+            .storage
+            .put_identity(identity)
+            .await
+            .unwrap()
+            .unwrap();
+        let serving = self
+            .store_view
+            .reader
+            .delta(&view.own(), Since::Nothing)
+            .unwrap()
+            .unwrap();
+        let (head, leaves) = (serving.head().clone(), serving.leaves().to_vec());
+        let entries = serving.map(Result::unwrap).collect();
+        other
+            .authoring
+            .storage
+            .put(Box::new(Delta {
+                head,
+                since: Since::Nothing,
+                leaves,
+                entries,
+            }))
+            .await
+            .unwrap()
+    }
+
+    /// Shuts the node down cleanly and returns its folder.
+    async fn stop(self) -> TempDir {
+        let Self {
+            folder,
+            authoring,
+            store_view,
+            thread,
+        } = self;
+        drop((authoring, store_view));
+        tokio::task::spawn_blocking(|| thread.join())
+            .await
+            .unwrap()
+            .unwrap()
+            .unwrap();
+        folder
+    }
+}
+
+async fn adopt(
+    place: &Place,
+    reference: &str,
+    change: impl FnOnce(&mut AdoptRequest),
+) -> Result<kreisnetz_api::AdoptData, Failure> {
+    let mut request = AdoptRequest {
+        reference: reference.to_owned(),
+        ..AdoptRequest::default()
+    };
+    change(&mut request);
+    place
+        .authoring
+        .adopt(request)
+        .await
+        .map(|answer| answer.data)
+}
+
+#[tokio::test]
+async fn publishes_initial_drafts() {
+    let [uelzen] = network(["uelzen"]);
+    let answer = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (answer.seq_before, answer.seq_after, answer.count),
+        (0, 1, 2)
+    );
+    assert!(answer.problems.is_empty(), "{:?}", answer.problems);
+    let refs: Vec<_> = answer
+        .changes
+        .iter()
+        .map(|change| (change.op, change.reference.as_str()))
+        .collect();
+    assert_eq!(
+        refs,
+        [
+            (Operation::Add, "uelzen/county"),
+            (Operation::Add, "uelzen/node")
+        ]
+    );
+    assert!(answer.head.is_some());
+    assert_eq!(answer.undo, None, "county and node are not to be withdrawn");
+}
+
+#[tokio::test]
+async fn signs_head_only_on_change() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let again = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (again.seq_after, again.changes.len(), uelzen.seq()),
+        (1, 0, 1)
+    );
+
+    uelzen.write(
+        "buergerbus",
+        &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
+    );
+    let plan = uelzen
+        .authoring
+        .publish(PublishRequest {
+            dry_run: true,
+            ..uelzen.request()
+        })
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (plan.seq_after, plan.head.clone(), uelzen.seq()),
+        (2, None, 1),
+        "a plan signs nothing"
+    );
+    let done = uelzen
+        .authoring
+        .publish(PublishRequest {
+            expect: Some(Expected::Seq(1)),
+            ..uelzen.request()
+        })
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (done.changes[0].op, done.seq_after, done.root == plan.root),
+        (Operation::Change, 2, true)
+    );
+    let moved = uelzen
+        .authoring
+        .publish(PublishRequest {
+            expect: Some(Expected::Seq(1)),
+            ..uelzen.request()
+        })
+        .await
+        .unwrap_err();
+    assert_eq!((moved.exit(), moved.context()["actual"].as_str()), (5, "2"));
+}
+
+#[tokio::test]
+async fn search_reflects_publish_and_withdraw() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    assert_eq!(uelzen.found("Bürgerbusse"), ["uelzen/buergerbus"]);
+
+    let withdraw = |slug: &str, reason: &str| WithdrawRequest {
+        slug: slug.into(),
+        reason: reason.into(),
+        ..WithdrawRequest::default()
+    };
+    assert_eq!(
+        uelzen
+            .authoring
+            .withdraw(withdraw("buergerbus", "whim"))
+            .await
+            .unwrap_err()
+            .slug(),
+        ErrorCode::Usage
+    );
+    assert_eq!(
+        uelzen
+            .authoring
+            .withdraw(withdraw("bus", "mistake"))
+            .await
+            .unwrap_err()
+            .slug(),
+        ErrorCode::NotFound
+    );
+    let done = uelzen
+        .authoring
+        .withdraw(withdraw("buergerbus", "mistake"))
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (done.seq_after, done.count, done.undo.as_deref()),
+        (2, 3, Some("kreisnetz publish buergerbus"))
+    );
+    assert!(uelzen.found("Bürgerbusse").is_empty());
+    let again = uelzen
+        .authoring
+        .withdraw(withdraw("buergerbus", "mistake"))
+        .await
+        .unwrap_err();
+    assert_eq!(
+        (again.slug(), again.context()["reason"].as_str()),
+        (ErrorCode::Withdrawn, "mistake")
+    );
+
+    let all = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (all.changes.len(), told(&all)),
+        (0, vec![("drafts/buergerbus.toml", "draft_withdrawn")]),
+        "what was withdrawn stays so"
+    );
+    let named = PublishRequest {
+        slugs: vec!["buergerbus".into()],
+        ..uelzen.request()
+    };
+    let back = uelzen.authoring.publish(named).await.unwrap().data;
+    assert_eq!(
+        (back.changes[0].op, uelzen.found("Bürgerbusse").len()),
+        (Operation::Add, 1)
+    );
+}
+
+fn told(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
+    data.problems
+        .iter()
+        .map(|problem| (problem.file.as_str(), problem.slug.as_str()))
+        .collect()
+}
+
+#[tokio::test]
+async fn publish_all_does_not_undo_adopt() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    luechow.write("nachnutzung-bus", ADOPTION);
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    let running = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("operation".into())
+    })
+    .await
+    .unwrap();
+    assert_eq!(
+        (running.stage.as_str(), running.adoption_ref.as_str()),
+        ("operation", "luechow-dannenberg/nachnutzung-bus")
+    );
+
+    let all = luechow
+        .authoring
+        .publish(luechow.untouched())
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        (all.changes.len(), told(&all)),
+        (0, vec![("drafts/nachnutzung-bus.toml", "draft_overtaken")])
+    );
+    luechow.write(
+        "nachnutzung-bus",
+        &ADOPTION.replace("mit zwei Vereinen", "mit drei Vereinen"),
+    );
+    let touched = luechow
+        .authoring
+        .publish(luechow.request())
+        .await
+        .unwrap()
+        .data;
+    assert_eq!(
+        touched.changes.len(),
+        1,
+        "whoever edits a draft wants it published"
+    );
+}
+
+#[tokio::test]
+async fn stale_draft_does_not_block_others() {
+    let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&coesfeld).await;
+    coesfeld.write("hospitation", OFFER);
+    coesfeld
+        .authoring
+        .publish(coesfeld.request())
+        .await
+        .unwrap();
+    let withdraw = WithdrawRequest {
+        slug: "buergerbus".into(),
+        reason: "replaced".into(),
+        ..WithdrawRequest::default()
+    };
+    uelzen.authoring.withdraw(withdraw).await.unwrap();
+    uelzen.hand_to(&coesfeld).await;
+
+    let mut request = coesfeld.untouched();
+    coesfeld.write("rufbus", SERVICE);
+    request.drafts.extend(
+        coesfeld
+            .request()
+            .drafts
+            .into_iter()
+            .filter(|draft| draft.slug == "rufbus"),
+    );
+    let done = coesfeld.authoring.publish(request).await.unwrap().data;
+    assert_eq!(
+        done.changes
+            .iter()
+            .map(|change| change.reference.as_str())
+            .collect::<Vec<_>>(),
+        ["coesfeld/rufbus"]
+    );
+    assert_eq!(
+        told(&done),
+        [("drafts/hospitation.toml", "ref_withdrawn")],
+        "it is told all the same"
+    );
+    assert!(
+        done.problems
+            .iter()
+            .all(|problem| problem.level == kreisnetz_api::ProblemLevel::Warning)
+    );
+    let refused = coesfeld
+        .authoring
+        .publish(coesfeld.request())
+        .await
+        .unwrap_err();
+    assert_eq!(
+        refused.slug(),
+        ErrorCode::DraftInvalid,
+        "a draft that somebody touched has to be sound"
+    );
+}
+
+#[tokio::test]
+async fn reports_all_draft_errors_without_signing() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write(
+        "buergerbus",
+        &SERVICE
+            .replace("topics", "topcis")
+            .replace("operation\"\nsince", "opration\"\nsince"),
+    );
+    uelzen.write("kaputt", "kind = \n");
+    let named = PublishRequest {
+        slugs: vec!["buergerbus".into(), "kaputt".into()],
+        ..uelzen.request()
+    };
+    let failure = uelzen.authoring.publish(named).await.unwrap_err();
+    assert_eq!(
+        (failure.slug(), failure.exit()),
+        (ErrorCode::DraftInvalid, 7)
+    );
+    let places: Vec<_> = failure
+        .problems()
+        .iter()
+        .map(|problem| (problem.file.as_str(), problem.line.is_some()))
+        .collect();
+    assert!(
+        places.contains(&("drafts/buergerbus.toml", true))
+            && places.contains(&("drafts/kaputt.toml", true)),
+        "{places:?}"
+    );
+    assert_eq!(uelzen.seq(), 0);
+}
+
+#[tokio::test]
+async fn rejects_oversized_entry() {
+    let [uelzen] = network(["uelzen"]);
+    let languages = ["de", "en", "fr", "nl", "pl"];
+    let long: Vec<_> = languages
+        .iter()
+        .map(|language| format!("{language} = \"{}\"", "Wort ".repeat(1_600).trim_end()))
+        .collect();
+    let start = SERVICE.find("description = ").unwrap();
+    let end = start + SERVICE[start..].find('\n').unwrap();
+    uelzen.write(
+        "buergerbus",
+        &format!(
+            "{}description = {{ {} }}{}",
+            &SERVICE[..start],
+            long.join(", "),
+            &SERVICE[end..]
+        ),
+    );
+    let named = PublishRequest {
+        slugs: vec!["buergerbus".into()],
+        ..uelzen.request()
+    };
+    let failure = uelzen.authoring.publish(named).await.unwrap_err();
+    assert_eq!(failure.exit(), 7);
+    assert!(
+        failure
+            .problems()
+            .iter()
+            .any(|problem| problem.slug == "entry_too_large"),
+        "{:?}",
+        failure.problems()
+    );
+    assert_eq!(uelzen.seq(), 0);
+}
+
+#[tokio::test]
+async fn hashes_and_lists_asset_files() {
+    let [uelzen] = network(["uelzen"]);
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
+    fs::copy(
+        content.join("kuubu.toml"),
+        uelzen.drafts().join("kuubu.toml"),
+    )
+    .unwrap();
+    let named = PublishRequest {
+        slugs: vec!["kuubu".into()],
+        ..uelzen.request()
+    };
+    let none = uelzen.authoring.publish(named).await.unwrap_err();
+    assert!(
+        none.problems()
+            .iter()
+            .any(|problem| problem.slug == "file_missing"),
+        "{:?}",
+        none.problems()
+    );
+    fs::create_dir(uelzen.drafts().join("kuubu")).unwrap();
+    let mut bytes = 0;
+    for file in fs::read_dir(content.join("kuubu")).unwrap() {
+        let file = file.unwrap();
+        bytes += file.metadata().unwrap().len();
+        fs::copy(
+            file.path(),
+            uelzen.drafts().join("kuubu").join(file.file_name()),
+        )
+        .unwrap();
+    }
+    let answer = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap()
+        .data;
+    let kuubu = answer
+        .changes
+        .iter()
+        .find(|change| change.reference == "uelzen/kuubu")
+        .unwrap();
+    assert!(kuubu.bytes > bytes && kuubu.version_after.is_some());
+}
+
+#[tokio::test]
+async fn restored_files_do_not_revert_entry() {
+    let [uelzen] = network(["uelzen"]);
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
+    let draft = fs::read_to_string(content.join("kuubu.toml")).unwrap();
+    let folder = uelzen.drafts().join("kuubu");
+    fs::create_dir(&folder).unwrap();
+    for file in fs::read_dir(content.join("kuubu")).unwrap() {
+        let file = file.unwrap();
+        fs::copy(file.path(), folder.join(file.file_name())).unwrap();
+    }
+    uelzen.write("kuubu", &draft);
+    let first = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap()
+        .data;
+    let became = first
+        .changes
+        .iter()
+        .find(|change| change.reference == "uelzen/kuubu")
+        .unwrap()
+        .digest
+        .clone();
+    let file = fs::read_dir(&folder)
+        .unwrap()
+        .map(|file| file.unwrap().path())
+        .find(|path| path.is_file())
+        .unwrap();
+    let old = fs::read(&file).unwrap();
+
+    let noted = |became: &Option<String>| {
+        let note = |draft: DraftText| {
+            if draft.slug == "kuubu" {
+                DraftText {
+                    entry: became.clone(),
+                    ..draft
+                }
+            } else {
+                draft
+            }
+        };
+        let request = uelzen.untouched();
+        PublishRequest {
+            drafts: request.drafts.into_iter().map(note).collect(),
+            ..request
+        }
+    };
+    fs::write(&file, "neu").unwrap();
+    let second = uelzen.authoring.publish(noted(&became)).await.unwrap().data;
+    assert_eq!(
+        second.changes.len(),
+        1,
+        "new files beside a draft are published"
+    );
+
+    fs::write(&file, old).unwrap();
+    let restored = uelzen.authoring.publish(noted(&became)).await.unwrap().data;
+    assert_eq!(
+        (restored.changes.len(), told(&restored)),
+        (0, vec![("drafts/kuubu.toml", "draft_overtaken")])
+    );
+}
+
+#[tokio::test]
+async fn signs_only_confirmed_plan() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    let plan = uelzen
+        .authoring
+        .publish(PublishRequest {
+            dry_run: true,
+            ..uelzen.request()
+        })
+        .await
+        .unwrap()
+        .data;
+    let shown = Some(plan.shown);
+    uelzen.write("rufbus", SERVICE);
+    let refused = uelzen
+        .authoring
+        .publish(PublishRequest {
+            shown: shown.clone(),
+            ..uelzen.request()
+        })
+        .await
+        .unwrap_err();
+    assert_eq!(
+        (refused.slug(), uelzen.seq()),
+        (ErrorCode::ExpectationFailed, 0)
+    );
+    fs::remove_file(uelzen.drafts().join("rufbus.toml")).unwrap();
+    uelzen
+        .authoring
+        .publish(PublishRequest {
+            shown,
+            ..uelzen.request()
+        })
+        .await
+        .unwrap();
+    assert_eq!(uelzen.seq(), 1);
+}
+
+#[tokio::test]
+async fn count_follows_adoption_lifecycle() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    assert!(matches!(
+        uelzen.hand_to(&luechow).await,
+        StoreOutcome::Stored(_)
+    ));
+    assert_eq!(luechow.finds("Bus", 1).await, ["uelzen/buergerbus"]);
+
+    let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
+    assert_eq!(
+        (first.stage.as_str(), first.adoption_ref.as_str()),
+        ("interest", "luechow-dannenberg/nachnutzung-buergerbus")
+    );
+    assert_eq!(
+        first.undo.as_deref(),
+        Some("kreisnetz withdraw nachnutzung-buergerbus --reason mistake")
+    );
+    let again = adopt(&luechow, "Uelzen/buergerbus", |_| {}).await.unwrap();
+    assert_eq!(
+        (again.seq, again.stage.as_str()),
+        (first.seq, "interest"),
+        "nothing was named, nothing was signed"
+    );
+
+    let lacking = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("operation".into())
+    })
+    .await
+    .unwrap_err();
+    assert_eq!(
+        (lacking.slug(), lacking.context()["flag"].as_str()),
+        (ErrorCode::MissingInput, "--operating-model")
+    );
+    let running = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("operation".into());
+        wish.operating_model = Some("it-provider".into());
+        wish.cost_year = Some("3900.50".into());
+    });
+    assert_eq!(running.await.unwrap().stage, "operation");
+    let back = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("interest".into())
+    })
+    .await
+    .unwrap_err();
+    assert_eq!(
+        (back.slug(), back.context()["before"].as_str()),
+        (ErrorCode::Usage, "operation")
+    );
+
+    assert!(matches!(
+        luechow.hand_to(&uelzen).await,
+        StoreOutcome::Stored(_)
+    ));
+    let view = uelzen.authoring.sources.view();
+    let subject = (view.own(), "buergerbus".parse().unwrap());
+    let counted = view
+        .derived
+        .counted(&subject, &view.membership, clock().today());
+    let counted: Vec<_> = counted
+        .iter()
+        .map(|(known, adoption, class)| (known.slug(), adoption.stage.as_str(), *class))
+        .collect();
+    assert_eq!(
+        counted,
+        [(
+            "luechow-dannenberg".to_owned(),
+            "operation",
+            kreisnetz_replica::derived::AdoptionClass::Confirmed
+        )]
+    );
+
+    let ended = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("ended".into());
+        wish.ended_reason = Some("cost".into());
+    });
+    assert_eq!(ended.await.unwrap().stage, "ended");
+    let anew = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("interest".into())
+    })
+    .await
+    .unwrap();
+    assert_eq!(anew.stage, "interest");
+}
+
+#[tokio::test]
+async fn rejects_unadoptable_entries() {
+    let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&coesfeld).await;
+    let refused =
+        |reference: &'static str| async { adopt(&coesfeld, reference, |_| {}).await.unwrap_err() };
+    assert_eq!(refused("uelzen/nonsense").await.exit(), 4);
+    assert_eq!(refused("uelzen/county").await.slug(), ErrorCode::Usage);
+    assert_eq!(refused("loerrach/x").await.slug(), ErrorCode::NotFound);
+    assert_eq!(
+        refused("coesfeld/county").await.context()["detail"],
+        "own_entry"
+    );
+    assert_eq!(
+        refused("buergerbus").await.suggestions(),
+        ["uelzen/buergerbus"]
+    );
+    assert_eq!(
+        refused("uelzen/buergerbus@9").await.slug(),
+        ErrorCode::NotFound
+    );
+    for (reason, slug) in [
+        ("mistake", ErrorCode::Withdrawn),
+        ("recall", ErrorCode::Recalled),
+    ] {
+        let withdraw = WithdrawRequest {
+            slug: "buergerbus".into(),
+            reason: reason.into(),
+            ..WithdrawRequest::default()
+        };
+        uelzen.authoring.withdraw(withdraw).await.unwrap();
+        uelzen.hand_to(&coesfeld).await;
+        assert_eq!(refused("uelzen/buergerbus").await.slug(), slug);
+        uelzen
+            .authoring
+            .publish(PublishRequest {
+                slugs: vec!["buergerbus".into()],
+                ..uelzen.request()
+            })
+            .await
+            .unwrap();
+    }
+    assert_eq!(coesfeld.seq(), 0, "nothing was signed");
+}
+
+#[tokio::test]
+async fn restart_keeps_seq_and_rebuilds_index() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let folder = uelzen.stop().await;
+    // The index is derived data, so the node rebuilds it.
+    fs::remove_dir_all(folder.path().join("home/index")).unwrap();
+    let uelzen = open(folder);
+    assert_eq!((uelzen.seq(), uelzen.found("Bürgerbus").len()), (1, 1));
+    let rank = uelzen.authoring.sources.view().rank().unwrap();
+    assert_eq!(uelzen.authoring.renew(rank).await.unwrap().head.seq, 2);
+    uelzen.stop().await;
+}
+
+#[tokio::test]
+async fn lagging_index_catches_up_in_background() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let folder = uelzen.stop().await;
+    fs::remove_dir_all(folder.path().join("home/index")).unwrap();
+    let uelzen = open_with(folder, |home, network, clock| {
+        storage::open_lagging(home, network, Policy::default(), clock, 0)
+    });
+    assert_eq!(uelzen.seq(), 1, "the ground state is there at once");
+    assert_eq!(uelzen.finds("Bürgerbus", 1).await.len(), 1);
+    uelzen.stop().await;
+}
+
+#[tokio::test]
+async fn shutdown_flushes_index() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    assert!(matches!(
+        uelzen.hand_to(&luechow).await,
+        StoreOutcome::Stored(_)
+    ));
+    let luechow = open(luechow.stop().await);
+    assert_eq!(luechow.found("Bürgerbus"), ["uelzen/buergerbus"]);
+}
+
+#[tokio::test]
+async fn own_entry_indexed_despite_backlog() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    luechow.write("rufbus", &SERVICE.replace("Bürgerbus", "Rufbus"));
+    assert!(matches!(
+        uelzen.hand_to(&luechow).await,
+        StoreOutcome::Stored(_)
+    ));
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    assert_eq!(luechow.found("Rufbus"), ["luechow-dannenberg/rufbus"]);
+    assert_eq!(luechow.finds("Bürgerbus", 1).await, ["uelzen/buergerbus"]);
+}
+
+#[tokio::test]
+async fn stores_concurrent_catalogs_independently() {
+    let [uelzen, coesfeld, luechow] = network(["uelzen", "coesfeld", "luechow-dannenberg"]);
+    for county in [&uelzen, &coesfeld] {
+        county.authoring.publish(county.request()).await.unwrap();
+    }
+    let (first, second, again) = tokio::join!(
+        uelzen.hand_to(&luechow),
+        coesfeld.hand_to(&luechow),
+        uelzen.hand_to(&luechow)
+    );
+    for outcome in [first, second, again] {
+        assert!(matches!(outcome, StoreOutcome::Stored(_)), "{outcome:?}");
+    }
+    assert_eq!(luechow.store_view.reader.figures().unwrap().catalogs, 2);
+    assert_eq!(luechow.store_view.reader.figures().unwrap().leaves, 4);
+}
+
+#[tokio::test]
+async fn rejects_catalog_not_matching_head() {
+    let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let view = uelzen.authoring.sources.view();
+    let identity = view
+        .derived
+        .publisher(&view.own())
+        .unwrap()
+        .identity
+        .clone();
+    coesfeld
+        .authoring
+        .storage
+        .put_identity(identity)
+        .await
+        .unwrap()
+        .unwrap();
+    let serving = uelzen
+        .store_view
+        .reader
+        .delta(&view.own(), Since::Nothing)
+        .unwrap()
+        .unwrap();
+    let head = serving.head().clone();
+    let delta = Delta {
+        head,
+        since: Since::Nothing,
+        leaves: Vec::new(),
+        entries: Vec::new(),
+    };
+    let outcome = coesfeld
+        .authoring
+        .storage
+        .put(Box::new(delta))
+        .await
+        .unwrap();
+    assert!(matches!(outcome, StoreOutcome::BadCatalog));
+    assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
+}
+
+/// Uelzen publishes its bus service, and Lüchow-Dannenberg has a copy.
+async fn with_bus() -> [Place; 2] {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    assert!(matches!(
+        uelzen.hand_to(&luechow).await,
+        StoreOutcome::Stored(_)
+    ));
+    [uelzen, luechow]
+}
+
+/// Returns the entry that `place` has published under `slug`.
+fn own(place: &Place, slug: &str) -> kreisnetz_entries::entry::Entry {
+    changes::published(
+        &place.store_view.reader,
+        &place.authoring.sources.view(),
+        &slug.parse().unwrap(),
+    )
+    .unwrap()
+    .unwrap()
+}
+
+async fn recall(place: &Place, slug: &str) {
+    let withdraw = WithdrawRequest {
+        slug: slug.into(),
+        reason: "recall".into(),
+        ..WithdrawRequest::default()
+    };
+    place.authoring.withdraw(withdraw).await.unwrap();
+}
+
+#[tokio::test]
+async fn adopt_supports_dry_run_and_undo() {
+    let [_, luechow] = with_bus().await;
+    let before = luechow.seq();
+    let plan = adopt(&luechow, "uelzen/buergerbus", |wish| wish.dry_run = true)
+        .await
+        .unwrap();
+    assert_eq!(
+        (plan.head, plan.seq, luechow.seq()),
+        (None, before + 1, before)
+    );
+    assert_eq!(
+        plan.undo.as_deref(),
+        Some("kreisnetz withdraw nachnutzung-buergerbus --reason mistake")
+    );
+    let to = |stage: &'static str| {
+        adopt(&luechow, "uelzen/buergerbus", move |wish| {
+            wish.stage = Some(stage.into());
+            wish.operating_model = Some("joint".into());
+        })
+    };
+    to("rollout").await.unwrap();
+    to("operation").await.unwrap();
+    let back = to("rollout").await.unwrap();
+    assert_eq!(
+        back.undo.as_deref(),
+        Some("kreisnetz adopt uelzen/buergerbus --stage operation"),
+        "where a stage may be gone back to"
+    );
+}
+
+#[tokio::test]
+async fn undo_never_withdraws_an_existing_adoption() {
+    let [_, luechow] = with_bus().await;
+    let undo = async |stage: &str, cost: &str| {
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |wish| {
+            wish.stage = Some(stage.into());
+            wish.operating_model = Some("joint".into());
+            wish.cost_year = Some(cost.into());
+        });
+        adopted.await.unwrap().undo
+    };
+    undo("interest", "100").await;
+    assert_eq!(undo("rollout", "100").await, None, "no way back");
+    assert_eq!(undo("rollout", "200").await, None, "only the costs changed");
+    assert_eq!(undo("operation", "300").await, None, "the costs would stay");
+}
+
+#[tokio::test]
+async fn note_must_not_name_a_person() {
+    let [_, luechow] = with_bus().await;
+    for note in ["Fragen an Frau Schulze", "Telefon 0581 82-2500"] {
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |wish| {
+            wish.note = Some(note.into());
+        });
+        assert_eq!(
+            adopted.await.unwrap_err().context()["detail"],
+            "personal_note"
+        );
+    }
+}
+
+#[tokio::test]
+async fn confirmation_survives_a_node_entry_update() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let entry = changes::published(
+        &uelzen.store_view.reader,
+        &uelzen.authoring.sources.view(),
+        &"node".parse().unwrap(),
+    );
+    let (node, seen) = watch::channel(ThisNode::named_by(&entry.unwrap().unwrap()).unwrap());
+    let authoring = uelzen.authoring.clone().with_node(Some(seen));
+    let moves_to = async |port: u16| {
+        node.send_modify(|node| node.addresses = vec![format!("/ip4/192.0.2.1/tcp/{port}")]);
+        authoring.correct_node_entry().await.unwrap().unwrap();
+    };
+    let publish = async |dry_run, shown| {
+        let request = PublishRequest {
+            dry_run,
+            shown,
+            ..uelzen.request()
+        };
+        authoring.publish(request).await.map(|answer| answer.data)
+    };
+
+    // The offer refers to the service, and that reference contains the next head's sequence number.
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.write("hospitation", OFFER);
+    node.send_modify(|node| node.addresses = vec!["/ip4/192.0.2.1/tcp/4000".to_owned()]);
+    let plan = publish(true, None).await.unwrap();
+    assert_eq!(plan.changes.len(), 3);
+    moves_to(4001).await;
+    assert_eq!(
+        publish(false, Some(plan.shown))
+            .await
+            .unwrap()
+            .changes
+            .len(),
+        2
+    );
+
+    let plan = publish(true, None).await.unwrap();
+    let draft = fs::read_to_string(uelzen.drafts().join("node.toml")).unwrap();
+    uelzen.write(
+        "node",
+        &format!("export_url = \"https://uelzen.example/\"\n{draft}"),
+    );
+    let refused = publish(false, Some(plan.shown)).await.unwrap_err();
+    assert_eq!(refused.slug(), ErrorCode::ExpectationFailed);
+
+    let withdraw = async |dry_run, shown| {
+        let request = WithdrawRequest {
+            slug: "hospitation".into(),
+            reason: "mistake".into(),
+            dry_run,
+            shown,
+            ..WithdrawRequest::default()
+        };
+        authoring.withdraw(request).await.map(|answer| answer.data)
+    };
+    let outdated = withdraw(true, None).await.unwrap();
+    uelzen.write("hospitation", &OFFER.replace("Zwei", "Drei"));
+    publish(false, None).await.unwrap();
+    let refused = withdraw(false, Some(outdated.shown)).await.unwrap_err();
+    assert_eq!(refused.slug(), ErrorCode::ExpectationFailed);
+    let plan = withdraw(true, None).await.unwrap();
+    moves_to(4002).await;
+    withdraw(false, Some(plan.shown)).await.unwrap();
+}
+
+/// Returns the draft of a guide with the given version.
+fn guide(version: &str) -> String {
+    let words = SERVICE
+        .split("state =")
+        .next()
+        .unwrap()
+        .replace("service", "asset");
+    let own = r#"
+state = "development"
+type = "guide"
+licence = "CC-BY-4.0"
+operating_models = ["self-hosted"]
+privacy = "none"
+maintenance = { type = "none" }
+requirements = { de = "Zwei Fahrzeuge", en = "Two vehicles" }
+"#;
+    format!("{words}{own}version = \"{version}\"\n")
+}
+
+#[tokio::test]
+async fn adopt_shows_requirements_in_requested_language() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    uelzen.write("leitfaden", &guide("2.2.0"));
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    for (lang, needs) in [
+        (Some("en"), "Two vehicles"),
+        (Some("de"), "Zwei Fahrzeuge"),
+        (None, "Zwei Fahrzeuge"),
+    ] {
+        let plan = adopt(&luechow, "uelzen/leitfaden", |wish| {
+            (wish.dry_run, wish.lang) = (true, lang.map(str::to_owned))
+        });
+        assert_eq!(plan.await.unwrap().needs, Some(needs.into()), "{lang:?}");
+    }
+}
+
+#[tokio::test]
+async fn adopt_records_dates_and_rejects_invalid_transitions() {
+    let [_, luechow] = with_bus().await;
+    for stage in ["interest", "alignment", "agreed", "rollout", "operation"] {
+        let before = luechow.seq();
+        let done = adopt(&luechow, "uelzen/buergerbus", |wish| {
+            wish.stage = Some(stage.into());
+            wish.operating_model = Some("joint".into());
+        });
+        assert_eq!(
+            (done.await.unwrap().stage.as_str(), luechow.seq()),
+            (stage, before + 1)
+        );
+        let entry = own(&luechow, "nachnutzung-buergerbus");
+        let view = entry.adoption().unwrap();
+        assert_eq!(view.dates().last(), Some((stage, clock().today())));
+        assert_eq!(view.confirmed_on().is_some(), stage == "operation");
+    }
+    for stage in ["interest", "alignment", "agreed"] {
+        let back = adopt(&luechow, "uelzen/buergerbus", |wish| {
+            wish.stage = Some(stage.into())
+        })
+        .await
+        .unwrap_err();
+        assert_eq!(
+            (back.slug(), back.context()["allowed"].as_str()),
+            (ErrorCode::Usage, "rollout, ended"),
+            "{stage}"
+        );
+    }
+    let without = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("ended".into())
+    })
+    .await
+    .unwrap_err();
+    assert_eq!(
+        (without.slug(), without.context()["flag"].as_str()),
+        (ErrorCode::MissingInput, "--ended-reason")
+    );
+}
+
+#[tokio::test]
+async fn repeated_adopt_changes_only_given_fields() {
+    let [_, luechow] = with_bus().await;
+    let first = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.stage = Some("operation".into());
+        wish.operating_model = Some("it-provider".into());
+        wish.note = Some("mit dem Fahrgastbeirat".into());
+        wish.cost_once = Some("4000".into());
+        wish.cost_year = Some("3900".into());
+        wish.effort_days = Some(15);
+    });
+    first.await.unwrap();
+    adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.cost_year = Some("4100".into())
+    })
+    .await
+    .unwrap();
+    let entry = own(&luechow, "nachnutzung-buergerbus");
+    let view = entry.adoption().unwrap();
+    assert_eq!(
+        (view.stage(), view.operating_model(), view.effort_days()),
+        ("operation", Some("it-provider"), Some(15))
+    );
+    let costs: Vec<_> = view
+        .costs()
+        .iter()
+        .map(|cost| (cost.basis().unwrap().to_owned(), cost.cents()))
+        .collect();
+    assert_eq!(
+        costs,
+        [
+            ("one-off".to_owned(), Some(400_000)),
+            ("per-year".to_owned(), Some(410_000))
+        ]
+    );
+    assert_eq!(
+        view.note().unwrap().get("de"),
+        Some("mit dem Fahrgastbeirat")
+    );
+}
+
+#[tokio::test]
+async fn adopted_version_pinned_until_update() {
+    let [uelzen, luechow] = with_bus().await;
+    let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
+    uelzen.write(
+        "buergerbus",
+        &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
+    );
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    let digest = first.digest.parse().unwrap();
+    assert!(
+        luechow.store_view.reader.entry(&digest).unwrap().is_some(),
+        "its bytes stay though its publisher replaced them"
+    );
+    let again = adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.note = Some("Wir warten ab.".into())
+    })
+    .await
+    .unwrap();
+    assert_eq!(again.digest, first.digest);
+    // The adopted version survives a restart, even if the node was killed after signing the
+    // adoption but before pinning that version.
+    let luechow = open(luechow.stop().await);
+    assert!(luechow.store_view.reader.entry(&digest).unwrap().is_some());
+    let updated = adopt(&luechow, "uelzen/buergerbus", |wish| wish.update = true)
+        .await
+        .unwrap();
+    assert_ne!(updated.digest, first.digest);
+    assert!(
+        luechow.store_view.reader.entry(&digest).unwrap().is_none(),
+        "nothing names the old version any more"
+    );
+}
+
+#[tokio::test]
+async fn adopts_older_version_by_name() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
+    offer("2.2.0");
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    let older = adopt(&luechow, "uelzen/leitfaden@2.1.0", |_| {})
+        .await
+        .unwrap();
+    assert_eq!(
+        (older.version, older.offered),
+        (Some("2.1.0".into()), Some("2.2.0".into()))
+    );
+    assert_eq!(
+        own(&luechow, "nachnutzung-leitfaden")
+            .adoption()
+            .unwrap()
+            .version(),
+        Some("2.1.0")
+    );
+    let confirmed = adopt(&luechow, "uelzen/leitfaden", |wish| {
+        wish.note = Some("läuft".into())
+    })
+    .await
+    .unwrap();
+    assert_eq!(
+        confirmed.version,
+        Some("2.1.0".into()),
+        "what nobody names stays"
+    );
+
+    offer("2.3.0");
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    let updated = adopt(&luechow, "uelzen/leitfaden", |wish| wish.update = true)
+        .await
+        .unwrap();
+    assert_eq!(
+        (updated.version, updated.offered),
+        (Some("2.3.0".into()), None)
+    );
+    let wrong = adopt(&luechow, "uelzen/leitfaden@999", |_| {})
+        .await
+        .unwrap_err();
+    assert_eq!(
+        wrong.slug(),
+        ErrorCode::NotFound,
+        "a number is that of a head, which does not have it"
+    );
+}
+
+#[tokio::test]
+async fn single_amount_cannot_replace_itemised_costs() {
+    let [_, luechow] = with_bus().await;
+    let items = r#"costs = [{ what = "Hosting", basis = "per-year", eur = 1000, year = 2026, confidence = "actual" }]"#;
+    luechow.write(
+        "nachnutzung-buergerbus",
+        &format!("{}\n{items}\n", ADOPTION.trim_end()),
+    );
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    let stated = |wish: &mut AdoptRequest| wish.cost_year = Some("50".into());
+    assert_eq!(
+        adopt(&luechow, "uelzen/buergerbus", stated)
+            .await
+            .unwrap_err()
+            .slug(),
+        ErrorCode::Usage
+    );
+    adopt(&luechow, "uelzen/buergerbus", |wish| {
+        wish.cost_once = Some("10".into())
+    })
+    .await
+    .unwrap();
+    assert_eq!(
+        own(&luechow, "nachnutzung-buergerbus")
+            .adoption()
+            .unwrap()
+            .costs()
+            .len(),
+        2,
+        "another basis is beside it"
+    );
+}
+
+#[tokio::test]
+async fn recall_blocks_adoption_unless_overridden() {
+    let [uelzen, luechow] = with_bus().await;
+    adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
+    recall(&uelzen, "buergerbus").await;
+    uelzen.hand_to(&luechow).await;
+    let found = |found: Vec<String>| found.contains(&"uelzen/buergerbus".to_owned());
+    assert!(
+        found(luechow.finds("Bürgerbus", 2).await),
+        "its adopter still finds it, marked"
+    );
+    let to = |stage: &'static str, despite: bool| {
+        adopt(&luechow, "uelzen/buergerbus", move |wish| {
+            wish.stage = Some(stage.into());
+            wish.operating_model = Some("joint".into());
+            wish.ended_reason = (stage == "ended").then(|| "technology".into());
+            wish.despite_recall = despite;
+        })
+    };
+    let refused = to("rollout", false).await.unwrap_err();
+    assert_eq!((refused.slug(), refused.exit()), (ErrorCode::Recalled, 5));
+    assert_eq!(to("rollout", true).await.unwrap().stage, "rollout");
+    assert_eq!(
+        to("ended", false).await.unwrap().stage,
+        "ended",
+        "ending it needs no leave"
+    );
+    assert!(!found(luechow.finds("Bürgerbus", 1).await));
+
+    // A new adopter can only adopt a version that other adopters have signed.
+    let [coesfeld, _] = network(["coesfeld", "loerrach"]);
+    assert_eq!(
+        adopt(&coesfeld, "loerrach/county", |wish| wish.despite_recall =
+            true)
+        .await
+        .unwrap_err()
+        .slug(),
+        ErrorCode::NotFound
+    );
+    assert_eq!(
+        to("interest", false).await.unwrap_err().slug(),
+        ErrorCode::Recalled,
+        "taking it up again is a new adoption"
+    );
+}
+
+#[tokio::test]
+async fn republishes_draft_about_superseded_version() {
+    let [uelzen, luechow] = with_bus().await;
+    let opinion = |text: &str| {
+        format!(
+            "kind = \"feedback\"\ntitle = \"Rückmeldung zum Bus\"\nsummary = \"Erfahrungen aus dem ersten Winter im Kreis.\"\n\
+             about = \"uelzen/buergerbus@1\"\naudience = \"older\"\nresponses = 11\nratings = {{ ease = 4 }}\ntext = \"{text}\"\n"
+        )
+    };
+    luechow.write("meinung", &opinion("Er kommt."));
+    luechow.authoring.publish(luechow.request()).await.unwrap();
+    uelzen.write(
+        "buergerbus",
+        &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
+    );
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.hand_to(&luechow).await;
+    let again = luechow
+        .authoring
+        .publish(luechow.request())
+        .await
+        .unwrap()
+        .data;
+    assert!(again.changes.is_empty(), "nothing has changed");
+    luechow.write("meinung", &opinion("Er kommt pünktlich."));
+    assert_eq!(
+        luechow
+            .authoring
+            .publish(luechow.request())
+            .await
+            .unwrap()
+            .data
+            .changes
+            .len(),
+        1
+    );
+    luechow.write("andere", &opinion("Nie genannt.").replace("@1", "@7"));
+    assert_eq!(
+        luechow
+            .authoring
+            .publish(luechow.request())
+            .await
+            .unwrap_err()
+            .problems()[0]
+            .slug,
+        "ref_version"
+    );
+}
+
+#[tokio::test]
+async fn rural_type_change_reindexes_entries() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let profile = fs::read_to_string(uelzen.drafts().join("county.toml")).unwrap();
+    uelzen.write("county", &format!("{profile}rural_type = {{ scheme = \"thuenen\", code = \"very-rural-weak\", year = 2016 }}\n"));
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let filters = [("rural_type".to_owned(), vec!["very-rural-weak".to_owned()])].into();
+    let query = Query {
+        text: "Bürgerbus".to_owned(),
+        filters,
+        ..Query::default()
+    };
+    let total = || uelzen.store_view.index().search(&query).unwrap().total;
+    for _ in 0..POLLS_MAX {
+        if total() == 1 {
+            return;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    assert_eq!(total(), 1);
+}

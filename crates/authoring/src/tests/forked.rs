@@ -1,0 +1,233 @@
+//! Tests for forks caused by a cloned machine, a restored snapshot or a stolen key.
+
+use kreisnetz_api::{AcknowledgeRequest, PublishData};
+use kreisnetz_catalog::{Head, parse_head, verify_head};
+use kreisnetz_identity::{SecretKey, Signer, cose};
+
+use super::*;
+
+impl Place {
+    fn home(&self) -> Home {
+        Home::new(self.folder.path().join("home"))
+    }
+
+    async fn publish_bus(&self, title: &str) -> PublishData {
+        self.write("buergerbus", &SERVICE.replace("Bürgerbus Wendland", title));
+        self.authoring.publish(self.request()).await.unwrap().data
+    }
+
+    /// Publishes the bus draft as an edit based on the entry with digest `base`.
+    async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
+        let mut request = self.request();
+        request.drafts.retain(|draft| draft.slug == "buergerbus");
+        request.drafts[0].entry = Some(base.to_owned());
+        request.slugs = slugs.iter().map(ToString::to_string).collect();
+        self.authoring.publish(request).await.unwrap().data
+    }
+}
+
+/// Returns two copies of a home that has published one service, and that entry's digest.
+async fn clones() -> (Place, Place, String) {
+    let [uelzen] = network(["uelzen"]);
+    let published = uelzen.publish_bus("Bürgerbus").await;
+    let (folder, copy) = (uelzen.stop().await, TempDir::new().unwrap());
+    let copied = std::process::Command::new("cp")
+        .arg("-a")
+        .args([&folder.path().join("home"), copy.path()])
+        .status();
+    assert!(copied.unwrap().success());
+    let digest = published.changes[0].digest.clone().unwrap();
+    (open(folder), open(copy), digest)
+}
+
+fn outcome(data: &PublishData) -> (usize, Vec<&str>) {
+    let problems = data.problems.iter().map(|problem| problem.slug.as_str());
+    let problems = problems.filter(|slug| slug.starts_with("draft_"));
+    (data.changes.len(), problems.collect())
+}
+
+#[tokio::test]
+async fn lost_entry_becomes_a_draft() {
+    let (here, there, _) = clones().await;
+    let lost = here.publish_bus("Rufbus").await.changes[0]
+        .digest
+        .clone()
+        .unwrap();
+    there.publish_bus("Kleinbus").await;
+    there.publish_bus("Dorfbus").await;
+    there.hand_to(&here).await;
+
+    let save = || save_lost_entries(&here.home(), &here.store_view.reader).unwrap();
+    let unsaved = || {
+        kreisnetz_query::foreign_heads(&here.store_view.reader)
+            .unwrap()
+            .unsaved
+    };
+    assert_eq!(unsaved(), 1);
+    assert_eq!(save().len(), 1);
+    let path = here
+        .home()
+        .resolve(format!("conflicts/buergerbus.{}.toml", &lost[..8]));
+    let edited = fs::read_to_string(&path).unwrap() + "# checked\n";
+    fs::write(&path, &edited).unwrap();
+    here.authoring.storage.forget_lost(save()).await.unwrap();
+    assert_eq!(unsaved(), 0);
+    assert_eq!(fs::read_to_string(&path).unwrap(), edited);
+    assert_eq!(fs::read_dir(path.parent().unwrap()).unwrap().count(), 1);
+
+    here.write("buergerbus", &edited);
+    let again = here.publish_on(&lost, &["buergerbus"]).await;
+    assert_eq!(again.changes[0].digest, Some(lost));
+}
+
+#[tokio::test]
+async fn stale_draft_does_not_revert_a_merge() {
+    let (here, there, base) = clones().await;
+    there.publish_bus("Dorfbus").await;
+    there.hand_to(&here).await;
+    let untouched = here.authoring.publish(here.untouched()).await.unwrap().data;
+    assert_eq!(outcome(&untouched), (0, vec!["draft_overtaken"]));
+    for base in [base.as_str(), ""] {
+        let plain = here.publish_on(base, &[]).await;
+        assert_eq!(outcome(&plain), (0, vec!["draft_behind"]));
+    }
+    let named = here.publish_on(&base, &["buergerbus"]).await;
+    assert_eq!(outcome(&named), (1, vec!["draft_replaces"]));
+}
+
+#[tokio::test]
+async fn stale_draft_does_not_undo_a_recall() {
+    let (here, there, base) = clones().await;
+    let recall = WithdrawRequest {
+        slug: "buergerbus".into(),
+        reason: "recall".into(),
+        ..WithdrawRequest::default()
+    };
+    there.authoring.withdraw(recall).await.unwrap();
+    there.hand_to(&here).await;
+    let plain = here.publish_on(&base, &[]).await;
+    assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));
+    let named = here.publish_on(&base, &["buergerbus"]).await;
+    assert_eq!(outcome(&named), (1, vec!["draft_recalled"]));
+}
+
+#[tokio::test]
+async fn acknowledges_only_shown_heads() {
+    let (here, there, _) = clones().await;
+    let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
+    let acknowledge = async |count, dry_run| {
+        let answer = here.authoring.acknowledge(request(count, dry_run)).await;
+        answer
+            .map(|answer| answer.data.foreign_heads.count)
+            .map_err(|failure| failure.slug())
+    };
+    there.publish_bus("Dorfbus").await;
+    there.hand_to(&here).await;
+    assert_eq!(acknowledge(None, true).await, Ok(1));
+    there.publish_bus("Rufbus").await;
+    there.hand_to(&here).await;
+    assert_eq!(
+        acknowledge(Some(1), false).await,
+        Err(ErrorCode::ExpectationFailed)
+    );
+    assert_eq!(acknowledge(Some(2), false).await, Ok(2));
+    assert_eq!(acknowledge(None, true).await, Ok(0));
+
+    there.publish_bus("Kleinbus").await;
+    there.hand_to(&here).await;
+    let (home, _folder) = (here.home(), here.stop().await);
+    let stopped = || acknowledge_stopped(&home, request(None, false), clock().now()).unwrap();
+    assert_eq!(
+        [stopped(), stopped()].map(|answer| answer.data.foreign_heads.count),
+        [1, 0]
+    );
+}
+
+/// Recovers the county on this machine, and returns the new epoch.
+async fn recovered(place: Place, sheet: &std::path::Path) -> (Place, u64) {
+    let (home, folder) = (place.home(), place.stop().await);
+    let sheet =
+        kreisnetz_admin::sheet::Sheet::parse("sheet", &fs::read_to_string(sheet).unwrap()).unwrap();
+    let (identity, root) = (Arc::new(own_identity(&home).unwrap()), sheet.key.root_key());
+    let (key, epoch) = (SecretKey::from_seed(&[9; 32]), clock().now().as_seconds());
+    let signer = Signer::delegate(identity, &[&root], key, epoch).unwrap();
+    let mut store = kreisnetz_home::store::open(&home).unwrap();
+    let leaves = store.reader().leaves(&signer.publisher()).unwrap();
+    kreisnetz_store::recover(&mut store, &signer, &leaves, Vec::new(), clock().now()).unwrap();
+    home.write_signer(&signer).unwrap();
+    drop(store);
+    (open(folder), epoch)
+}
+
+#[tokio::test]
+async fn moved_node_neither_plans_nor_publishes() {
+    let (here, there, _) = clones().await;
+    let (there, _) = recovered(there, &here.folder.path().join("sheet.txt")).await;
+    there.hand_to(&here).await;
+    here.write("rufbus", SERVICE);
+    for dry_run in [true, false] {
+        let refused = here
+            .authoring
+            .publish(PublishRequest {
+                dry_run,
+                ..here.request()
+            })
+            .await;
+        assert_eq!(refused.unwrap_err().slug(), ErrorCode::Moved);
+    }
+    let rank = |place: &Place| place.authoring.sources.view().rank();
+    assert_eq!(rank(&here), rank(&there));
+}
+
+#[tokio::test]
+async fn expectation_of_an_earlier_epoch_fails() {
+    let (here, there, _) = clones().await;
+    let (there, epoch) = recovered(there, &here.folder.path().join("sheet.txt")).await;
+    let plan = async |expect: &str| {
+        let expect = Some(expect.parse().unwrap());
+        let request = PublishRequest {
+            expect,
+            dry_run: true,
+            ..there.request()
+        };
+        there
+            .authoring
+            .publish(request)
+            .await
+            .map(drop)
+            .map_err(|failure| failure.slug())
+    };
+    assert_eq!(plan("1.1").await, Err(ErrorCode::ExpectationFailed));
+    assert_eq!(plan(&format!("{epoch}.1")).await, Ok(()));
+    assert_eq!(plan("1").await, Ok(()));
+}
+
+#[tokio::test]
+async fn exhausted_seq_points_to_recover() {
+    let (here, _, _) = clones().await;
+    let view = here.authoring.sources.view();
+    let own = view.derived.publisher(&view.own()).unwrap();
+    let signer = here.home().read_signer(own.identity.clone()).unwrap();
+    let held = own.head.as_ref().unwrap();
+    let mut head = Head::clone(held);
+    (head.seq, head.prev) = (u64::MAX, Some(held.digest()));
+    head.issued = Timestamp::from_seconds(u64::MAX);
+    let head = parse_head(&cose::sign1(&head, signer.key())).unwrap();
+    let serving = here
+        .store_view
+        .reader
+        .delta_of(&own.identity, Since::Nothing);
+    let serving = serving.unwrap().unwrap();
+    let delta = Delta {
+        head: verify_head(head, &own.identity).unwrap(),
+        since: Since::Nothing,
+        leaves: serving.leaves().to_vec(),
+        entries: serving.map(Result::unwrap).collect(),
+    };
+    here.authoring.storage.put(Box::new(delta)).await.unwrap();
+    here.write("rufbus", SERVICE);
+    let refused = here.authoring.publish(here.request()).await.unwrap_err();
+    assert_eq!(refused.slug(), ErrorCode::SeqExhausted);
+    let hints = refused.hints(kreisnetz_api::i18n::Language::English);
+    assert!(hints.concat().contains("recover"), "{hints:?}");
+}

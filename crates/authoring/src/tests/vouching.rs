@@ -1,0 +1,402 @@
+//! Tests for vouching and its effect on membership.
+
+use kreisnetz_api::{LackWhat, PendingStanding, PublisherRequest, VouchData, VouchRequest};
+use kreisnetz_catalog::Membership;
+use kreisnetz_catalog::admission::VOUCHES_MAX;
+use kreisnetz_identity::{Class, Identity, PublisherId};
+
+use super::*;
+use kreisnetz_home::system::entropy::Entropy;
+use kreisnetz_query::{QuerySettings, QueryView};
+use kreisnetz_replica::derived::{MembershipView, NamingError};
+
+async fn vouch(place: &Place, county: &str) -> Result<VouchData, Failure> {
+    vouch_with(place, county, |_| {}).await
+}
+
+async fn vouch_with(
+    place: &Place,
+    county: &str,
+    change: impl FnOnce(&mut VouchRequest),
+) -> Result<VouchData, Failure> {
+    let mut request = VouchRequest {
+        county: county.to_owned(),
+        ..VouchRequest::default()
+    };
+    change(&mut request);
+    place
+        .authoring
+        .vouch(request)
+        .await
+        .map(|answer| answer.data)
+}
+
+fn id(place: &Place) -> PublisherId {
+    place.authoring.sources.view().own()
+}
+
+/// Stores the identities of `others` on the node `to`.
+async fn introduce(others: &[Place], to: &Place) {
+    for other in others.iter().filter(|other| id(other) != id(to)) {
+        let identity = other
+            .authoring
+            .sources
+            .view()
+            .derived
+            .publisher(&id(other))
+            .unwrap()
+            .identity
+            .clone();
+        to.authoring
+            .storage
+            .put_identity(identity)
+            .await
+            .unwrap()
+            .unwrap();
+    }
+    admit(to).await;
+}
+
+async fn admit(place: &Place) -> Arc<MembershipView> {
+    place
+        .authoring
+        .storage
+        .admit(Policy::default())
+        .await
+        .unwrap()
+}
+
+fn catalogs(place: &Place) -> QueryView {
+    QueryView::of_node(&place.store_view, QuerySettings::default(), clock().now())
+}
+
+/// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
+async fn invent(place: &Place, ags: &str, name: &str) -> PublisherId {
+    let class = match ags.len() {
+        5 => Class::County,
+        8 => Class::Municipality,
+        _ => Class::Partner,
+    };
+    let network = place.store_view.membership().charter.network();
+    let key = Entropy::system().unwrap().secret_key();
+    let identity = Identity::create(network, class, ags.parse().ok(), name, &[&key], 1).unwrap();
+    let id = identity.publisher();
+    let stored = place.authoring.storage.put_identity(Arc::new(identity));
+    stored.await.unwrap().unwrap();
+    id
+}
+
+fn slugs(publishers: &[Publisher]) -> Vec<&str> {
+    publishers.iter().map(|it| it.slug.as_str()).collect()
+}
+
+/// Returns three founders and a fourth county that they all vouch for. The first founder has
+/// received all vouches.
+async fn with_fourth_member() -> [Place; 4] {
+    let town = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
+    for founder in &town[..3] {
+        introduce(&town, founder).await;
+        vouch(founder, "loerrach").await.unwrap();
+    }
+    for founder in &town[1..3] {
+        founder.hand_to(&town[0]).await;
+    }
+    admit(&town[0]).await;
+    town
+}
+
+#[tokio::test]
+async fn member_lapses_when_vouch_is_withdrawn() {
+    let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
+    loerrach.write("buergerbus", SERVICE);
+    let published = loerrach.authoring.publish(loerrach.request()).await;
+    assert!(published.unwrap().data.lapsing.is_empty());
+    loerrach.hand_to(&uelzen).await;
+    assert_eq!(uelzen.finds("Bürgerbus", 1).await, ["loerrach/buergerbus"]);
+    let withdraw = |dry_run| {
+        uelzen.authoring.withdraw(WithdrawRequest {
+            slug: "vouch-08336".to_owned(),
+            reason: "mistake".to_owned(),
+            dry_run,
+            ..WithdrawRequest::default()
+        })
+    };
+    // The local policy must not mask the effect on other nodes.
+    let allowing = Policy::default().allowing([id(&loerrach)]);
+    uelzen.authoring.storage.admit(allowing).await.unwrap();
+    let plan = withdraw(true).await.unwrap().data;
+    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+
+    withdraw(false).await.unwrap();
+    let uelzen = open(uelzen.stop().await);
+    assert!(uelzen.found("Bürgerbus").is_empty());
+    let [item] = &catalogs(&uelzen).pending().data.items[..] else {
+        panic!("not one pending publisher");
+    };
+    assert_eq!(
+        (item.standing, item.lacks[0].what, item.next.as_deref()),
+        (
+            PendingStanding::Lapsed,
+            LackWhat::Counties,
+            Some("kreisnetz vouch loerrach")
+        )
+    );
+}
+
+#[tokio::test]
+async fn displacing_vouch_reports_lapsing_members() {
+    let town = with_fourth_member().await;
+    let other = format!(
+        "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
+         ags = \"08336\"\nmethods = [\"phone\"]\n",
+        "ab".repeat(32)
+    );
+    // A vouch with an earlier slug displaces the existing one without modifying it.
+    town[0].write("a-vouch", &other);
+    let request = PublishRequest {
+        slugs: vec!["a-vouch".to_owned()],
+        dry_run: true,
+        ..town[0].request()
+    };
+    let plan = town[0].authoring.publish(request).await.unwrap().data;
+    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+}
+
+#[tokio::test]
+async fn vouch_for_new_identity_replaces_old() {
+    let town = with_fourth_member().await;
+    let (uelzen, old) = (&town[0], id(&town[3]));
+    let new = invent(uelzen, "08336", "Landkreis Lörrach").await;
+    assert_eq!(
+        vouch(uelzen, "loerrach").await.unwrap_err().slug(),
+        ErrorCode::Ambiguous
+    );
+    let done = vouch(uelzen, &new.to_string()).await.unwrap();
+    let given = done.given.unwrap();
+    assert_eq!(given.reference, "uelzen/vouch-08336");
+    assert_eq!(given.replaces, Some(old.to_string()));
+    assert_eq!(given.undo, Some(format!("kreisnetz vouch {old}")));
+    assert_eq!(slugs(&given.lapsing), ["loerrach"]);
+    let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
+    assert_eq!(ids, [new.to_string()]);
+}
+
+#[tokio::test]
+async fn disputed_ags_is_marked_and_ambiguous() {
+    let town = network(["uelzen", "coesfeld"]);
+    let (uelzen, coesfeld) = (&town[0], id(&town[1]));
+    introduce(&town, uelzen).await;
+    let rival = invent(uelzen, "05558", "Kreis Coesfeld").await;
+    let resolve = |name: &str| {
+        let view = uelzen.authoring.sources.view();
+        let found = view.membership.resolve(&view.derived, name);
+        found.map(|(_, known)| view.membership.publisher(known))
+    };
+    assert_eq!(resolve("coesfeld").unwrap().id, coesfeld.to_string());
+
+    let policy = Policy::default().allowing([rival]);
+    uelzen.authoring.storage.admit(policy).await.unwrap();
+    for name in ["coesfeld", "05558", "Kreis Coesfeld"] {
+        let Err(NamingError::Ambiguous { slugs }) = resolve(name) else {
+            panic!("{name} picks one");
+        };
+        assert_eq!(slugs.len(), 2);
+        for slug in slugs {
+            let found = resolve(&slug).unwrap();
+            assert!(found.disputed && found.name.as_untrusted().contains("umstritten"));
+            assert_eq!((found.stable_slug(), &found.slug), ("coesfeld", &slug));
+        }
+    }
+
+    admit(uelzen).await;
+    let settled = resolve(&format!("coesfeld-{}", &coesfeld.to_string()[..8])).unwrap();
+    assert_eq!(
+        (settled.disputed, settled.slug.as_str()),
+        (false, "coesfeld")
+    );
+}
+
+#[tokio::test]
+async fn chosen_names_cannot_shadow_county() {
+    let [uelzen] = network(["uelzen"]);
+    invent(&uelzen, "", "Landkreis Celle").await;
+    invent(&uelzen, "03360001", "Neustadt").await;
+    let shown = |county: &str| {
+        let request = PublisherRequest {
+            county: county.to_owned(),
+        };
+        let shown = catalogs(&uelzen).publisher_shown(&request);
+        shown
+            .map(|it| it.data.publisher.slug)
+            .map_err(|it| it.slug())
+    };
+    assert_eq!(shown("landkreis-celle"), Err(ErrorCode::NotFound));
+    let town = "gemeinde-neustadt-03360001";
+    assert_eq!(shown("03360001").unwrap(), town);
+    invent(&uelzen, "03354001", "Neustadt").await;
+    assert_eq!(shown(town).unwrap(), town);
+    assert_eq!(shown("neustadt"), Err(ErrorCode::Ambiguous));
+}
+
+#[tokio::test]
+async fn vouch_quotes_no_name() {
+    let [uelzen] = network(["uelzen"]);
+    let partner = invent(&uelzen, "", "Büro Mustermann").await;
+    let given = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
+    let slug = format!("vouch-{}", &partner.to_string()[..16]);
+    assert_eq!(given.unwrap().reference, format!("uelzen/{slug}"));
+    let (reader, view) = (&uelzen.store_view.reader, uelzen.authoring.sources.view());
+    let entry = changes::published(reader, &view, &slug.parse().unwrap());
+    let entry = entry.unwrap().unwrap();
+    assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
+    assert_eq!(
+        entry.conformance(),
+        kreisnetz_entries::entry::Conformance::Conforming
+    );
+}
+
+#[tokio::test]
+async fn only_relevant_changes_trigger_admission() {
+    let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
+    let [uelzen, luechow, bernkastel] = &town;
+    introduce(&town, uelzen).await;
+    let mut due = uelzen.store_view.admission_due();
+    due.mark_unchanged();
+    uelzen.write("buergerbus", SERVICE);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    bernkastel
+        .authoring
+        .publish(bernkastel.request())
+        .await
+        .unwrap();
+    bernkastel.hand_to(uelzen).await;
+    assert!(
+        !due.has_changed().unwrap(),
+        "a service changes no membership"
+    );
+    introduce(&town, luechow).await;
+    vouch(luechow, "07231").await.unwrap();
+    luechow.hand_to(uelzen).await;
+    assert!(due.has_changed().unwrap());
+}
+
+#[tokio::test]
+async fn vouch_beyond_the_limit_is_refused() {
+    let [uelzen] = network(["uelzen"]);
+    for number in 0..VOUCHES_MAX {
+        let county = invent(&uelzen, &format!("099{number:02}"), "Kreis").await;
+        vouch(&uelzen, &county.to_string()).await.unwrap();
+    }
+    let seq = uelzen.seq();
+    // A vouch for 01999 would push an existing vouch over the limit.
+    for ags in ["01999", "16999"] {
+        invent(&uelzen, ags, "Kreis").await;
+        let refused = vouch(&uelzen, ags).await.unwrap_err();
+        assert_eq!(refused.slug(), ErrorCode::VouchLimit);
+    }
+    assert_eq!(uelzen.seq(), seq);
+    let replacement = invent(&uelzen, "09900", "Kreis").await;
+    vouch(&uelzen, &replacement.to_string()).await.unwrap();
+    invent(&uelzen, "03360002", "Bad Bevensen").await;
+    vouch(&uelzen, "bad-bevensen").await.unwrap();
+}
+
+#[tokio::test]
+async fn vouch_validation_and_dry_run() {
+    let town = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
+    let [uelzen, luechow, coesfeld] = &town;
+    let identity = luechow
+        .authoring
+        .sources
+        .view()
+        .derived
+        .publisher(&id(luechow))
+        .unwrap()
+        .identity
+        .clone();
+    uelzen
+        .authoring
+        .storage
+        .put_identity(identity)
+        .await
+        .unwrap()
+        .unwrap();
+    let slug = |refused: Result<VouchData, Failure>| refused.unwrap_err().slug();
+    assert_eq!(slug(vouch(uelzen, "uelzen").await), ErrorCode::Usage);
+    assert_eq!(
+        slug(vouch(uelzen, "coesfeld").await),
+        ErrorCode::NotFound,
+        "its identity has not come"
+    );
+    assert_eq!(
+        slug(vouch(uelzen, &id(coesfeld).to_string()).await),
+        ErrorCode::NotFound
+    );
+    invent(uelzen, "03354006", "Gartow").await;
+    assert_eq!(slug(vouch(uelzen, "gartow").await), ErrorCode::Usage);
+    assert_eq!(
+        slug(
+            vouch_with(uelzen, "03354", |request| request.method =
+                vec!["fax".to_owned()])
+            .await
+        ),
+        ErrorCode::Usage
+    );
+    let planned = vouch_with(uelzen, "03354", |request| request.dry_run = true)
+        .await
+        .unwrap();
+    let given = planned.given.unwrap();
+    assert_eq!(
+        (given.check_digits, planned.own_check_digits),
+        (
+            id(luechow).check_digits().to_string(),
+            id(uelzen).check_digits().to_string()
+        )
+    );
+    assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
+
+    let given = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    assert_eq!(
+        given.undo.as_deref(),
+        Some("kreisnetz vouch luechow-dannenberg --withdraw")
+    );
+    let seq = uelzen.seq();
+    let again = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    assert_eq!((uelzen.seq(), again.undo), (seq, None));
+}
+
+#[tokio::test]
+async fn rejects_vouch_for_locally_blocked_publisher() {
+    let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
+    let [uelzen, luechow, coesfeld] = &town;
+    introduce(&town, uelzen).await;
+    let policy = Policy::default()
+        .blocking([id(luechow)])
+        .allowing([id(coesfeld)]);
+    let membership = uelzen.authoring.storage.admit(policy).await.unwrap();
+    assert_eq!(
+        membership.admission.membership(&id(luechow)),
+        Membership::Blocked,
+        "a founder too"
+    );
+    assert_eq!(
+        membership.admission.membership(&id(coesfeld)),
+        Membership::Allowed
+    );
+    assert_eq!(
+        vouch(uelzen, "03354").await.unwrap_err().slug(),
+        ErrorCode::Blocked
+    );
+    let next = catalogs(uelzen)
+        .pending()
+        .data
+        .items
+        .into_iter()
+        .find(|item| item.id == id(luechow).to_string())
+        .unwrap()
+        .next;
+    assert_eq!(
+        next.as_deref(),
+        Some("kreisnetz trust luechow-dannenberg --forget")
+    );
+}

@@ -1,0 +1,279 @@
+//! `vouch`: attests in our catalog that an identity is genuine.
+//!
+//! Each node computes for itself which vouches count (docs/protocol.md, "Members"). A vouch that
+//! would not count is rejected here, before it is signed.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, Operation, VouchData, VouchGiven, VouchRequest, choice};
+use kreisnetz_catalog::admission::{Counting, MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
+use kreisnetz_catalog::{Change, Position};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::VERSION;
+use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_entries::vocabulary::VOUCH_METHOD;
+use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_identity::{Class, PublisherId};
+
+use super::changes::{ChangeSet, published};
+use super::plan::{Plan, vouches_after};
+use super::{Announce, Authoring, PlanSources, View};
+use kreisnetz_query::{naming_failure, vouch_notes};
+use kreisnetz_replica::derived::{KnownPublisher, NamingError};
+
+/// Default method by which the check digits were compared.
+const METHOD: &str = "phone";
+/// Number of hex digits of a partner's ID used in the slug of a vouch.
+const SLUG_ID_DIGITS: usize = 16;
+
+impl<N: Announce> Authoring<N> {
+    /// Plans or publishes a vouch, replacing our vouch for any other identity with the same AGS.
+    ///
+    /// # Errors
+    ///
+    /// `usage` if the vouch would not count, `not_found` if the identity is unknown to this node,
+    /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
+    pub async fn vouch(&self, request: VouchRequest) -> Result<Answer<VouchData>, Failure> {
+        let (county, methods) = (request.county, methods(&request.method)?);
+        let planned = Arc::new(Mutex::new(None));
+        let slot = Arc::clone(&planned);
+        let make = move |sources: &PlanSources, next: Position| {
+            let (plan, given) = plan(sources, &county, &methods, next)?;
+            if let Ok(mut slot) = slot.lock() {
+                *slot = Some(given);
+            }
+            Ok(plan)
+        };
+        let (plan, signed) = self
+            .carry_out(request.expect, request.dry_run, make)
+            .await?;
+        let mut given = (planned.lock().ok().and_then(|mut given| given.take()))
+            .ok_or_else(|| Failure::internal("nothing was planned"))?;
+        if let Some(signed) = signed {
+            given.seq_after = signed.head.seq;
+        }
+        let view = &plan.view;
+        Ok(self.sources.answer(VouchData {
+            dry_run: request.dry_run,
+            own: view.own_publisher()?,
+            own_check_digits: view.own().check_digits().to_string(),
+            given: Some(given),
+            items: vouch_notes(&self.sources.store_view.derived(), &view.membership),
+        }))
+    }
+}
+
+fn methods(given: &[String]) -> Result<Vec<String>, Failure> {
+    let mut methods = BTreeSet::new();
+    for method in given {
+        methods.insert(choice::term("--method", method, &VOUCH_METHOD)?);
+    }
+    if methods.is_empty() {
+        methods.insert(METHOD);
+    }
+    Ok(methods.into_iter().map(str::to_owned).collect())
+}
+
+fn plan(
+    sources: &PlanSources,
+    county: &str,
+    methods: &[String],
+    next: Position,
+) -> Result<(Plan, VouchGiven), Failure> {
+    let view = sources.view();
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let known = resolve(&view, county)?;
+    permit(&view, own, known)?;
+    let id = known.identity.publisher();
+    let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
+    let slug = slug_for(&view, &vouch)?;
+    let reference = format!("{}/{slug}", own.slug());
+    let before = published(&sources.store_view.reader, &view, &slug)?;
+    let earlier = before.as_ref().and_then(Vouch::of);
+    if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {
+        let failure = Failure::new(ErrorCode::Exists).detail("entry");
+        return Err(failure.with("ref", reference));
+    }
+    let entry = compose(&slug, &vouch, methods, sources.clock.today())?;
+    let mut change_set = ChangeSet::default();
+    if before.as_ref().map(Entry::body) != Some(entry.body()) {
+        change_set.put(&own.slug(), &entry, before.as_ref(), None);
+    }
+    require_capacity(&view, &vouch, &change_set.changes)?;
+    let plan = Plan::of(sources, view.clone(), next, change_set)?;
+    let replaces = (earlier.map(|earlier| earlier.publisher())).filter(|earlier| *earlier != id);
+    let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
+    let given = VouchGiven {
+        publisher: view.membership.publisher(known),
+        check_digits: id.check_digits().to_string(),
+        op: earlier.map_or(Operation::Add, |_| Operation::Change),
+        reference,
+        methods: methods.to_vec(),
+        replaces: replaces.map(|id| id.to_string()),
+        lapsing: plan.lapsing.clone(),
+        epoch: next.epoch,
+        seq_before,
+        seq_after: if plan.changes.is_empty() {
+            seq_before
+        } else {
+            next.seq
+        },
+        undo: match (earlier, replaces) {
+            (None, _) => Some(format!(
+                "kreisnetz vouch {} --withdraw",
+                unique_name(&view, known)
+            )),
+            (_, old) => old.map(|old| format!("kreisnetz vouch {old}")),
+        },
+    };
+    Ok((plan, given))
+}
+
+/// Returns the slug, or the id if another identity has the same slug.
+fn unique_name(view: &View, known: &KnownPublisher) -> String {
+    let slug = known.stable_slug();
+    let bearers = view
+        .derived
+        .publishers
+        .values()
+        .filter(|it| it.stable_slug() == slug);
+    if bearers.count() == 1 {
+        slug
+    } else {
+        known.identity.publisher().to_string()
+    }
+}
+
+/// Resolves the identity to vouch for. Unlike other commands, this does not prefer a member over a
+/// new identity with the same AGS.
+fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
+    let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
+        let failure = naming_failure(county, error);
+        if failure.slug() != ErrorCode::NotFound {
+            return failure;
+        }
+        let failure = failure.detail("identity").hint("identity");
+        failure.with("county", county)
+    })?;
+    let is_exact = county.parse::<PublisherId>() == Ok(id) || known.has_exact_slug(county);
+    let rivals = view.derived.publishers.iter().filter(|(other, rival)| {
+        rival.identity.ags().is_some()
+            && rival.identity.ags() == known.identity.ags()
+            && !view.membership.is_blocked(other)
+    });
+    if !is_exact && rivals.clone().count() > 1 {
+        let error = NamingError::among(rivals.map(|(_, rival)| rival));
+        return Err(naming_failure(county, error).hint("identities"));
+    }
+    Ok(known)
+}
+
+fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(), Failure> {
+    let id = known.identity.publisher();
+    let refused = |detail: &str| {
+        let failure = Failure::new(ErrorCode::Usage).detail(detail);
+        Err(failure.with("name", known.name()))
+    };
+    if id == view.own() {
+        return refused("vouch_self");
+    }
+    if own.identity.class() != Class::County {
+        return refused("vouch_class");
+    }
+    if own.identity.ags() == known.identity.ags() {
+        return refused("vouch_self");
+    }
+    if !own.may_vouch_for(known) {
+        return refused("vouch_municipality");
+    }
+    if view.membership.is_blocked(&id) {
+        return Err(view.membership.refusal(&id, &known.slug()));
+    }
+    Ok(())
+}
+
+/// Whether two vouches are for the same AGS or partner. An author has only one vouch per subject.
+fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
+    one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
+}
+
+/// Returns the slug of our existing vouch for this subject, or `vouch-<AGS or id>` if there is
+/// none.
+fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
+    let own = view.own();
+    let mut given = view.derived.vouches.of(&own);
+    match given.find(|(_, given)| has_same_subject(given, vouch)) {
+        Some((slug, _)) => Ok(slug.clone()),
+        None => (format!("vouch-{}", subject(vouch)).parse()).map_err(Failure::internal),
+    }
+}
+
+/// Identifies the subject by AGS or ID. Names are not used, because the subject would have no way
+/// to erase its name from our catalog.
+fn subject(vouch: &Vouch) -> String {
+    vouch.ags().map_or_else(
+        || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
+        |ags| ags.to_string(),
+    )
+}
+
+fn compose(slug: &Slug, vouch: &Vouch, methods: &[String], today: Date) -> Result<Entry, Failure> {
+    let class = match vouch.class() {
+        Class::County => "county",
+        Class::Municipality => "municipality",
+        Class::Partner => "partner",
+    };
+    let methods = methods.iter().map(|method| Tree::from(method.as_str()));
+    let mut body = TreeMap::from_iter([
+        (
+            "publisher",
+            Tree::Bytes(vouch.publisher().as_bytes().to_vec()),
+        ),
+        ("class", Tree::from(class)),
+        ("methods", Tree::List(methods.collect())),
+    ]);
+    if let Some(ags) = vouch.ags() {
+        body.insert("ags", Tree::from(ags.as_str()));
+    }
+    let title = Tree::from(format!("Bürgschaft für {}", subject(vouch)));
+    let root = TreeMap::from_iter([
+        ("v", Tree::Uint(VERSION)),
+        ("kind", Tree::from(Kind::Vouch.name())),
+        ("slug", Tree::from(slug.as_str())),
+        ("title", Tree::Map(TreeMap::from_iter([("de", title)]))),
+        ("issued", Tree::from(today.to_string())),
+        ("modified", Tree::from(today.to_string())),
+        ("body", Tree::Map(body)),
+    ]);
+    Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
+}
+
+/// Rejects a vouch that exceeds the limit or pushes another vouch over it.
+fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
+    let own = view.own();
+    let mut register = view.membership.current_register(&view.derived);
+    let mut over_limit = |changes| {
+        register.set_vouches(own, vouches_after(view, changes));
+        let judged = register.vouches(&own).into_iter();
+        let over = judged.filter(|(_, counting)| *counting == Counting::OverLimit);
+        over.map(|(vouch, _)| vouch).collect::<Vec<_>>()
+    };
+    let (before, after) = (over_limit(&[]), over_limit(changes));
+    if after.len() <= before.len() && !after.contains(vouch) {
+        return Ok(());
+    }
+    let (detail, limit) = match vouch.class() {
+        Class::Municipality => ("municipalities", MUNICIPALITY_VOUCHES_MAX),
+        Class::County | Class::Partner => ("counties", VOUCHES_MAX),
+    };
+    Err(Failure::new(ErrorCode::VouchLimit)
+        .detail(detail)
+        .with("limit", limit))
+}

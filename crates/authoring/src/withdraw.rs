@@ -1,0 +1,214 @@
+//! `withdraw`: replaces an entry with a tombstone that states the reason.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, PublishData, Warning, WithdrawRequest, choice};
+use kreisnetz_catalog::{Change, Content, Leaf, Position};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
+
+use super::changes::{ChangeSet, published};
+use super::drafts::mirror::is_same_source;
+use super::drafts::withdrawn;
+use super::plan::Plan;
+use super::publish::require_shown;
+use super::{Announce, Authoring, PlanSources, blocking};
+use kreisnetz_home::WITHDRAWN_FOLDER;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::is_erasure;
+
+#[derive(Clone)]
+enum Target {
+    Entry(Slug),
+    Mirror(String),
+}
+
+impl<N: Announce> Authoring<N> {
+    /// Plans or publishes a withdrawal.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`; `withdrawn` if the entry is already withdrawn, unless the new reason is a
+    /// different, permanent one; `usage` for an unknown reason; and the errors of
+    /// [`publish`](Self::publish).
+    pub async fn withdraw(&self, request: WithdrawRequest) -> Result<Answer<PublishData>, Failure> {
+        let wrong = || {
+            Failure::new(ErrorCode::Usage)
+                .detail("slug")
+                .with("value", &request.slug)
+        };
+        // Also accept a full reference such as `uelzen/kuubu`, since all commands print that form.
+        let own = self.sources.view().own_publisher()?.slug;
+        let slug = request
+            .slug
+            .split_once('/')
+            .filter(|(publisher, _)| *publisher == own)
+            .map_or(request.slug.as_str(), |(_, slug)| slug);
+        let target = match request.source.clone() {
+            Some(source) if slug.is_empty() => Target::Mirror(source),
+            Some(_) => return Err(wrong()),
+            None => Target::Entry(slug.parse().map_err(|_| wrong())?),
+        };
+        let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
+        let shown = request.shown.clone();
+        let make = move |sources: &PlanSources, next: Position| {
+            let plan = match &target {
+                Target::Entry(slug) => plan(sources, slug, reason, next),
+                Target::Mirror(source) => plan_mirror(sources, source, reason, next),
+            }?;
+            require_shown(shown.as_deref(), || plan.shown.clone())?;
+            Ok(plan)
+        };
+        let continued = if is_erasure(reason) {
+            self.remaining_originals(slug)?
+        } else {
+            self.continued_entry(slug)
+        };
+        let (plan, signed) = self
+            .carry_out(request.expect, request.dry_run, make)
+            .await?;
+        let mut warnings = Vec::new();
+        if is_erasure(reason) {
+            warnings.push(Warning::new("erasure_limits", None));
+            if signed.is_some() {
+                let slugs = plan.changes.iter().map(Change::slug).cloned().collect();
+                warnings.extend(self.set_drafts_aside(slugs).await?);
+            }
+        }
+        let mut answer = self.report(plan, signed, request.dry_run, Some(0)).await?;
+        answer
+            .warnings
+            .extend(warnings.into_iter().chain(continued));
+        if request.source.is_some() || is_erasure(reason) {
+            answer.data.undo = None;
+        }
+        Ok(answer)
+    }
+
+    /// Warns about live entries that the erasure does not affect: the predecessor's original, and
+    /// entries with the same slug published by other members with our AGS.
+    fn remaining_originals(&self, slug: &str) -> Result<Option<Warning>, Failure> {
+        let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
+            return Ok(None);
+        };
+        let continued = view
+            .derived
+            .succession
+            .continued_by(&(view.own(), slug.clone()));
+        let continued = continued.map(|named| (named.publisher(), named.slug()));
+        let disputed = view.membership.admission.disputes(&view.own());
+        let mut names = Vec::new();
+        for (id, slug) in disputed.into_iter().map(|id| (id, &slug)).chain(continued) {
+            let leaf = self.sources.store_view.reader.leaf(&id, slug);
+            let is_live = leaf
+                .map_err(read_failure)?
+                .is_some_and(|leaf| leaf.entry().is_some());
+            let known = view.derived.publisher(&id).filter(|_| is_live);
+            names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
+        }
+        Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
+    }
+
+    /// Warns if withdrawing this entry makes the predecessor's original visible again.
+    fn continued_entry(&self, slug: &str) -> Option<Warning> {
+        let view = self.sources.view();
+        let own = (view.own(), slug.parse().ok()?);
+        let named = view.derived.succession.continued_by(&own)?;
+        let old = view.derived.publisher(&named.publisher())?;
+        let name = format!("{}/{}", old.slug(), named.slug());
+        (view.derived.resolve(named) == own)
+            .then(|| Warning::new("predecessor_returns", Some(name)))
+    }
+
+    /// Moves the drafts aside and returns a warning with their new location, if there were any.
+    async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
+        let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
+        blocking(move || {
+            let warning = |name, path: &Path| Warning::new(name, Some(path.display().to_string()));
+            let moved = withdrawn::set_aside(&drafts, &slugs, now).and_then(|()| {
+                match Vec::from_iter(&slugs)[..] {
+                    // Look up the location, since the periodic check may have moved the draft
+                    // earlier.
+                    [slug] => withdrawn::latest(&drafts, slug),
+                    _ => Ok(Some(drafts.join(WITHDRAWN_FOLDER))),
+                }
+            });
+            Ok(match moved {
+                Ok(place) => place.map(|place| warning("draft_set_aside", &place)),
+                Err(failure) => {
+                    tracing::warn!(event = "draft_not_set_aside", %failure, "the draft of a withdrawn entry could not be moved");
+                    Some(warning("draft_not_set_aside", &drafts))
+                }
+            })
+        })
+        .await
+    }
+}
+
+/// Plans the withdrawal of all entries that are mirrored from a source.
+fn plan_mirror(
+    sources: &PlanSources,
+    source: &str,
+    reason: &str,
+    next: Position,
+) -> Result<Plan, Failure> {
+    let (view, reader) = (sources.view(), &sources.store_view.reader);
+    let county = view.own_publisher()?.slug;
+    let mut change_set = ChangeSet::default();
+    for leaf in reader.leaves(&view.own()).map_err(read_failure)? {
+        let entry = published(reader, &view, leaf.slug())?;
+        let mirrored_from = entry.as_ref().and_then(|entry| entry.mirror()?.source());
+        if mirrored_from.is_some_and(|from| is_same_source(from, source)) {
+            change_set.withdraw(&county, &leaf, entry.as_ref(), reason);
+        }
+    }
+    if change_set.changes.is_empty() {
+        return Err(Failure::new(ErrorCode::NotFound)
+            .detail("mirror")
+            .hint("mirror")
+            .with("source", source));
+    }
+    Plan::of(sources, view, next, change_set)
+}
+
+fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Result<Plan, Failure> {
+    let view = sources.view();
+    let publisher = view.own_publisher()?;
+    let reference = format!("{}/{slug}", publisher.slug);
+    let leaf = sources
+        .store_view
+        .reader
+        .leaf(&view.own(), slug)
+        .map_err(read_failure)?;
+    let leaf = leaf.ok_or_else(|| {
+        let mut own = view
+            .suggester(&sources.store_view.reader)
+            .references(&reference);
+        own.retain(|other| other.split('/').next() == Some(&publisher.slug));
+        Failure::new(ErrorCode::NotFound)
+            .with("ref", &reference)
+            .with_suggestions(own)
+    })?;
+    // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
+    // block a recall by withdrawing the entry first.
+    let wanted = Leaf::withdrawn(
+        slug.clone(),
+        leaf.kind().to_owned(),
+        next.seq,
+        reason.into(),
+    );
+    if let Content::Withdrawn { reason } = leaf.content()
+        && (!wanted.is_permanent() || wanted.content() == leaf.content())
+    {
+        return Err(Failure::new(ErrorCode::Withdrawn)
+            .detail("reason")
+            .with("ref", &reference)
+            .with("reason", reason));
+    }
+    let before = published(&sources.store_view.reader, &view, slug)?;
+    let mut change_set = ChangeSet::default();
+    change_set.withdraw(&publisher.slug, &leaf, before.as_ref(), reason);
+    Plan::of(sources, view, next, change_set)
+}

@@ -1,0 +1,105 @@
+//! Atomic file creation: write under a temporary name, sync, then rename.
+
+use std::fs::{self, File};
+use std::io;
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::Failure;
+
+use super::write::refuse_dash;
+use super::{Scratch, io_failure, sync_folder_of};
+
+/// A file under a temporary name. It is removed on drop unless it was finished.
+pub struct AtomicFile {
+    path: PathBuf,
+    file: Option<File>,
+    _scratch: Scratch,
+}
+
+impl AtomicFile {
+    /// Creates an empty temporary file next to `wanted`, replacing any leftover from an interrupted
+    /// run.
+    ///
+    /// An existing file is never reused, since it could be a symlink that redirects the write.
+    pub fn beside(wanted: &Path, mode: u32) -> Result<Self, Failure> {
+        refuse_dash(wanted)?;
+        let mut name = wanted.as_os_str().to_owned();
+        name.push(".unfinished");
+        let path = PathBuf::from(name);
+        let failed = |error: io::Error| io_failure(&path, &error);
+        match fs::remove_file(&path) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(failed(error)),
+            _ => {}
+        }
+        let file = File::options()
+            .read(true)
+            .write(true)
+            .create_new(true)
+            .mode(mode)
+            .open(&path)
+            .map_err(failed)?;
+        Ok(Self {
+            _scratch: Scratch::mark(&path),
+            path,
+            file: Some(file),
+        })
+    }
+
+    /// Returns the file to write to.
+    pub fn file(&mut self) -> Option<&mut File> {
+        self.file.as_mut()
+    }
+
+    /// Returns the temporary path.
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Syncs the file and renames it to `wanted`.
+    pub fn finish(mut self, wanted: &Path) -> Result<(), Failure> {
+        let failed = |error: io::Error| io_failure(wanted, &error);
+        if let Some(file) = self.file.take() {
+            file.sync_all().map_err(failed)?;
+        }
+        fs::rename(&self.path, wanted).map_err(failed)?;
+        sync_folder_of(&fs::canonicalize(wanted).map_err(failed)?)
+    }
+}
+
+impl Drop for AtomicFile {
+    fn drop(&mut self) {
+        // After `finish`, the temporary path no longer exists.
+        let _ = fs::remove_file(&self.path);
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::io::Write;
+    use std::os::unix::fs::{PermissionsExt, symlink};
+
+    use super::*;
+    use crate::SECRET_MODE;
+
+    #[test]
+    fn does_not_follow_planted_symlink() {
+        let folder = tempfile::tempdir().unwrap();
+        let (wanted, victim) = (
+            folder.path().join("sicherung.tar"),
+            folder.path().join("brief.txt"),
+        );
+        fs::write(&victim, "unberührt").unwrap();
+        symlink(&victim, folder.path().join("sicherung.tar.unfinished")).unwrap();
+        let mut unfinished = AtomicFile::beside(&wanted, SECRET_MODE).unwrap();
+        unfinished.file().unwrap().write_all(b"geheim").unwrap();
+        unfinished.finish(&wanted).unwrap();
+        assert_eq!(fs::read_to_string(&victim).unwrap(), "unberührt");
+        assert_eq!(fs::read_to_string(&wanted).unwrap(), "geheim");
+        assert_eq!(
+            fs::metadata(&wanted).unwrap().permissions().mode() & 0o777,
+            SECRET_MODE
+        );
+    }
+}

@@ -1,0 +1,120 @@
+//! File names of backups.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{BackupNote, Moment};
+
+use crate::io_failure;
+
+/// Prefix of backup file names.
+const PREFIX: &str = "kreisnetz-";
+/// Suffix of backup file names.
+const END: &str = ".tar";
+/// Pattern of the timestamp in a file name; `0` matches any digit.
+const MOMENT: &str = "00000000T000000Z";
+
+/// Returns the file name for a backup taken at `now`. A county's file names sort chronologically.
+pub fn file_name(slug: &str, now: Moment) -> String {
+    let digits: String = now
+        .to_string()
+        .chars()
+        .filter(|sign| sign.is_ascii_digit() || matches!(sign, 'T' | 'Z'))
+        .collect();
+    format!("{PREFIX}{slug}-{digits}{END}")
+}
+
+/// Whether `name` was produced by [`file_name`] for `slug`.
+///
+/// A prefix check is not enough, because one slug can be a prefix of another.
+pub fn is_of(name: &str, slug: &str) -> bool {
+    moment_in(name, slug).is_some()
+}
+
+/// Parses the timestamp from the name of one of this county's backups.
+fn moment_in(name: &str, slug: &str) -> Option<Moment> {
+    let moment = name
+        .strip_prefix(PREFIX)?
+        .strip_prefix(slug)?
+        .strip_prefix('-')?
+        .strip_suffix(END)?;
+    let fits = moment.len() == MOMENT.len()
+        && moment
+            .chars()
+            .zip(MOMENT.chars())
+            .all(|(sign, form)| fits(sign, form));
+    if fits { moment.parse().ok() } else { None }
+}
+
+/// Returns the time of the county's newest backup in `folder`, ignoring future timestamps.
+///
+/// Returns `None` if there is no backup or the directory is unreadable.
+pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
+    let names = fs::read_dir(folder)
+        .ok()?
+        .filter_map(|entry| entry.ok()?.file_name().into_string().ok());
+    names
+        .filter_map(|name| moment_in(&name, slug))
+        .filter(|made| *made <= now)
+        .max()
+}
+
+fn fits(sign: char, form: char) -> bool {
+    if form == '0' {
+        sign.is_ascii_digit()
+    } else {
+        sign == form
+    }
+}
+
+/// Lists the files in `folder` that are named like backups, newest first.
+///
+/// # Errors
+///
+/// `not_found`, or another error reading the directory.
+pub fn list(folder: &Path) -> Result<Vec<BackupNote>, Failure> {
+    let failed = |error: std::io::Error| io_failure(folder, &error);
+    let mut notes = Vec::new();
+    for entry in fs::read_dir(folder).map_err(failed)? {
+        let path: PathBuf = entry.map_err(failed)?.path();
+        let is_ours = path
+            .file_name()
+            .and_then(|name| name.to_str())
+            .is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(END));
+        if let Some(found) = path
+            .symlink_metadata()
+            .ok()
+            .filter(|found| is_ours && found.is_file())
+        {
+            notes.push(BackupNote {
+                file: path.display().to_string(),
+                bytes: found.len(),
+            });
+        }
+    }
+    notes.sort_by(|one, other| other.file.cmp(&one.file));
+    Ok(notes)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn distinguishes_slugs_with_common_prefix() {
+        let now = Moment::from_unix(1_795_000_000).unwrap();
+        let name = file_name("oldenburg-oldb", now);
+        assert!(is_of(&name, "oldenburg-oldb"), "{name}");
+        assert_eq!(moment_in(&name, "oldenburg-oldb"), Some(now));
+        assert!(!is_of(&name, "oldenburg") && !is_of(&name, "uelzen"));
+        for other in [
+            "kreisnetz-uelzen-heute.tar",
+            "kreisnetz-uelzen-20261127T122400Z.tar.age",
+            "uelzen-20261127T122400Z.tar",
+        ] {
+            assert!(!is_of(other, "uelzen"), "{other}");
+        }
+    }
+}

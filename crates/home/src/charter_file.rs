@@ -1,0 +1,118 @@
+//! `charter.cbor`: a chain of charter versions. The same format is used in the home, for joining a
+//! network and for proposals.
+
+use std::io::ErrorKind;
+use std::path::Path;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
+use kreisnetz_identity::{Digest, NetworkId};
+
+use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
+
+/// File name used in homes, backups and the system-wide config directory.
+pub const NAME: &str = "charter.cbor";
+
+/// Reads a charter from a user-supplied path.
+///
+/// # Errors
+///
+/// `not_found`, `permission_denied`, or `import_invalid` if the file is not a charter.
+pub fn read(path: &Path) -> Result<Chain, Failure> {
+    let bytes =
+        read_file(path, CHAIN_BYTES_MAX as u64).map_err(|error| io_failure(path, &error))?;
+    parse(&path.display().to_string(), &bytes)
+}
+
+/// Parses a charter. `file` is only used in error messages.
+///
+/// # Errors
+///
+/// `import_invalid`.
+pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
+    Chain::parse(bytes).map_err(|error| {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail("charter")
+            .hint("charter")
+            .with("file", file)
+            .with("why", error)
+    })
+}
+
+/// Reads the home's current charter.
+///
+/// # Errors
+///
+/// `permission_denied`, or `config_invalid` if the charter is missing or corrupt.
+pub fn of_home(home: &Home) -> Result<Arc<Chain>, Failure> {
+    let path = home.charter();
+    let invalid = |why: &dyn std::fmt::Display| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("charter")
+            .hint("charter")
+            .with("path", path.display())
+            .with("why", why)
+    };
+    let bytes = read_file(&path, CHAIN_BYTES_MAX as u64).map_err(|error| match error.kind() {
+        ErrorKind::PermissionDenied => io_failure(&path, &error),
+        _ => invalid(&error),
+    })?;
+    let chain = Chain::parse(&bytes).map_err(|error| invalid(&error))?;
+    Ok(Arc::new(chain))
+}
+
+/// Whether the charter has any trustees. `init` without `--network` writes one that has none.
+#[must_use]
+pub fn is_founded(chain: &Chain) -> bool {
+    !chain.trustees.is_empty()
+}
+
+/// Fails with `network_mismatch` unless the charter belongs to `network`.
+pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure> {
+    if chain.network() == network {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::NetworkMismatch)
+        .with("expected", network)
+        .with("found", chain.network())
+        .with("name", &chain.name))
+}
+
+/// A change to the current charter.
+#[derive(Clone, Debug)]
+pub enum Update {
+    /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
+    Extend(Arc<Chain>),
+    /// Replaces the version with digest `held` with a charter chosen by the administrator.
+    Replace { held: Digest, chain: Arc<Chain> },
+}
+
+impl Update {
+    /// Durably writes the change to `path`. Returns the new chain, or `None` if nothing changed.
+    ///
+    /// # Errors
+    ///
+    /// `expectation_failed` if the version to replace is no longer current, or an I/O error.
+    pub fn store(self, current: &Chain, path: &Path) -> Result<Option<Arc<Chain>>, Failure> {
+        let next = match self {
+            Self::Extend(other) => {
+                let mut next = current.clone();
+                if !next.extend(other.versions().chain(other.rival()).cloned()) {
+                    return Ok(None);
+                }
+                Arc::new(next)
+            }
+            Self::Replace { held, chain } if held == current.digest() => chain,
+            Self::Replace { .. } => return Err(changed_meanwhile()),
+        };
+        replace(path, PLAIN_MODE, &next.encode())?;
+        Ok(Some(next))
+    }
+}
+
+pub fn changed_meanwhile() -> Failure {
+    Failure::new(ErrorCode::ExpectationFailed)
+        .detail("charter_changed")
+        .hint("shown")
+}

@@ -1,0 +1,144 @@
+//! Outbound proxy configuration.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_net::proxy::Proxy;
+
+use super::load::Loaded;
+use crate::{Home, io_failure, read_text};
+
+/// Maximum size of the proxy credentials file.
+const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
+
+/// Proxy variables in order of precedence. `curl` reads the same ones.
+const PROXY_VARIABLES: [&str; 4] = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
+
+/// Variables listing the hosts that bypass the proxy.
+const EXCEPTION_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
+
+impl Loaded {
+    /// Returns the configured proxy, taken from the environment if `proxy.url` is `env`.
+    ///
+    /// # Errors
+    ///
+    /// `config_invalid` if the proxy URL or the credentials are malformed, or an error reading the
+    /// password file.
+    pub fn proxy(&self) -> Result<Proxy, Failure> {
+        let settings = &self.config.proxy;
+        let (key, url) = match settings.url.as_str() {
+            "none" => return Ok(Proxy::none()),
+            "env" => match first(self.variables(), &PROXY_VARIABLES) {
+                Some(named) => named,
+                None => return Ok(Proxy::none()),
+            },
+            url => ("proxy.url", url),
+        };
+        let mut except = settings.except.join(",");
+        if let ("env", Some((_, more))) = (
+            settings.url.as_str(),
+            first(self.variables(), &EXCEPTION_VARIABLES),
+        ) {
+            except = format!("{except},{more}");
+        }
+        let password = if settings.password_file.as_os_str().is_empty() {
+            None
+        } else {
+            let path = Home::new(self.home()).resolve(&settings.password_file);
+            let text =
+                read_text(&path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(&path, &error))?;
+            let line = text.lines().next().unwrap_or_default().to_owned();
+            if !line.contains(':') {
+                return Err(Failure::new(ErrorCode::ConfigInvalid)
+                    .detail("proxy_password")
+                    .with("path", path.display()));
+            }
+            Some(line)
+        };
+        Proxy::new(url, &except, password.as_deref()).map_err(|error| {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .detail("proxy")
+                .with("key", key)
+                .with("why", error)
+        })
+    }
+}
+
+/// Returns the name and value of the first non-empty variable.
+fn first<'a>(
+    variables: &'a BTreeMap<String, String>,
+    names: &[&'static str],
+) -> Option<(&'static str, &'a str)> {
+    names.iter().find_map(|name| {
+        let value = variables.get(*name)?.trim();
+        (!value.is_empty()).then_some((*name, value))
+    })
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+
+    use crate::config::{HomeLocation, Loaded, Sources, load};
+
+    const PROXY: (&str, &str) = ("HTTPS_PROXY", "http://proxy.intern:3128");
+    const OUTSIDE: &str = "kreisnetz.landkreis-uelzen.de";
+
+    fn loaded(text: &str, variables: &[(&str, &str)]) -> (tempfile::TempDir, Loaded) {
+        let home = tempfile::tempdir().unwrap();
+        fs::write(home.path().join("config.toml"), text).unwrap();
+        fs::write(home.path().join("proxy.txt"), "uelzen:geheim\n").unwrap();
+        fs::write(home.path().join("empty.txt"), "\n").unwrap();
+        let place = HomeLocation {
+            home: home.path().to_owned(),
+            named: true,
+        };
+        let sources = Sources {
+            place,
+            system: home.path().join("etc"),
+            variables: variables
+                .iter()
+                .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+                .collect(),
+        };
+        let loaded = load(sources).unwrap();
+        (home, loaded)
+    }
+
+    #[test]
+    fn settings_override_proxy_variables() {
+        let is_proxied = |text: &str, variables: &[(&str, &str)]| {
+            let (_home, loaded) = loaded(text, variables);
+            loaded.proxy().unwrap().is_for(OUTSIDE, 443)
+        };
+        assert!(is_proxied("", &[PROXY]));
+        assert!(is_proxied("", &[("all_proxy", PROXY.1)]));
+        assert!(!is_proxied("", &[]));
+        assert!(!is_proxied(
+            "",
+            &[PROXY, ("NO_PROXY", "landkreis-uelzen.de")]
+        ));
+        assert!(!is_proxied("[proxy]\nurl = \"none\"", &[PROXY]));
+        assert!(is_proxied("[proxy]\nurl = \"http://proxy:3128\"", &[]));
+        assert!(!is_proxied(
+            "[proxy]\nurl = \"http://proxy:3128\"\nexcept = [\"landkreis-uelzen.de\"]",
+            &[]
+        ));
+    }
+
+    #[test]
+    fn reads_password_from_file() {
+        let with = |file: &str| format!("[proxy]\npassword_file = \"{file}\"");
+        assert!(loaded(&with("proxy.txt"), &[PROXY]).1.proxy().is_ok());
+        for wrong in ["empty.txt", "missing.txt"] {
+            assert!(loaded(&with(wrong), &[PROXY]).1.proxy().is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn unsupported_proxy_is_an_error() {
+        let socks = ("ALL_PROXY", "socks5://proxy.intern:1080");
+        assert!(loaded("", &[socks]).1.proxy().is_err());
+    }
+}

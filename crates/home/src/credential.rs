@@ -1,0 +1,74 @@
+//! Loads the signing key from a systemd credential (systemd.exec(5)) instead of `keys/signing.key`.
+//!
+//! Only the service can see the credential, so a marker file records its use for other commands.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::{KeyRole, SecretKey};
+
+use super::key::{read_key, read_key_unless};
+use super::{Home, SECRET_MODE, io_failure, write_new};
+
+/// Name of the credential.
+const NAME: &str = "signing.key";
+/// Permission bits that a credential must not have. Group read is allowed, because systemd grants
+/// access through an ACL, which appears in the group bits.
+const FORBIDDEN_MODE: u32 = 0o037;
+
+impl Home {
+    /// Uses the credential, if the environment has one.
+    #[must_use]
+    pub fn with_credential(mut self, variables: &BTreeMap<String, String>) -> Self {
+        self.credential = variables
+            .get("CREDENTIALS_DIRECTORY")
+            .map(|folder| Path::new(folder).join(NAME))
+            .filter(|path| path.is_absolute() && path.try_exists().unwrap_or(true));
+        self
+    }
+
+    /// Whether the node used a credential at its last start.
+    #[must_use]
+    pub fn uses_credential(&self) -> bool {
+        self.credential_marker().exists()
+    }
+
+    /// Returns the file that this process reads the signing key from.
+    pub fn signing_key_in_use(&self) -> PathBuf {
+        self.credential
+            .clone()
+            .unwrap_or_else(|| self.signing_key())
+    }
+
+    /// Reads the signing key. Fails like [`read_key`].
+    pub fn read_signing_key(&self) -> Result<SecretKey, Failure> {
+        if let Some(path) = &self.credential {
+            return read_key_unless(path, KeyRole::Signing, FORBIDDEN_MODE);
+        }
+        read_key(&self.signing_key(), KeyRole::Signing).map_err(|failure| match failure.slug() {
+            ErrorCode::KeyMissing if self.uses_credential() => {
+                failure.detail("credential").hint("credential")
+            }
+            _ => failure,
+        })
+    }
+
+    /// Updates the marker file for [`Self::uses_credential`]. Called at node startup.
+    pub fn note_credential(&self) {
+        let marker = self.credential_marker();
+        let noted = match (self.credential.is_some(), self.uses_credential()) {
+            (true, false) => write_new(&marker, SECRET_MODE, b""),
+            (false, true) => fs::remove_file(&marker).map_err(|error| io_failure(&marker, &error)),
+            _ => Ok(()),
+        };
+        if let Err(failure) = noted {
+            tracing::warn!(%failure, "other commands cannot tell whether the signing key is a credential");
+        }
+    }
+
+    fn credential_marker(&self) -> PathBuf {
+        self.keys().join("credential-in-use")
+    }
+}

@@ -1,0 +1,224 @@
+//! Reserves disk space for the county's own publications.
+//!
+//! The reserve is a preallocated file in the home. When the disk is full, it is released in small
+//! steps, so that whatever filled the disk cannot consume all of it at once. Other counties'
+//! catalogs are rejected well before that point.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
+
+use rustix::fs::{FallocateFlags, fallocate, statvfs};
+use rustix::io::Errno;
+
+use crate::{Home, SECRET_MODE};
+
+/// Percentage of the disk that must be free to accept other counties' catalogs.
+const OTHERS_FREE_PERCENT: u64 = 5;
+/// Upper bound on the free space required by `OTHERS_FREE_PERCENT`. Asset files may fill the disk
+/// up to their own limit, and must not lock out the much smaller catalogs.
+const OTHERS_FREE_MAX: u64 = 256 << 20;
+/// Free space required for a publication, and the step by which the reserve shrinks. A transaction
+/// and its index update each write a few hundred kilobytes.
+const PIECE: u64 = 8 << 20;
+/// Minimum free space for starting a write. If the disk fills up during a transaction, the store
+/// must be reopened.
+const FREE_MIN: u64 = 2 << 20;
+
+/// The amount of free space on the disk.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Space {
+    /// Enough for all writes.
+    Plenty,
+    /// Enough for own publications, but not for other counties' catalogs.
+    Scarce,
+    /// The disk is full.
+    None,
+}
+
+/// Free space and reserve of a home's disk. Every call queries the file system.
+#[derive(Clone, Debug)]
+pub struct Room {
+    reserve: PathBuf,
+}
+
+impl Room {
+    /// Creates a handle without accessing the file system.
+    #[must_use]
+    pub fn of(home: &Home) -> Self {
+        Self {
+            reserve: home.reserve(),
+        }
+    }
+
+    /// Classifies the current free space. Returns `Plenty` if it cannot be determined.
+    #[must_use]
+    pub fn space(&self) -> Space {
+        match self.disk() {
+            Some(disk) if disk.free + self.held() < FREE_MIN => Space::None,
+            Some(disk) if disk.free < disk.others_min() => Space::Scarce,
+            _ => Space::Plenty,
+        }
+    }
+
+    /// Whether there is enough space for a small write.
+    pub fn has_some(&self) -> bool {
+        self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
+    }
+
+    /// Frees space for a publication, shrinking the reserve if necessary. Returns whether enough is
+    /// available.
+    pub fn claim(&self) -> bool {
+        while self.disk().is_some_and(|disk| disk.free < PIECE) {
+            let held = self.held();
+            if held == 0 {
+                return self.has_some();
+            }
+            let left = held.saturating_sub(PIECE);
+            tracing::warn!(
+                event = "reserve_used",
+                left_bytes = left,
+                "the disk is full; the reserve gives up room for this county's own"
+            );
+            if let Err(error) = self.shrink(left) {
+                tracing::error!(%error, path = %self.reserve.display(), "the reserve cannot be given up");
+                return self.has_some();
+            }
+        }
+        true
+    }
+
+    /// Resizes the reserve to `bytes`. It grows only if enough space remains for other counties'
+    /// catalogs.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written. A full disk is not an error.
+    pub fn restore(&self, bytes: u64) -> io::Result<()> {
+        let held = self.held();
+        if held > bytes {
+            return self.shrink(bytes);
+        }
+        let missing = bytes - held;
+        if missing == 0
+            || self
+                .disk()
+                .is_none_or(|disk| disk.free < disk.others_min() + missing)
+        {
+            return Ok(());
+        }
+        let file = File::options()
+            .create(true)
+            .append(true)
+            .mode(SECRET_MODE)
+            .open(&self.reserve)?;
+        match fill(file, held, bytes) {
+            Err(error)
+                if matches!(
+                    error.kind(),
+                    ErrorKind::StorageFull | ErrorKind::QuotaExceeded
+                ) =>
+            {
+                self.shrink(held)
+            }
+            filled => filled,
+        }
+    }
+
+    fn held(&self) -> u64 {
+        fs::metadata(&self.reserve).map_or(0, |file| file.len())
+    }
+
+    fn shrink(&self, bytes: u64) -> io::Result<()> {
+        if bytes == 0 {
+            return fs::remove_file(&self.reserve);
+        }
+        File::options()
+            .write(true)
+            .open(&self.reserve)?
+            .set_len(bytes)
+    }
+
+    fn disk(&self) -> Option<Disk> {
+        Disk::under(self.reserve.parent()?)
+    }
+}
+
+/// Whether the disk containing `folder` is too full to start a write. Uses the parent directory if
+/// `folder` does not exist.
+pub fn is_full(folder: &Path) -> bool {
+    let disk = Disk::under(folder).or_else(|| Disk::under(folder.parent()?));
+    disk.is_some_and(|disk| disk.free < FREE_MIN)
+}
+
+/// Returns the free space on the disk containing `folder`, if known.
+pub(super) fn free_bytes(folder: &Path) -> Option<u64> {
+    Disk::under(folder).map(|disk| disk.free)
+}
+
+/// Free and total size of a disk, in bytes.
+#[derive(Clone, Copy, Debug)]
+struct Disk {
+    free: u64,
+    all: u64,
+}
+
+impl Disk {
+    fn under(folder: &Path) -> Option<Self> {
+        let disk = statvfs(folder).ok()?;
+        let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
+        Some(Self {
+            free: bytes(disk.f_bavail),
+            all: bytes(disk.f_blocks),
+        })
+    }
+
+    fn others_min(self) -> u64 {
+        (self.all / 100 * OTHERS_FREE_PERCENT).clamp(PIECE, OTHERS_FREE_MAX)
+    }
+}
+
+/// Grows `file` from `held` to `bytes` bytes of allocated space.
+fn fill(mut file: File, held: u64, bytes: u64) -> io::Result<()> {
+    match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
+        Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}
+        done => return Ok(done?),
+    }
+    // Avoid zeros, for which some file systems allocate no blocks.
+    let block = [0x5a; 64 * 1024];
+    let mut left = bytes - held;
+    while left > 0 {
+        let part = block.len().min(usize::try_from(left).unwrap_or(usize::MAX));
+        file.write_all(&block[..part])?;
+        left -= part as u64;
+    }
+    file.sync_all()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::os::unix::fs::MetadataExt;
+
+    use super::*;
+
+    #[test]
+    fn reserve_is_allocated_and_resized() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let room = Room::of(&home);
+        assert!(room.claim(), "there is room without one");
+        for mebibytes in [3, 5, 2] {
+            room.restore(mebibytes << 20).unwrap();
+            let file = fs::metadata(home.reserve()).unwrap();
+            assert_eq!(file.len(), mebibytes << 20);
+            assert!(
+                file.blocks() * 512 >= mebibytes << 20,
+                "it is no file with holes"
+            );
+        }
+        room.restore(0).unwrap();
+        assert!(!home.reserve().exists());
+    }
+}

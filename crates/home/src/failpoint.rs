@@ -1,0 +1,95 @@
+//! Failpoints that let crash-recovery tests kill the process during a write.
+//!
+//! Only builds with debug assertions read `KREISNETZ_TEST_KILL`, the path of a file containing a
+//! failpoint name and an action. `publication 250` sends SIGKILL 250 µs into the write,
+//! `publication wait` delays the write until the file changes, and `publication hang` blocks the
+//! thread forever.
+
+use std::path::PathBuf;
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::time::Duration;
+
+use rustix::process::{Signal, getpid, kill_process};
+
+use crate::read_text;
+
+/// Maximum size of the control file.
+const ORDER_BYTES_MAX: u64 = 128;
+/// Environment variable with the path of the control file.
+const FILE_VARIABLE: &str = "KREISNETZ_TEST_KILL";
+
+static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
+    let file = if cfg!(debug_assertions) {
+        std::env::var_os(FILE_VARIABLE)
+    } else {
+        None
+    };
+    file.map(PathBuf::from)
+});
+
+/// A write during which a test can kill the process.
+#[derive(Clone, Copy, Debug)]
+pub enum Failpoint {
+    /// The transaction that signs and stores one of our heads.
+    Publication,
+    /// A transaction that stores other publishers' catalogs and identities.
+    Replication,
+    /// A commit of the search index.
+    IndexCommit,
+    /// A store migration or its rollback.
+    Migration,
+}
+
+impl Failpoint {
+    /// Runs `write` under this failpoint. The process is never killed after this method returns.
+    pub fn during<T>(self, write: impl FnOnce() -> T) -> T {
+        while self.is_held() {
+            std::thread::sleep(Duration::from_millis(10));
+        }
+        if self.order().is_some_and(|order| order == "hang") {
+            std::thread::sleep(Duration::MAX);
+        }
+        let Some(delay) = self
+            .order()
+            .and_then(|micros| micros.parse().ok())
+            .map(Duration::from_micros)
+        else {
+            return write();
+        };
+        let is_writing = Arc::new(Mutex::new(true));
+        let seen = Arc::clone(&is_writing);
+        std::thread::spawn(move || {
+            std::thread::sleep(delay);
+            // The writer takes this lock when it is done, so the kill cannot happen after the write
+            // returns.
+            let is_writing = seen.lock().unwrap_or_else(PoisonError::into_inner);
+            if *is_writing && kill_process(getpid(), Signal::KILL).is_ok() {
+                std::thread::sleep(Duration::MAX);
+            }
+        });
+        let written = write();
+        *is_writing.lock().unwrap_or_else(PoisonError::into_inner) = false;
+        written
+    }
+
+    /// Whether the action for this failpoint is `wait`.
+    pub fn is_held(self) -> bool {
+        self.order().is_some_and(|order| order == "wait")
+    }
+
+    /// Reads the action for this failpoint from the control file.
+    fn order(self) -> Option<String> {
+        let text = read_text(FILE.as_ref()?, ORDER_BYTES_MAX).ok()?;
+        let (name, order) = text.trim_end().split_once(' ')?;
+        (name == self.name()).then(|| order.to_owned())
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Publication => "publication",
+            Self::Replication => "replication",
+            Self::IndexCommit => "index-commit",
+            Self::Migration => "migration",
+        }
+    }
+}

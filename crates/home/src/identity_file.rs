@@ -1,0 +1,25 @@
+//! `identity.cbor`: a signed inception. It is public; founders exchange it for `charter propose`.
+
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::{INCEPTION_BYTES_MAX, Identity};
+
+use crate::{io_failure, read_beginning};
+
+/// Reads and verifies an identity, regardless of its network.
+///
+/// # Errors
+///
+/// `not_found`, `permission_denied`, or `import_invalid` if the file is not a valid identity.
+pub fn read(path: &Path) -> Result<Identity, Failure> {
+    let bytes = read_beginning(path, INCEPTION_BYTES_MAX as u64 + 1)
+        .map_err(|error| io_failure(path, &error))?;
+    Identity::verify_in_any_network(&bytes).map_err(|error| {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail("identity")
+            .hint("identity")
+            .with("file", path.display())
+            .with("why", error)
+    })
+}

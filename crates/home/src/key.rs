@@ -1,0 +1,149 @@
+//! The node's key files. Files that other users can read are rejected.
+
+use std::io::{ErrorKind, Read};
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::{
+    KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, SecretKey, decode_key_file, encode_key_file,
+};
+use libp2p::identity::Keypair;
+use zeroize::Zeroizing;
+
+use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};
+
+/// Permission bits for group and others.
+const OPEN_TO_OTHERS: u32 = 0o077;
+
+/// Reads a key file for the given role.
+///
+/// # Errors
+///
+/// `key_missing` if the file does not exist; `permission_denied` if it is unreadable or accessible
+/// to other users; `config_invalid` if it does not contain a key for `role`.
+pub fn read_key(path: &Path, role: KeyRole) -> Result<SecretKey, Failure> {
+    read_key_unless(path, role, OPEN_TO_OTHERS)
+}
+
+/// Like [`read_key`], but rejects the file if its mode has any `forbidden` bit set.
+pub(super) fn read_key_unless(
+    path: &Path,
+    role: KeyRole,
+    forbidden: u32,
+) -> Result<SecretKey, Failure> {
+    let file = open_file(path).map_err(|error| match error.kind() {
+        ErrorKind::NotFound => Failure::new(ErrorCode::KeyMissing)
+            .with("path", path.display())
+            .with("role", role),
+        ErrorKind::PermissionDenied => {
+            Failure::new(ErrorCode::PermissionDenied).with("path", path.display())
+        }
+        _ => io_failure(path, &error),
+    })?;
+    // Check the open file rather than the path, to avoid a TOCTOU race.
+    let mode = file
+        .metadata()
+        .map_err(|error| io_failure(path, &error))?
+        .permissions()
+        .mode()
+        & 0o7777;
+    if mode & forbidden != 0 {
+        return Err(Failure::new(ErrorCode::PermissionDenied)
+            .with("path", path.display())
+            .with("mode", format!("{mode:04o}")));
+    }
+    // Preallocate, since reallocation would leave copies of the secret in memory.
+    let mut text = Zeroizing::new(String::with_capacity(KEY_FILE_BYTES_MAX + 1));
+    let key = match file
+        .take(KEY_FILE_BYTES_MAX as u64 + 1)
+        .read_to_string(&mut text)
+    {
+        Ok(_) => decode_key_file(role, &text),
+        Err(error) if error.kind() == ErrorKind::InvalidData => Err(KeyFileError::Format),
+        Err(error) => return Err(io_failure(path, &error)),
+    };
+    key.map_err(|error| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .hint("signing_key")
+            .with("reason", format!("{}: {error}", path.display()))
+    })
+}
+
+/// Creates or replaces a key file atomically.
+pub fn write_key(path: &Path, role: KeyRole, key: &SecretKey) -> Result<(), Failure> {
+    if let Some(folder) = path.parent() {
+        create_folder(folder, FOLDER_MODE)?;
+    }
+    replace(path, SECRET_MODE, encode_key_file(role, key).as_bytes())
+}
+
+/// Returns the PeerId of a transport key, in base58 as `12D3KooW…`.
+#[must_use]
+pub fn peer_id(key: &SecretKey) -> String {
+    let mut seed = key.seed();
+    // libp2p zeroizes its input. This cannot fail: any 32 bytes are a valid Ed25519 seed (RFC 8032
+    // §5.1.5).
+    match Keypair::ed25519_from_bytes(seed.as_mut_slice()) {
+        Ok(pair) => pair.public().to_peer_id().to_base58(),
+        Err(_) => String::new(),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    fn written(mode: u32) -> (tempfile::TempDir, std::path::PathBuf) {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("signing.key");
+        write_key(&path, KeyRole::Signing, &SecretKey::from_seed(&[7; 32])).unwrap();
+        fs::set_permissions(&path, fs::Permissions::from_mode(mode)).unwrap();
+        (folder, path)
+    }
+
+    #[test]
+    fn reads_owner_only_key() {
+        let (_folder, path) = written(0o600);
+        assert_eq!(
+            read_key(&path, KeyRole::Signing).unwrap().public(),
+            SecretKey::from_seed(&[7; 32]).public()
+        );
+    }
+
+    #[test]
+    fn rejects_key_readable_by_others() {
+        for mode in [0o644, 0o640, 0o604, 0o660] {
+            let (_folder, path) = written(mode);
+            let failure = read_key(&path, KeyRole::Signing).unwrap_err();
+            assert_eq!(
+                (failure.slug(), failure.exit()),
+                (ErrorCode::PermissionDenied, 14)
+            );
+            assert_eq!(failure.context()["mode"], format!("{mode:04o}"));
+        }
+    }
+
+    #[test]
+    fn distinguishes_wrong_role_from_missing_key() {
+        let (folder, path) = written(0o600);
+        assert_eq!(
+            read_key(&path, KeyRole::Transport).unwrap_err().slug(),
+            ErrorCode::ConfigInvalid
+        );
+        assert_eq!(
+            read_key(&folder.path().join("none"), KeyRole::Signing)
+                .unwrap_err()
+                .exit(),
+            24
+        );
+    }
+
+    #[test]
+    fn peer_id_has_libp2p_format() {
+        assert!(peer_id(&SecretKey::from_seed(&[7; 32])).starts_with("12D3KooW"));
+    }
+}

@@ -1,0 +1,222 @@
+//! The node's home folder: file layout, permissions, and helpers for safe reads and writes.
+//!
+//! The contents of the store and drafts are handled by their own modules.
+
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
+mod atomic_file;
+pub mod backup_files;
+pub mod charter_file;
+pub mod config;
+mod credential;
+pub mod disk_space;
+pub mod failpoint;
+pub mod identity_file;
+mod key;
+mod lock;
+mod owner;
+pub mod policy;
+pub mod proposals;
+mod read;
+mod scratch;
+mod signer;
+pub mod store;
+pub mod store_copy;
+pub mod system;
+mod text;
+mod write;
+
+pub use atomic_file::AtomicFile;
+pub use disk_space::{Room, Space};
+pub use key::write_key;
+pub use key::{peer_id, read_key};
+pub use lock::HomeLock;
+pub(crate) use owner::MACHINE_HOME;
+pub use read::{is_absent, open_file, read_beginning, read_file, read_text};
+pub use scratch::Scratch;
+pub use store::{open_reader, own_identity};
+pub use text::{NotText, decode};
+pub use write::{
+    DASH, create_folder, io_failure, replace, require_absent, sync_folder_of, write_new,
+};
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+/// Mode of directories containing keys or data.
+pub const FOLDER_MODE: u32 = 0o700;
+/// Mode of files that others must not read.
+pub const SECRET_MODE: u32 = 0o600;
+/// Mode of files without secrets.
+pub const PLAIN_MODE: u32 = 0o644;
+
+/// Subdirectory of the drafts and conflicts directories for files of erased entries.
+pub const WITHDRAWN_FOLDER: &str = ".withdrawn";
+
+/// The directory containing all of a node's state.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Home {
+    root: PathBuf,
+    /// Path of the signing key, if systemd provides it as a credential.
+    credential: Option<PathBuf>,
+}
+
+impl Home {
+    /// Creates a handle without accessing the file system.
+    #[must_use]
+    pub fn new(root: impl Into<PathBuf>) -> Self {
+        Self {
+            root: root.into(),
+            credential: None,
+        }
+    }
+
+    #[must_use]
+    pub fn root(&self) -> &Path {
+        &self.root
+    }
+
+    /// Resolves a configured path. Relative paths are relative to the home.
+    #[must_use]
+    pub fn resolve(&self, path: impl AsRef<Path>) -> PathBuf {
+        self.root.join(path)
+    }
+
+    /// Formats a path for display, relative to the home if it is inside it.
+    #[must_use]
+    pub fn display_path(&self, path: &Path) -> String {
+        path.strip_prefix(&self.root)
+            .unwrap_or(path)
+            .display()
+            .to_string()
+    }
+
+    /// Path of the config file.
+    #[must_use]
+    pub fn config(&self) -> PathBuf {
+        self.root.join("config.toml")
+    }
+
+    /// Path of an optional county list that overrides the built-in one.
+    #[must_use]
+    pub fn counties(&self) -> PathBuf {
+        self.root.join("counties.csv")
+    }
+
+    /// Path of the current charter.
+    #[must_use]
+    pub fn charter(&self) -> PathBuf {
+        self.root.join(charter_file::NAME)
+    }
+
+    /// Directory containing the node's keys.
+    #[must_use]
+    pub fn keys(&self) -> PathBuf {
+        self.root.join("keys")
+    }
+
+    /// Path of the key that signs heads.
+    #[must_use]
+    pub fn signing_key(&self) -> PathBuf {
+        self.keys().join("signing.key")
+    }
+
+    /// Path of the delegation that authorises the signing key.
+    #[must_use]
+    pub fn delegation(&self) -> PathBuf {
+        self.keys().join("delegation.cbor")
+    }
+
+    /// Path of the key that authenticates connections.
+    #[must_use]
+    pub fn transport_key(&self) -> PathBuf {
+        self.keys().join("transport.key")
+    }
+
+    /// Default drafts directory.
+    #[must_use]
+    pub fn drafts(&self) -> PathBuf {
+        self.root.join("drafts")
+    }
+
+    /// Directory for entries that lost a merge.
+    pub fn conflicts(&self) -> PathBuf {
+        self.root.join("conflicts")
+    }
+
+    /// Path of the database.
+    #[must_use]
+    pub fn store(&self) -> PathBuf {
+        self.root.join("store.redb")
+    }
+
+    /// Path of the signed inception, which is public.
+    #[must_use]
+    pub fn identity(&self) -> PathBuf {
+        self.root.join("identity.cbor")
+    }
+
+    /// Directory containing asset files.
+    #[must_use]
+    pub fn blobs(&self) -> PathBuf {
+        self.root.join("blobs")
+    }
+
+    /// Directory of the search index.
+    #[must_use]
+    pub fn index(&self) -> PathBuf {
+        self.root.join("index")
+    }
+
+    /// Path of the file that reserves disk space for when the disk is full.
+    #[must_use]
+    pub fn reserve(&self) -> PathBuf {
+        self.root.join("reserve")
+    }
+
+    /// Directory for sockets and locks.
+    #[must_use]
+    pub fn run(&self) -> PathBuf {
+        self.root.join("run")
+    }
+
+    /// Whether the home has an identity. After `backup restore` it has no keys yet.
+    #[must_use]
+    pub fn is_initialised(&self) -> bool {
+        (self.signing_key().exists() || self.store().exists()) && !self.unfinished().exists()
+    }
+
+    /// Checks that the home has an identity.
+    ///
+    /// # Errors
+    ///
+    /// `not_initialised`, or an [`io_failure`] error if the home cannot be inspected.
+    pub fn require_initialised(&self) -> Result<(), Failure> {
+        match std::fs::metadata(self.signing_key()) {
+            Err(error)
+                if !matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) =>
+            {
+                Err(io_failure(&self.root, &error))
+            }
+            _ if self.is_initialised() => Ok(()),
+            _ => Err(Failure::new(ErrorCode::NotInitialised).with("home", self.root.display())),
+        }
+    }
+
+    /// Path of the journal that lists the files of an incomplete `init`.
+    pub fn unfinished(&self) -> PathBuf {
+        self.run().join("init.unfinished")
+    }
+
+    /// Path of the file with the most recent log lines.
+    pub fn recent_log(&self) -> PathBuf {
+        self.run().join("log")
+    }
+
+    pub(crate) fn lock_file(&self) -> PathBuf {
+        self.run().join("lock")
+    }
+}

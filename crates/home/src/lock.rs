@@ -1,0 +1,131 @@
+//! File lock that allows only one process at a time to write to a home.
+//!
+//! The OS releases the lock when the process exits. Readers take a shared lock, and a writer waits
+//! for them.
+
+use std::fs::{File, OpenOptions, TryLockError};
+use std::io::{Read, Seek, SeekFrom, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::time::Duration;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file};
+
+/// Maximum number of digits in a process id.
+const PID_DIGITS_MAX: u64 = 20;
+/// Retry interval while readers hold the lock.
+const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
+
+/// Guard that keeps other writers out of a home until dropped.
+#[derive(Debug)]
+pub struct HomeLock {
+    /// Closing the file releases the lock.
+    _file: File,
+}
+
+impl HomeLock {
+    /// Takes the exclusive lock, waiting for any readers. Creates the lock's directory if needed.
+    ///
+    /// # Errors
+    ///
+    /// `home_in_use`, with the holder's pid, if another writer has the lock; `permission_denied` if
+    /// the lock file cannot be opened.
+    pub fn acquire(home: &Home) -> Result<Self, Failure> {
+        let mut file = open(home)?;
+        while !succeeded(home, file.try_lock())? {
+            drop(Self::for_reading(home)?);
+            std::thread::sleep(READERS_LOOK_EVERY);
+        }
+        // The pid is informational. Ignore write errors so that locking also works on a full disk.
+        let named = file
+            .set_len(0)
+            .and_then(|()| file.seek(SeekFrom::Start(0)))
+            .and_then(|_| write!(file, "{}", std::process::id()));
+        if let Err(error) = named {
+            tracing::debug!(%error, "the lock does not name its process");
+        }
+        Ok(Self { _file: file })
+    }
+
+    /// Takes a shared lock, for a reader that must repair the store first. Fails like
+    /// [`Self::acquire`].
+    pub(crate) fn for_reading(home: &Home) -> Result<Self, Failure> {
+        Self::share(home, open(home)?)
+    }
+
+    /// Fails with `home_in_use` if a writer has the lock. The writer may be a node that is waiting
+    /// to open the store.
+    pub fn require_no_writer(home: &Home) -> Result<(), Failure> {
+        open_file(&home.lock_file()).map_or(Ok(()), |file| Self::share(home, file).map(drop))
+    }
+
+    fn share(home: &Home, mut file: File) -> Result<Self, Failure> {
+        if succeeded(home, file.try_lock_shared())? {
+            Ok(Self { _file: file })
+        } else {
+            Err(in_use(home, &mut file))
+        }
+    }
+}
+
+fn open(home: &Home) -> Result<File, Failure> {
+    create_folder(&home.run(), FOLDER_MODE)?;
+    let path = home.lock_file();
+    OpenOptions::new()
+        .create(true)
+        .truncate(false)
+        .read(true)
+        .write(true)
+        .mode(SECRET_MODE)
+        .open(&path)
+        .map_err(|error| io_failure(&path, &error))
+}
+
+fn succeeded(home: &Home, tried: Result<(), TryLockError>) -> Result<bool, Failure> {
+    match tried {
+        Ok(()) => Ok(true),
+        Err(TryLockError::WouldBlock) => Ok(false),
+        Err(TryLockError::Error(error)) => Err(io_failure(&home.lock_file(), &error)),
+    }
+}
+
+fn in_use(home: &Home, file: &mut File) -> Failure {
+    let mut owner = String::new();
+    let read = file.take(PID_DIGITS_MAX).read_to_string(&mut owner);
+    let failure = Failure::new(ErrorCode::HomeInUse).with("home", home.root().display());
+    match owner.trim().parse::<u32>() {
+        Ok(pid) if read.is_ok() => failure.with("pid", pid),
+        _ => failure,
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn writer_waits_for_reader() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let reader = HomeLock::for_reading(&home).unwrap();
+        let writer = std::thread::spawn(move || HomeLock::acquire(&home));
+        std::thread::sleep(5 * READERS_LOOK_EVERY);
+        assert!(!writer.is_finished());
+        drop(reader);
+        writer.join().unwrap().unwrap();
+    }
+
+    #[test]
+    fn second_writer_fails_until_release() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let first = HomeLock::acquire(&home).unwrap();
+        let refused = HomeLock::acquire(&home).unwrap_err();
+        assert_eq!((refused.slug(), refused.exit()), (ErrorCode::HomeInUse, 5));
+        assert_eq!(refused.context()["pid"], std::process::id().to_string());
+        drop(first);
+        HomeLock::acquire(&home).unwrap();
+    }
+}

@@ -1,0 +1,220 @@
+//! Keeps all files in a home owned by one user, so that the node can always read and replace them.
+
+use std::ffi::OsString;
+use std::fs;
+use std::os::unix::fs::{MetadataExt, lchown};
+use std::os::unix::process::CommandExt;
+use std::path::Path;
+use std::process::Command;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use rustix::process::geteuid;
+
+use super::{FOLDER_MODE, Home, create_folder, io_failure};
+
+/// Home of the system-wide node.
+pub(crate) const MACHINE_HOME: &str = "/var/lib/kreisnetz";
+/// User that runs the system-wide node.
+const SERVICE_USER: &str = "kreisnetz";
+/// Exists while systemd is the service manager (`sd_booted(3)`).
+const SYSTEMD: &str = "/run/systemd/system";
+
+/// Path of the running executable (proc(5)). Works even if the file was replaced or its directory
+/// is inaccessible to the home's owner.
+const THIS_PROGRAM: &str = "/proc/self/exe";
+
+/// Numeric user and group id.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+struct Owner {
+    user: u32,
+    group: u32,
+}
+
+impl Owner {
+    /// Creates `folder` if needed and changes its owner, non-recursively.
+    fn take(self, folder: &Path) -> Result<(), Failure> {
+        create_folder(folder, FOLDER_MODE)?;
+        lchown(folder, Some(self.user), Some(self.group))
+            .map_err(|error| io_failure(folder, &error))
+    }
+}
+
+impl Home {
+    /// Returns the service user, if it exists and this is the system-wide home.
+    fn service_user(&self) -> Option<Owner> {
+        if self.root() != Path::new(MACHINE_HOME) {
+            return None;
+        }
+        uzers::get_user_by_name(SERVICE_USER).map(|user| Owner {
+            user: user.uid(),
+            group: user.primary_group_id(),
+        })
+    }
+
+    /// Returns the command that starts the node of this home.
+    pub fn start_command(&self) -> &'static str {
+        if self.service_user().is_some() && Path::new(SYSTEMD).exists() {
+            "sudo systemctl start kreisnetz"
+        } else {
+            "kreisnetz run"
+        }
+    }
+
+    /// Assigns the system-wide home to the service user if it is missing or a freshly mounted disk.
+    ///
+    /// Root would otherwise fill it with files that the service cannot read. Does nothing for other
+    /// homes or non-root callers.
+    ///
+    /// # Errors
+    ///
+    /// See [`io_failure`].
+    pub fn give_to_service_user(&self) -> Result<(), Failure> {
+        let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
+        match self.service_user() {
+            Some(user) if is_unused && geteuid().is_root() => {
+                // The home may be a link to another disk.
+                user.take(&fs::canonicalize(self.root()).unwrap_or_else(|_| self.root().into()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// When running as root, creates a directory for the home's owner in a root-only location such
+    /// as `/run`. Existing directories keep their owner.
+    ///
+    /// # Errors
+    ///
+    /// See [`io_failure`].
+    pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
+        let Some(owner) = self.owner_for_root() else {
+            return Ok(());
+        };
+        let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
+        // Ancestors must be traversable but writable only by root, so nobody can swap in a symlink.
+        let is_roots = |path: &Path| {
+            fs::metadata(path).is_ok_and(|above| above.uid() == 0 && above.mode() & 0o023 == 0o001)
+        };
+        let first_missing = folder
+            .ancestors()
+            .take_while(|path| path.symlink_metadata().is_err())
+            .last();
+        match first_missing {
+            Some(missing) if missing.ancestors().skip(1).all(is_roots) => owner.take(missing),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the home's owner, or `None` if the home is missing or inaccessible.
+    fn owner(&self) -> Option<Owner> {
+        let of = |file: fs::Metadata| Owner {
+            user: file.uid(),
+            group: file.gid(),
+        };
+        let folder = fs::metadata(self.root()).ok().map(of)?;
+        // A container volume belongs to root regardless of who uses it, so check the store's owner.
+        let store = (folder.user == 0)
+            .then(|| fs::metadata(self.store()).ok().map(of))
+            .flatten();
+        Some(store.unwrap_or(folder))
+    }
+
+    fn owner_for_root(&self) -> Option<Owner> {
+        self.owner()
+            .filter(|owner| geteuid().is_root() && owner.user != 0)
+    }
+
+    /// Whether this process runs as root and the home belongs to another user.
+    pub fn is_used_by_root(&self) -> bool {
+        self.owner_for_root().is_some()
+    }
+
+    /// Whether the home belongs to the effective user.
+    pub fn is_own(&self) -> bool {
+        self.owner()
+            .is_some_and(|owner| owner.user == geteuid().as_raw())
+    }
+
+    /// Checks that the effective user owns the home. Call this before writing anything.
+    ///
+    /// # Errors
+    ///
+    /// `permission_denied`, naming both users.
+    pub fn require_owner(&self) -> Result<(), Failure> {
+        let own = geteuid().as_raw();
+        match self.owner() {
+            Some(owner) if owner.user != own => {
+                let failure = Failure::new(ErrorCode::PermissionDenied)
+                    .detail("owner")
+                    .hint("owner")
+                    .with("home", self.root().display());
+                Err(failure
+                    .with("owner", name(owner.user))
+                    .with("user", name(own)))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// If running as root, re-executes the program as the home's owner, so that new files belong to
+    /// that user. `more` is appended to the original arguments.
+    ///
+    /// # Errors
+    ///
+    /// `internal` if `exec` fails.
+    pub fn become_owner(&self, more: &[String]) -> Result<(), Failure> {
+        self.become_owner_with(
+            std::env::args_os()
+                .skip(1)
+                .chain(more.iter().map(Into::into)),
+        )
+    }
+
+    /// Like [`Self::become_owner`], but replaces the arguments.
+    ///
+    /// # Errors
+    ///
+    /// `internal` if `exec` fails.
+    pub fn become_owner_with(
+        &self,
+        arguments: impl IntoIterator<Item = OsString>,
+    ) -> Result<(), Failure> {
+        let Some(owner) = self.owner_for_root() else {
+            return Ok(());
+        };
+        let mut program = Command::new(THIS_PROGRAM);
+        program.args(arguments).arg0("kreisnetz");
+        // `chown USER` leaves the home's group as root. Drop that group's privileges too.
+        let group = match uzers::get_user_by_uid(owner.user) {
+            Some(user) if owner.group == 0 => user.primary_group_id(),
+            _ => owner.group,
+        };
+        // Returns only if it fails.
+        let error = program.gid(group).uid(owner.user).exec();
+        Err(Failure::internal(format!(
+            "going on as {}: {error}",
+            name(owner.user)
+        )))
+    }
+
+    /// Adds a hint to a file permission error. The hint explains that the command runs as the
+    /// home's owner, so that user needs access to the file.
+    pub fn explain(&self, failure: Failure) -> Failure {
+        let is_about_file =
+            failure.slug() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
+        if is_about_file && self.is_own() {
+            failure
+                .hint("runs_as")
+                .with("runs_as", name(geteuid().as_raw()))
+        } else {
+            failure
+        }
+    }
+}
+
+/// Returns the user's name, or the uid if it has none, as is common in containers.
+fn name(user: u32) -> String {
+    uzers::get_user_by_uid(user).map_or_else(
+        || user.to_string(),
+        |user| user.name().to_string_lossy().into_owned(),
+    )
+}

@@ -1,0 +1,393 @@
+//! The local policy in `policy.toml`: allowed and blocked publishers, and an optional stricter
+//! vouch quorum. It is not shared with other nodes.
+
+mod notes;
+
+pub use notes::Notes;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{LocalRule, TrustData};
+use kreisnetz_catalog::admission::{Policy, QUORUM};
+use kreisnetz_identity::PublisherId;
+use serde::Deserialize;
+use toml_edit::{Array, DocumentMut, Item, Table};
+
+use crate::config::Config;
+use crate::{Home, io_failure, is_absent, read_text};
+
+/// Header comment of a new policy file.
+const HEADING: &str =
+    "# What this node alone decides, by the ids of publishers. No other node learns of it.\n";
+/// Maximum size of a policy file.
+const POLICY_BYTES_MAX: u64 = 1024 * 1024;
+
+impl Decision {
+    /// Applies the decision to `data` as a preview, without writing the file.
+    pub fn foresee(self, data: &mut TrustData, today: Date) {
+        match self {
+            Self::Allow => data.local = LocalRule::Allowed,
+            Self::Block => data.local = LocalRule::Blocked,
+            Self::Confirm => data.compared = true,
+            Self::Ignore => data.ignored = true,
+            Self::Later => data.put_off_until = Some(notes::later(today).into()),
+            Self::Forget => {
+                (data.local, data.compared, data.ignored, data.put_off_until) =
+                    (LocalRule::None, false, false, None)
+            }
+        }
+    }
+}
+
+/// Serialised form of the policy.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
+#[serde(deny_unknown_fields)]
+struct PolicyFile {
+    /// Number of vouches that a county or partner needs. Must be at least the network's quorum.
+    quorum: Option<usize>,
+    /// Publishers admitted without vouches. Ids are 64 hex digits.
+    #[serde(default)]
+    allow: BTreeSet<String>,
+    /// Publishers that are never admitted.
+    #[serde(default)]
+    block: BTreeSet<String>,
+    /// Publishers whose check digits were verified out of band.
+    #[serde(default)]
+    confirmed: BTreeSet<String>,
+    /// Publishers whose admission request is hidden.
+    #[serde(default)]
+    ignored: BTreeSet<String>,
+    /// Publishers whose admission request is hidden until the given date.
+    #[serde(default)]
+    later: BTreeMap<String, String>,
+}
+
+/// An administrator's local decision about a publisher.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Decision {
+    /// Admit without vouches.
+    Allow,
+    /// Never admit.
+    Block,
+    /// Record that the check digits were verified.
+    Confirm,
+    /// Hide the admission request.
+    Ignore,
+    /// Hide the admission request for 30 days.
+    Later,
+    /// Remove all earlier decisions.
+    Forget,
+}
+
+/// Returns the configured path of the policy file.
+#[must_use]
+pub fn path(home: &Home, config: &Config) -> PathBuf {
+    home.resolve(&config.node.policy_file)
+}
+
+/// Reads a policy file. If it does not exist, the network's default rule applies.
+///
+/// # Errors
+///
+/// `config_invalid` if the file is malformed or its quorum is below the network's;
+/// `permission_denied`.
+pub fn read(path: &Path) -> Result<Policy, Failure> {
+    load(path).map(|(policy, _)| policy)
+}
+
+/// Reads the notes from a policy file.
+///
+/// # Errors
+///
+/// Same as [`read`].
+pub fn notes(path: &Path) -> Result<Notes, Failure> {
+    load(path).map(|(_, notes)| notes)
+}
+
+fn load(path: &Path) -> Result<(Policy, Notes), Failure> {
+    let wrong = |why: String| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("policy_file")
+            .with("path", path.display())
+            .with("why", why)
+    };
+    let text = match read_text(path, POLICY_BYTES_MAX) {
+        Ok(text) => text,
+        Err(error) if is_absent(path, &error) => return Ok(Default::default()),
+        Err(error) => return Err(io_failure(path, &error)),
+    };
+    parse(&text).map_err(wrong)
+}
+
+/// Parses a decision keyword.
+///
+/// # Errors
+///
+/// `usage`.
+pub fn decision(word: Option<&str>) -> Result<Decision, Failure> {
+    match word {
+        Some("allow") => Ok(Decision::Allow),
+        Some("block") => Ok(Decision::Block),
+        Some("confirm") => Ok(Decision::Confirm),
+        Some("ignore") => Ok(Decision::Ignore),
+        Some("later") => Ok(Decision::Later),
+        Some("forget") => Ok(Decision::Forget),
+        other => {
+            let failure = Failure::new(ErrorCode::Usage)
+                .detail("values")
+                .with("flag", "rule")
+                .with("value", other.unwrap_or_default());
+            Err(failure.with("allowed", "allow, block, confirm, ignore, later, forget"))
+        }
+    }
+}
+
+/// Returns the command that reverts `decision`, or `None` if no single command can.
+#[must_use]
+pub fn undo(before: &TrustData, decision: Decision) -> Option<String> {
+    let has_reminder = before.ignored || before.put_off_until.is_some();
+    // `--block` and `--forget` drop a confirmation, and only `--forget` can remove one.
+    let keeps_confirmation = match decision {
+        Decision::Allow | Decision::Ignore | Decision::Later => true,
+        Decision::Block | Decision::Forget => !before.compared,
+        Decision::Confirm => before.compared,
+    };
+    let rule = match before.local {
+        _ if has_reminder => return None,
+        LocalRule::None if !before.compared => "forget",
+        LocalRule::Allowed if keeps_confirmation => "allow",
+        LocalRule::Blocked if !before.compared => "block",
+        _ => return None,
+    };
+    Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
+}
+
+/// Records a decision in the policy file, preserving its other contents, and returns the new
+/// policy.
+///
+/// # Errors
+///
+/// `permission_denied`, `disk_full`, or an error from [`read`], in which case nothing is written.
+pub fn decide(
+    path: &Path,
+    publisher: PublisherId,
+    decision: Decision,
+    today: Date,
+) -> Result<Policy, Failure> {
+    let (policy, text) = plan(path, publisher, decision, today)?;
+    crate::replace(path, 0o600, text.as_bytes())?;
+    Ok(policy)
+}
+
+/// Returns the policy and file contents that a decision would produce, without writing them.
+///
+/// # Errors
+///
+/// Same as [`read`].
+pub fn plan(
+    path: &Path,
+    publisher: PublisherId,
+    decision: Decision,
+    today: Date,
+) -> Result<(Policy, String), Failure> {
+    read(path)?;
+    let wrong = |why: String| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("policy_file")
+            .with("path", path.display())
+            .with("why", why)
+    };
+    let text = match read_text(path, POLICY_BYTES_MAX) {
+        Ok(text) => text,
+        Err(error) if is_absent(path, &error) => HEADING.to_owned(),
+        Err(error) => return Err(io_failure(path, &error)),
+    };
+    let text = decided(&text, publisher, decision, today).map_err(wrong)?;
+    let (policy, _) = parse(&text).map_err(wrong)?;
+    Ok((policy, text))
+}
+
+fn decided(
+    text: &str,
+    publisher: PublisherId,
+    decision: Decision,
+    today: Date,
+) -> Result<String, String> {
+    let mut document: DocumentMut = text
+        .parse()
+        .map_err(|error: toml_edit::TomlError| error.to_string())?;
+    let id = publisher.to_string();
+    // The latest decision wins, so remove the id from conflicting lists.
+    let (into, out_of): (Option<&str>, &[&str]) = match decision {
+        Decision::Allow => (Some("allow"), &["block", "ignored"]),
+        Decision::Block => (Some("block"), &["allow", "confirmed"]),
+        Decision::Confirm => (Some("confirmed"), &[]),
+        Decision::Ignore => (Some("ignored"), &[]),
+        Decision::Later => (None, &["ignored"]),
+        Decision::Forget => (None, &["allow", "block", "confirmed", "ignored"]),
+    };
+    for list in out_of.iter().copied().chain(into) {
+        let item = document
+            .entry(list)
+            .or_insert_with(|| toml_edit::value(Array::new()));
+        let ids = item
+            .as_array_mut()
+            .ok_or_else(|| format!("{list} is no list"))?;
+        ids.retain(|there| there.as_str() != Some(&id));
+        if into == Some(list) {
+            ids.push(id.as_str());
+        }
+    }
+    if decision == Decision::Later || document.contains_key("later") {
+        let table = document
+            .entry("later")
+            .or_insert_with(|| Item::Table(Table::new()));
+        let days = table
+            .as_table_like_mut()
+            .ok_or_else(|| "later is no table".to_owned())?;
+        match decision {
+            Decision::Later => {
+                drop(days.insert(&id, toml_edit::value(notes::later(today).to_string())))
+            }
+            Decision::Confirm => {}
+            Decision::Allow | Decision::Block | Decision::Ignore | Decision::Forget => {
+                days.remove(&id);
+            }
+        }
+    }
+    Ok(document.to_string())
+}
+
+fn parse(text: &str) -> Result<(Policy, Notes), String> {
+    let file: PolicyFile = toml::from_str(text).map_err(|error| {
+        let line = error
+            .span()
+            .map_or(1, |span| 1 + text[..span.start].matches('\n').count());
+        format!("line {line}: {}", error.message())
+    })?;
+    let quorum = file.quorum.unwrap_or(QUORUM);
+    if quorum < QUORUM {
+        return Err(format!(
+            "quorum = {quorum}: a node may ask for more vouchers than {QUORUM}, never for fewer"
+        ));
+    }
+    let policy = Policy::default()
+        .asking_for(quorum)
+        .allowing(ids(&file.allow)?)
+        .blocking(ids(&file.block)?);
+    let later = file
+        .later
+        .into_iter()
+        .map(|(id, day)| match day.parse::<Date>() {
+            Ok(day) => Ok((id, day)),
+            Err(_) => Err(format!("\"{day}\" is no day such as 2026-12-24")),
+        });
+    ids(&file.confirmed).and(ids(&file.ignored))?;
+    Ok((
+        policy,
+        Notes {
+            confirmed: file.confirmed,
+            ignored: file.ignored,
+            later: later.collect::<Result<_, _>>()?,
+        },
+    ))
+}
+
+fn ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
+    texts
+        .iter()
+        .map(|text| {
+            text.parse()
+                .map_err(|_| format!("\"{text}\" is no id of 64 hex digits"))
+        })
+        .collect()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_policy_and_rejects_lower_quorum() {
+        let id = "ab".repeat(32);
+        let (policy, _) = parse(&format!(
+            "quorum = 4\nallow = [\"{id}\"]\nblock = [\"{}\"]\n",
+            "cd".repeat(32)
+        ))
+        .unwrap();
+        assert_eq!(policy.quorum(), 4);
+        assert!(
+            policy.allows(&id.parse().unwrap()) && policy.blocks(&"cd".repeat(32).parse().unwrap())
+        );
+        assert!(
+            parse("quorum = 2\n")
+                .unwrap_err()
+                .contains("never for fewer")
+        );
+        assert!(parse("\n\nblok = []\n").unwrap_err().starts_with("line 3:"));
+        assert!(
+            parse("block = [\"uelzen\"]\n").is_err(),
+            "a name could come to mean somebody else"
+        );
+    }
+
+    #[test]
+    fn decisions_preserve_other_contents() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("policy.toml");
+        let luechow: PublisherId = "ab".repeat(32).parse().unwrap();
+        std::fs::write(&path, "# our own rule\nquorum = 5\n").unwrap();
+        let today: Date = "2026-11-28".parse().unwrap();
+        let decide = |decision| super::decide(&path, luechow, decision, today);
+        assert!(decide(Decision::Block).unwrap().blocks(&luechow));
+        let allowed = decide(Decision::Allow).unwrap();
+        assert!(allowed.allows(&luechow) && !allowed.blocks(&luechow) && allowed.quorum() == 5);
+        assert_eq!(read(&path).unwrap(), allowed);
+        decide(Decision::Confirm).unwrap();
+        decide(Decision::Ignore).unwrap();
+        decide(Decision::Later).unwrap();
+        let noted = notes(&path).unwrap();
+        assert!(
+            noted.confirmed.contains(&luechow.to_string())
+                && noted.later.contains_key(&luechow.to_string()),
+            "{noted:?}"
+        );
+        assert!(noted.ignored.is_empty(), "what was said last stands");
+        assert!(
+            read(&path).unwrap().allows(&luechow),
+            "a note changes no rule"
+        );
+        let forgotten = decide(Decision::Forget).unwrap();
+        assert_eq!(notes(&path).unwrap(), Notes::default());
+        assert!(!forgotten.allows(&luechow) && !forgotten.blocks(&luechow));
+        assert!(
+            std::fs::read_to_string(&path)
+                .unwrap()
+                .starts_with("# our own rule\n")
+        );
+        std::fs::write(&path, "quorum = 1\n").unwrap();
+        assert!(
+            decide(Decision::Block).is_err(),
+            "a file that is not understood is not written over"
+        );
+        assert_eq!(std::fs::read_to_string(&path).unwrap(), "quorum = 1\n");
+    }
+
+    #[test]
+    fn missing_file_yields_default_policy() {
+        let folder = tempfile::tempdir().unwrap();
+        assert_eq!(
+            read(&folder.path().join("policy.toml")).unwrap(),
+            Policy::default()
+        );
+        std::fs::write(folder.path().join("policy.toml"), "quorum = 0\n").unwrap();
+        assert_eq!(
+            read(&folder.path().join("policy.toml")).unwrap_err().slug(),
+            ErrorCode::ConfigInvalid
+        );
+    }
+}

@@ -1,0 +1,81 @@
+//! Reads and writes the signing key together with its delegation.
+
+use std::io::ErrorKind;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
+
+use super::{Home, SECRET_MODE, io_failure, read_beginning, replace, sync_folder_of, write_key};
+
+impl Home {
+    /// Reads the signing key and verifies its delegation.
+    ///
+    /// # Errors
+    ///
+    /// `key_missing` if either file is missing or they do not match. Otherwise the same as
+    /// [`read_key`](super::read_key).
+    pub fn read_signer(&self, identity: Arc<Identity>) -> Result<Signer, Failure> {
+        let key = self.read_signing_key()?;
+        let path = self.delegation();
+        let missing = || Failure::new(ErrorCode::KeyMissing).with("path", path.display());
+        let delegation =
+            read_beginning(&path, DELEGATION_BYTES_MAX as u64 + 1).map_err(|error| match error
+                .kind()
+            {
+                ErrorKind::NotFound => missing(),
+                _ => io_failure(&path, &error),
+            })?;
+        Signer::new(identity, &delegation, key).map_err(|error| {
+            let key = self.signing_key_in_use();
+            let failure = missing().detail("undelegated").with("key", key.display());
+            let failure = failure.with("why", error);
+            // `recover` wrote a new key, and systemd still passes the old one.
+            if key != self.signing_key() && self.signing_key().exists() {
+                return failure
+                    .hint("renew")
+                    .with("where", self.signing_key().display());
+            }
+            failure
+        })
+    }
+
+    /// Reads only the delegation, since the key may be a credential that only the node can access.
+    ///
+    /// Returns `None` if the file is missing or malformed.
+    ///
+    /// # Errors
+    ///
+    /// See [`io_failure`].
+    pub fn read_delegation(&self) -> Result<Option<Signed<Delegation>>, Failure> {
+        let path = self.delegation();
+        match read_beginning(&path, DELEGATION_BYTES_MAX as u64 + 1) {
+            Ok(bytes) => Ok(Signed::<Delegation>::parse(&bytes).ok()),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(io_failure(&path, &error)),
+        }
+    }
+
+    /// Replaces the signing key and its delegation. A crash between the two writes makes
+    /// [`Self::read_signer`] fail.
+    ///
+    /// # Errors
+    ///
+    /// See [`io_failure`].
+    pub fn write_signer(&self, signer: &Signer) -> Result<(), Failure> {
+        write_key(&self.signing_key(), KeyRole::Signing, signer.key())?;
+        replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())
+    }
+
+    /// Deletes the signing key and its delegation, if there are any.
+    pub fn remove_signer(&self) -> Result<(), Failure> {
+        for path in [self.signing_key(), self.delegation()] {
+            match std::fs::remove_file(&path) {
+                Ok(()) => sync_folder_of(&path)?,
+                Err(error) if error.kind() == ErrorKind::NotFound => {}
+                Err(error) => return Err(io_failure(&path, &error)),
+            }
+        }
+        Ok(())
+    }
+}

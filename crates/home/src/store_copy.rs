@@ -1,0 +1,154 @@
+//! Pre-migration copy of the store, used for rollback.
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_store::layout_of;
+
+use super::disk_space::free_bytes;
+use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
+
+/// Hours of node uptime after which the copy is deleted.
+const KEPT_HOURS: u64 = 24;
+const MIB: u64 = 1 << 20;
+/// Free space required in addition to the copy, for the migration itself.
+const SPARE_BYTES: u64 = 8 * MIB;
+
+/// Handle to the pre-migration copy. Modifying it requires the home lock.
+#[derive(Clone, Debug)]
+pub struct StoreCopy {
+    store: PathBuf,
+    path: PathBuf,
+    /// File that counts the hours of uptime since the migration.
+    hours: PathBuf,
+}
+
+impl StoreCopy {
+    pub fn of(home: &Home) -> Self {
+        Self {
+            store: home.store(),
+            path: home.resolve("store.before-upgrade.redb"),
+            hours: home.resolve("store.before-upgrade.hours"),
+        }
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Copies the closed store, whose layout version is `layout`. Fails with `disk_full` if the
+    /// copy does not fit.
+    pub fn make(&self, layout: u64) -> Result<(), Failure> {
+        // A copy from an interrupted attempt may be stale and takes up space.
+        if layout_of(&self.path).is_ok_and(|copied| copied == layout) {
+            self.discard()?;
+        }
+        self.remove_unfinished()?;
+        self.require_room()?;
+        let mut store = open_file(&self.store).map_err(|error| io_failure(&self.store, &error))?;
+        let mut copy = AtomicFile::beside(&self.path, SECRET_MODE)?;
+        if let Some(file) = copy.file() {
+            io::copy(&mut store, file).map_err(|error| io_failure(&self.path, &error))?;
+        }
+        remove(&self.hours)?;
+        copy.finish(&self.path)
+    }
+
+    pub fn require_room(&self) -> Result<(), Failure> {
+        let store = fs::metadata(&self.store).map_err(|error| io_failure(&self.store, &error))?;
+        let needed = store.len() + SPARE_BYTES;
+        match self.path.parent().and_then(free_bytes) {
+            Some(free) if free < needed => Err(Failure::new(ErrorCode::DiskFull)
+                .detail("upgrade")
+                .with("path", self.store.display())
+                .with("needed_mib", needed.div_ceil(MIB))
+                .with("free_mib", free / MIB)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Records another hour of uptime, and deletes the copy after `KEPT_HOURS`.
+    pub fn count_hour(&self) -> Result<(), Failure> {
+        if !self.path.exists() {
+            return Ok(());
+        }
+        let counted = read_text(&self.hours, 16).ok();
+        let hours = counted.and_then(|text| text.parse().ok()).unwrap_or(0) + 1_u64;
+        if hours < KEPT_HOURS {
+            return replace(&self.hours, SECRET_MODE, hours.to_string().as_bytes());
+        }
+        self.discard()?;
+        tracing::info!(
+            event = "store_copy_deleted",
+            "the node has run for a day; the migration can no longer be undone"
+        );
+        Ok(())
+    }
+
+    pub fn discard(&self) -> Result<(), Failure> {
+        self.remove_unfinished()?;
+        remove(&self.path)?;
+        remove(&self.hours)
+    }
+
+    fn remove_unfinished(&self) -> Result<(), Failure> {
+        remove(&self.path.with_added_extension("unfinished"))
+    }
+}
+
+/// Deletes all copies of the store, since they may contain data that must be erased.
+///
+/// This covers the pre-migration copy and damaged stores that `recover` set aside.
+pub fn discard_all(home: &Home) -> Result<(), Failure> {
+    let copy = StoreCopy::of(home);
+    let failed = |error| io_failure(home.root(), &error);
+    for file in fs::read_dir(home.root()).map_err(failed)? {
+        let file = file.map_err(failed)?;
+        let is_damaged = (file.file_name().to_str())
+            .is_some_and(|name| name.starts_with("store.damaged-") && name.ends_with(".redb"));
+        if is_damaged || file.path() == copy.path {
+            remove(&file.path())?;
+            tracing::warn!(event = "store_copy_deleted", path = %file.path().display(), "a copy of the store was deleted, because it may contain blocked or erased entries");
+        }
+    }
+    copy.discard()?;
+    // Leftovers of an interrupted rewrite occupy space that the next one needs.
+    remove(&copy.store.with_added_extension("unfinished"))
+}
+
+/// Fails with `disk_full` unless a new file of this size fits into the home.
+pub fn require_free(home: &Home, bytes: u64) -> Result<(), Failure> {
+    match free_bytes(home.root()) {
+        Some(free) if free < bytes + SPARE_BYTES => Err(Failure::new(ErrorCode::DiskFull)),
+        _ => Ok(()),
+    }
+}
+
+fn remove(path: &Path) -> Result<(), Failure> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(io_failure(path, &error)),
+        _ => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn copy_expires_after_24_hours_of_uptime() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        fs::write(home.store(), "Uelzen").unwrap();
+        let copy = || StoreCopy::of(&home);
+        for layout in [5, 6] {
+            copy().make(layout).unwrap();
+            (0..23).for_each(|_| copy().count_hour().unwrap());
+            assert_eq!(fs::read(copy().path()).unwrap(), b"Uelzen");
+        }
+        copy().count_hour().unwrap();
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+    }
+}

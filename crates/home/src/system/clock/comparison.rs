@@ -1,0 +1,92 @@
+//! Compares this machine's clock with those of other members' nodes.
+
+use kreisnetz_identity::Timestamp;
+use kreisnetz_protocol::ClockDifference;
+
+use super::local_time;
+
+/// Clock skew tolerated without a warning.
+const UNTOLD_SECONDS: u64 = 60;
+
+/// Start of 2026, before which this program did not exist.
+pub const MADE: Timestamp = Timestamp::from_seconds(1_767_225_600);
+
+/// The local time and the time according to other members' nodes.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct ClockComparison {
+    own: Timestamp,
+    others: Timestamp,
+}
+
+impl ClockComparison {
+    /// Compares `own` with other members' clocks, if `difference` is known.
+    ///
+    /// Otherwise, only a time before `MADE` counts as wrong. This catches machines without a clock
+    /// battery, which boot in 1970.
+    #[must_use]
+    pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
+        let others = match difference {
+            Some(ClockDifference { seconds, .. }) if seconds < 0 => {
+                own.plus(seconds.unsigned_abs())
+            }
+            Some(ClockDifference { seconds, .. }) => {
+                Timestamp::from_seconds(own.as_seconds().saturating_sub(seconds.unsigned_abs()))
+            }
+            None => own.max(MADE),
+        };
+        Self { own, others }
+    }
+
+    /// Returns the time according to other members. Without their data, this is the local time, but
+    /// no earlier than 2026.
+    #[must_use]
+    pub const fn others(self) -> Timestamp {
+        self.others
+    }
+
+    /// Whether the skew is large enough to warn about.
+    #[must_use]
+    pub fn is_off(self) -> bool {
+        self.seconds() > UNTOLD_SECONDS
+    }
+
+    /// Formats our time and the other members' time, in that order, in the local time zone.
+    #[must_use]
+    pub fn local_times(self) -> [String; 2] {
+        [self.own, self.others].map(local_time)
+    }
+
+    fn seconds(self) -> u64 {
+        self.own.as_seconds().abs_diff(self.others.as_seconds())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOON: Timestamp = Timestamp::from_seconds(1_800_000_000);
+
+    fn ahead_by(seconds: i64) -> ClockComparison {
+        ClockComparison::new(
+            NOON,
+            Some(ClockDifference {
+                seconds,
+                members: 3,
+            }),
+        )
+    }
+
+    #[test]
+    fn clock_is_off_after_a_minute() {
+        let is_off = [0, 60, 61, -61].map(|seconds| ahead_by(seconds).is_off());
+        assert_eq!(is_off, [false, false, true, true]);
+        assert_eq!(ahead_by(-90).others(), NOON.plus(90));
+    }
+
+    #[test]
+    fn clock_in_1970_is_off_without_peers() {
+        assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_off());
+        assert!(!ClockComparison::new(NOON, None).is_off());
+    }
+}

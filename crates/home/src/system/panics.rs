@@ -1,0 +1,31 @@
+//! Catches panics that libraries raise on corrupt files.
+//!
+//! redb verifies a file's pages only when opening it for writing. Commands that read a stopped
+//! node's store skip that check, so redb may panic on a corrupt page.
+
+use std::cell::Cell;
+use std::panic::{self, AssertUnwindSafe, catch_unwind};
+
+thread_local! {
+    /// Whether this thread is inside [`catching`].
+    static CATCHING: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Installs a panic hook that silences panics inside `catching`. Call once at startup.
+pub fn mute_caught() {
+    let usual = panic::take_hook();
+    panic::set_hook(Box::new(move |panic| {
+        if !CATCHING.get() {
+            usual(panic);
+        }
+    }));
+}
+
+/// Runs `work`, returning `None` if it panics. In that case, any state it touched must not be used
+/// again.
+pub fn catching<T>(work: impl FnOnce() -> T) -> Option<T> {
+    let before = CATCHING.replace(true);
+    let done = catch_unwind(AssertUnwindSafe(work));
+    CATCHING.set(before);
+    done.ok()
+}

@@ -1,0 +1,102 @@
+//! Decodes user-edited text files in common encodings.
+
+use encoding_rs::{Encoding, WINDOWS_1252};
+
+/// The file is binary, or mixes UTF-8 with another encoding.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("line {line}: not UTF-8")]
+pub struct NotText {
+    /// First undecodable line, 1-based.
+    pub line: usize,
+}
+
+/// Decodes UTF-8, UTF-16 with a byte order mark, or Windows-1252 ("ANSI" in Windows editors). Any
+/// byte order mark is stripped.
+///
+/// # Errors
+///
+/// [`NotText`] with the line number.
+pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
+    let (encoding, mark) = Encoding::for_bom(bytes).unwrap_or((encoding_rs::UTF_8, 0));
+    let body = &bytes[mark..];
+    if let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(body) {
+        return match text.find('\0') {
+            Some(at) => Err(NotText {
+                line: line_of(text[..at].as_bytes()),
+            }),
+            None => Ok(text.into_owned()),
+        };
+    }
+    let Err(error) = std::str::from_utf8(body) else {
+        return Err(NotText { line: 1 });
+    };
+    let line = line_of(&body[..error.valid_up_to()]);
+    if mark > 0 || body.contains(&0) || has_utf8_letters(body) {
+        return Err(NotText { line });
+    }
+    Ok(WINDOWS_1252
+        .decode_without_bom_handling(body)
+        .0
+        .into_owned())
+}
+
+/// Whether `bytes` contains a valid multi-byte UTF-8 sequence.
+fn has_utf8_letters(bytes: &[u8]) -> bool {
+    bytes.utf8_chunks().any(|chunk| !chunk.valid().is_ascii())
+}
+
+fn line_of(before: &[u8]) -> usize {
+    before.iter().filter(|byte| **byte == b'\n').count() + 1
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn decodes_common_editor_encodings() {
+        let text = "title = \"Bürgerbüro – für 5 €\"\r\n";
+        let utf16 =
+            |order: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(order).collect::<Vec<u8>>();
+        for (editor, bytes) in [
+            ("UTF-8", text.as_bytes().to_vec()),
+            (
+                "UTF-8 with a mark",
+                [b"\xef\xbb\xbf", text.as_bytes()].concat(),
+            ),
+            (
+                "Unicode",
+                [b"\xff\xfe".to_vec(), utf16(u16::to_le_bytes)].concat(),
+            ),
+            (
+                "Unicode big endian",
+                [b"\xfe\xff".to_vec(), utf16(u16::to_be_bytes)].concat(),
+            ),
+            (
+                "ANSI",
+                b"title = \"B\xfcrgerb\xfcro \x96 f\xfcr 5 \x80\"\r\n".to_vec(),
+            ),
+        ] {
+            assert_eq!(decode(&bytes).as_deref(), Ok(text), "{editor}");
+        }
+    }
+
+    #[test]
+    fn rejects_mixed_encodings_and_binary() {
+        assert_eq!(
+            decode("a = \"ü\"\n# \u{fc}".as_bytes())
+                .unwrap()
+                .lines()
+                .count(),
+            2
+        );
+        assert_eq!(
+            decode(b"a = \"\xc3\xbc\"\n# \xfc\n"),
+            Err(NotText { line: 2 })
+        );
+        assert_eq!(decode(b"\x7fELF\n\0\xff"), Err(NotText { line: 2 }));
+        assert_eq!(decode(b"a\0"), Err(NotText { line: 1 }));
+        assert_eq!(decode(b"\xff\xfea"), Err(NotText { line: 1 }));
+    }
+}

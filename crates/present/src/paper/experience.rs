@@ -1,0 +1,115 @@
+//! Selects the quotations from other counties for a paper.
+
+use crate::wording::text::{capital, joined, line, listed, quoted};
+use crate::wording::{adopters, findings};
+use kreisnetz_api::i18n::{Language, args, day_of};
+use kreisnetz_api::{Admission, Adopter, Moment, ShowData};
+
+/// Maximum number of quoted findings and lessons across all solutions.
+const QUOTES_MAX: usize = 4;
+/// Maximum length of a quotation.
+const QUOTE_CHARS: usize = 200;
+/// Maximum number of former adopters named per solution. The rest are only counted.
+const ENDED_MAX: usize = 3;
+
+/// The section's bullet points and their sources.
+#[derive(Default)]
+pub(super) struct Quoted {
+    pub(super) points: Vec<String>,
+    pub(super) sources: Vec<String>,
+}
+
+pub(super) fn of(language: Language, solutions: &[(&str, &ShowData)]) -> Quoted {
+    let mut all = Quoted::default();
+    let mut silent = Vec::new();
+    for (name, shown) in solutions {
+        let points = all.about(language, shown, QUOTES_MAX / solutions.len());
+        if points.is_empty() {
+            silent.push((*name).to_owned());
+        } else if solutions.len() == 1 {
+            all.points = points;
+        } else {
+            all.points.push(format!("{name}: {}", points.join(" ")));
+        }
+    }
+    if !silent.is_empty() {
+        all.points.push(language.text(
+            "paper-no-experience",
+            &args!["names" => listed(language, silent, usize::MAX)],
+        ));
+    }
+    all
+}
+
+impl Quoted {
+    fn about(&mut self, language: Language, shown: &ShowData, quotes: usize) -> Vec<String> {
+        let mut points = Vec::new();
+        for note in shown.findings().into_iter().take(quotes) {
+            let parts = [
+                Some(findings::finding(language, note, QUOTE_CHARS)),
+                findings::limits(language, note, QUOTE_CHARS),
+            ];
+            points.push(joined(parts.map(|part| part.as_deref().map(sentence)), " "));
+            self.cite(language, &note.reference, note.at, &note.digest);
+        }
+        let mut others: Vec<&Adopter> = shown
+            .adopters_list
+            .iter()
+            .filter(|adopter| adopter.publisher.admission != Admission::Own)
+            .collect();
+        others.sort_by_key(|adopter| adopter.experience.lessons.is_none());
+        others.truncate(quotes - points.len());
+        // Former adopters are limited separately, so that positive reports cannot crowd them out.
+        for adopter in others
+            .into_iter()
+            .chain(shown.ended_list.iter().take(ENDED_MAX))
+        {
+            let experience = &adopter.experience;
+            let course = [
+                line(&adopter.publisher.name),
+                adopters::stage(language, &adopter.stage, adopter.since, true),
+                adopters::ending(language, experience),
+            ];
+            let lessons = experience
+                .lessons
+                .as_ref()
+                .filter(|_| points.len() <= quotes)
+                .map(|text| quoted(language, text, QUOTE_CHARS));
+            points.push(sentence(&joined(
+                [Some(joined(course, ", ")), lessons],
+                ": ",
+            )));
+            if let Some(at) = experience.updated {
+                self.cite(language, &experience.adoption_ref, at, &experience.digest);
+            }
+        }
+        if let more @ 1.. = shown.ended_list.len().saturating_sub(ENDED_MAX) {
+            points.push(language.text("paper-more-ended", &args!["count" => more]));
+        }
+        points
+    }
+
+    fn cite(&mut self, language: Language, reference: &str, at: Moment, digest: &str) {
+        let args = args![
+            "ref" => reference,
+            "day" => day_of(language, at),
+            "digest" => short_digest(digest),
+        ];
+        let source = language.text("paper-report", &args);
+        if !self.sources.contains(&source) {
+            self.sources.push(source);
+        }
+    }
+}
+
+fn sentence(text: &str) -> String {
+    let is_closed = text
+        .trim_end_matches(['“', '”'])
+        .ends_with(['.', '!', '?', '…']);
+    capital(text) + if is_closed { "" } else { "." }
+}
+
+/// Returns a digest prefix long enough to distinguish versions.
+pub(super) fn short_digest(digest: &str) -> &str {
+    digest.get(..12).unwrap_or(digest)
+}

@@ -1,0 +1,66 @@
+//! Table of an entry's adopters.
+
+use super::{Cell, Sheet};
+use crate::wording::text::line;
+use crate::wording::{adopters, costs, labels};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{AdoptersData, Amount};
+
+/// Builds a sheet with one row per county.
+#[must_use]
+pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
+    let cents =
+        |amount: Option<Amount>| amount.map_or(Cell::Empty, |amount| Cell::Cents(amount.cents));
+    Sheet::of(
+        language,
+        &data.items,
+        &[
+            ("column-county", &|item| {
+                Cell::text(line(&item.publisher.name))
+            }),
+            ("column-stage", &|item| {
+                Cell::text(labels::stage(language, &item.stage))
+            }),
+            ("column-since", &|item| {
+                item.since.map_or(Cell::Empty, Cell::Day)
+            }),
+            ("sheet-year", &|item| cents(item.experience.costs.year)),
+            ("sheet-once", &|item| cents(item.experience.costs.once)),
+            ("sheet-five-years", &|item| {
+                cents(item.experience.costs.five_years)
+            }),
+            ("sheet-sureness", &|item| {
+                Cell::optional(
+                    item.experience
+                        .costs
+                        .five_years
+                        .map(|sum| costs::caveat(language, sum)),
+                )
+            }),
+            ("sheet-days", &|item| {
+                item.experience
+                    .costs
+                    .effort_days
+                    .map_or(Cell::Empty, Cell::Number)
+            }),
+            ("heading-contact", &|item| {
+                Cell::optional(item.experience.contact.as_ref().map(labels::office))
+            }),
+            ("label-operating_model", &|item| {
+                Cell::optional(adopters::operated(language, &item.experience))
+            }),
+            ("label-adoption-dates", &|item| {
+                Cell::text(adopters::course(language, &item.experience))
+            }),
+            ("compare-unit_prices", &|item| {
+                Cell::text(costs::unit_prices(
+                    language,
+                    &item.experience.costs.unit_prices,
+                ))
+            }),
+            ("column-version", &|item| {
+                Cell::optional(item.version.as_ref().map(line))
+            }),
+        ],
+    )
+}

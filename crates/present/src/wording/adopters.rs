@@ -1,0 +1,125 @@
+//! Text describing an entry's adopters and their experience.
+
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL};
+
+use super::text::{joined, line, listed, quoted};
+use super::{costs, labels};
+use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::{AdoptionCounts, Day, Experience, Foreign};
+
+/// Maximum number of counties named in a sentence.
+const NAMES_MAX: usize = 3;
+
+/// Summarises the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". Includes
+/// the first few `names` of counties that operate the entry.
+#[must_use]
+pub fn in_use(language: Language, counts: AdoptionCounts, names: &[Foreign]) -> String {
+    if counts == AdoptionCounts::default() {
+        return language.say("use-none");
+    }
+    let counted =
+        |key, count: u64| (count > 0).then(|| language.text(key, &args!["count" => count]));
+    let names = (!names.is_empty())
+        .then(|| format!("({})", listed(language, names.iter().map(line), NAMES_MAX)));
+    let running = joined(
+        [
+            counted("use-running", counts.confirmed + counts.unconfirmed),
+            names,
+        ],
+        " ",
+    );
+    joined(
+        [
+            Some(running),
+            counted("use-unconfirmed", counts.unconfirmed),
+            counted("use-on-the-way", counts.on_the_way),
+            counted("use-ended", counts.ended),
+        ],
+        ", ",
+    )
+}
+
+/// Formats a stage with its start date, for example "in Betrieb seit 01.12.2022" for the current
+/// stage or "Einführung ab 01.06.2022" for a past one.
+#[must_use]
+pub fn stage(language: Language, stage: &str, since: Option<Day>, is_present: bool) -> String {
+    let Some(since) = since else {
+        return labels::stage(language, stage);
+    };
+    let key = match stage {
+        "agreed" | "ended" => "course-on",
+        "operation" if is_present => "course-running",
+        _ if is_present => "course-since",
+        _ => "course-from",
+    };
+    language.text(
+        key,
+        &args!["stage" => labels::stage(language, stage), "day" => day(language, since)],
+    )
+}
+
+/// Lists all stages of an adoption with their dates, and why it ended.
+#[must_use]
+pub fn course(language: Language, experience: &Experience) -> String {
+    let stages = experience.stages.iter().map(|one| {
+        stage(
+            language,
+            &one.stage,
+            Some(one.day),
+            Some(one) == experience.stages.last(),
+        )
+    });
+    joined(stages.chain([ending(language, experience)]), ", ")
+}
+
+/// Describes why an adoption ended and what replaced it. Empty for an ongoing adoption.
+#[must_use]
+pub fn ending(language: Language, experience: &Experience) -> String {
+    let successor = experience
+        .replaced_by
+        .as_ref()
+        .map(|by| language.text("course-replaced", &args!["ref" => by]));
+    let reason = experience
+        .ended_reason
+        .as_deref()
+        .filter(|reason| *reason != "replaced" || successor.is_none());
+    joined(
+        [
+            reason.map(|reason| labels::spoken(&ENDED_REASON, language, reason)),
+            successor,
+        ],
+        ", ",
+    )
+}
+
+/// Describes the adopter's operating model.
+#[must_use]
+pub fn operated(language: Language, experience: &Experience) -> Option<String> {
+    Some(labels::spoken(
+        &OPERATING_MODEL,
+        language,
+        experience.operating_model.as_ref()?,
+    ))
+}
+
+/// Returns an adopter's full report as lines: stages, operating model, costs, lessons and contact.
+#[must_use]
+pub fn report(language: Language, experience: &Experience) -> Vec<String> {
+    let mut lines = vec![joined(
+        [
+            Some(course(language, experience)),
+            operated(language, experience),
+        ],
+        "; ",
+    )];
+    lines.extend(costs::of_one(language, &experience.costs));
+    lines.extend(
+        experience
+            .lessons
+            .iter()
+            .map(|text| quoted(language, text, usize::MAX)),
+    );
+    lines.extend(experience.contact.iter().map(labels::office));
+    lines.retain(|line| !line.is_empty());
+    lines
+}

@@ -1,0 +1,183 @@
+//! Formatting of amounts and cost ranges, including their reliability.
+
+use kreisnetz_entries::vocabulary::COST_BASIS;
+
+use super::labels;
+use super::text::{joined, listed};
+use kreisnetz_api::i18n::{Language, args, whole};
+use kreisnetz_api::{CostRange, CostSummary, Costs, StatedRange, Sureness, UnitPrice};
+
+/// Formats an amount or range, such as "27 500 €", "mindestens 25 500 €" or "23 500–36 000 €".
+pub fn money(language: Language, range: impl Into<CostRange>) -> String {
+    let range = range.into();
+    if range.min_cents != range.max_cents {
+        let ends = [range.min_cents, range.max_cents].map(|cents| labels::amount(language, cents));
+        return language.text("money", &args!["amount" => ends.join("–")]);
+    }
+    let amount = labels::euros(language, range.min_cents);
+    if range.at_least {
+        language.text("cost-at-least", &args!["amount" => amount])
+    } else {
+        amount
+    }
+}
+
+/// Returns the label for a reliability level, such as "laut Angebot".
+#[must_use]
+pub fn sureness(language: Language, sureness: Sureness) -> String {
+    language.say(match sureness {
+        Sureness::Settled => "sureness-settled",
+        Sureness::Offer => "sureness-offer",
+        Sureness::PartlyEstimated => "sureness-partly-estimated",
+        Sureness::Estimated => "sureness-estimated",
+    })
+}
+
+/// Describes the reliability of an amount and its missing components.
+pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
+    let range = range.into();
+    joined(
+        [
+            Some(sureness(language, range.sureness)),
+            range.at_least.then(|| missing(language, range)),
+        ],
+        ", ",
+    )
+}
+
+fn missing(language: Language, range: CostRange) -> String {
+    let parts = [
+        (range.missing.once, "cost-part-once"),
+        (range.missing.year, "cost-part-year"),
+        (range.missing.units, "cost-part-units"),
+    ];
+    let names = parts
+        .into_iter()
+        .filter(|(is_missing, _)| *is_missing)
+        .map(|(_, key)| language.say(key));
+    match listed(language, names, usize::MAX).as_str() {
+        "" => language.say("cost-incomplete"),
+        parts => language.text(
+            "cost-missing",
+            &args!["parts" => parts, "sources" => range.sources],
+        ),
+    }
+}
+
+/// Formats an amount with its reliability, such as "27 500 € (zum Teil geschätzt)".
+pub fn qualified(language: Language, range: impl Into<CostRange>) -> String {
+    phrase(language, "cost-plain", range.into())
+}
+
+fn phrase(language: Language, key: &str, range: CostRange) -> String {
+    let amount = language.text(key, &args!["amount" => money(language, range)]);
+    // For a single amount, `money` already adds "at least".
+    let at_least = range.at_least && range.min_cents != range.max_cents;
+    format!(
+        "{amount} ({})",
+        caveat(language, CostRange { at_least, ..range })
+    )
+}
+
+/// Formats comma-separated unit prices, such as "0,14 € je Einwohner und Jahr (laut Angebot)".
+#[must_use]
+pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
+    let one = |unit: &UnitPrice| {
+        format!(
+            "{} {} ({})",
+            money(language, unit.price),
+            labels::term(&COST_BASIS, language, &unit.basis),
+            sureness(language, unit.price.sureness)
+        )
+    };
+    joined(prices.iter().map(one), ", ")
+}
+
+/// Formats an effort range, such as "12–24 Personentage".
+#[must_use]
+pub fn days(language: Language, range: StatedRange) -> String {
+    let ends = [
+        (range.min != range.max).then(|| whole(language, range.min)),
+        Some(whole(language, range.max)),
+    ];
+    language.text(
+        "cost-days",
+        &args!["amount" => joined(ends, "–"), "count" => range.max],
+    )
+}
+
+/// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
+/// prices, then to the one-off cost. Empty if no costs are stated.
+#[must_use]
+pub fn brief(language: Language, costs: &CostSummary) -> String {
+    let said = |key, range| language.text(key, &args!["amount" => money(language, range)]);
+    match (costs.year, costs.once) {
+        (Some(year), _) => said("cost-year", year),
+        (None, Some(once)) if costs.unit_prices.is_empty() => said("cost-once", once),
+        _ => unit_prices(language, &costs.unit_prices),
+    }
+}
+
+/// Summarises the costs of all sources in up to three lines: yearly, one-off with effort, and
+/// five-year.
+#[must_use]
+pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
+    lines(
+        language,
+        [costs.year, costs.once, costs.five_years],
+        &costs.unit_prices,
+        costs.effort_days,
+    )
+}
+
+/// Like `summary`, but for a single publisher or adopter.
+#[must_use]
+pub fn of_one(language: Language, costs: &Costs) -> Vec<String> {
+    let amounts =
+        [costs.year, costs.once, costs.five_years].map(|amount| amount.map(CostRange::from));
+    let effort = costs.effort_days.map(|days| StatedRange {
+        min: days,
+        max: days,
+        counties: 1,
+    });
+    lines(language, amounts, &costs.unit_prices, effort)
+}
+
+fn lines(
+    language: Language,
+    [year, once, five_years]: [Option<CostRange>; 3],
+    prices: &[UnitPrice],
+    effort: Option<StatedRange>,
+) -> Vec<String> {
+    let said = |key, range: Option<CostRange>| range.map(|range| phrase(language, key, range));
+    let prices = (!prices.is_empty()).then(|| unit_prices(language, prices));
+    let yearly = match (said("cost-year", year), prices) {
+        (Some(year), Some(prices)) => Some(language.text(
+            "cost-with-prices",
+            &args!["year" => year, "prices" => prices],
+        )),
+        (year, prices) => year.or(prices),
+    };
+    let start = joined(
+        [
+            said("cost-once", once),
+            effort.map(|range| days(language, range)),
+        ],
+        ", ",
+    );
+    [yearly, Some(start), said("cost-five-years", five_years)]
+        .into_iter()
+        .flatten()
+        .filter(|line| !line.is_empty())
+        .collect()
+}
+
+/// Describes the assumptions behind all amounts, such as "brutto, ohne eigenes Personal, für 48 424
+/// Einwohner".
+#[must_use]
+pub fn basis(language: Language, population: Option<u64>) -> String {
+    match population {
+        Some(count) => language.text("cost-basis-for", &args!["count" => count]),
+        None => language.say("cost-basis"),
+    }
+}

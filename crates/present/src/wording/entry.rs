@@ -1,0 +1,453 @@
+//! Text for an entry's overview and full details.
+
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STAGE, STATE};
+
+use super::text::{joined, line, listed, quoted};
+use super::{Fact, adopters, costs, fields, findings, labels, related};
+use kreisnetz_api::i18n::{Language, args, day, day_of, size};
+use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
+
+/// Returns the byline, such as "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
+#[must_use]
+pub fn origin(language: Language, data: &ShowData) -> String {
+    let entry = &data.entry;
+    let asset_type = data
+        .body
+        .get("type")
+        .and_then(|value| ASSET_TYPE.term(value.as_str()?));
+    let kind = joined(
+        [
+            Some(labels::kind(language, &entry.kind)),
+            asset_type.map(|term| format!("({})", term.label(language.tag()))),
+        ],
+        " ",
+    );
+    let by = if entry.mirror.is_some() || matches!(entry.kind.as_str(), "programme" | "actor") {
+        "origin-listed"
+    } else {
+        "origin-by"
+    };
+    let states = if entry.kind == "adoption" {
+        &STAGE
+    } else {
+        &STATE
+    };
+    let parts = [
+        Some(language.text(by, &args!["kind" => kind, "name" => &entry.publisher.name])),
+        entry
+            .state
+            .as_ref()
+            .map(|state| labels::spoken(states, language, state)),
+        Some(language.text(
+            "origin-updated",
+            &args!["day" => day_of(language, entry.updated)],
+        )),
+    ];
+    joined(parts, ", ")
+}
+
+/// Returns warnings for an entry that is withdrawn, outdated or had characters removed.
+#[must_use]
+pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
+    let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
+        language.say(if data.entry.recalled {
+            "show-recalled"
+        } else {
+            "show-withdrawn"
+        })
+    });
+    let altered = is_altered(data).then(|| language.say("show-altered"));
+    withdrawn
+        .into_iter()
+        .chain(age_warnings(language, &data.entry))
+        .chain(altered)
+        .collect()
+}
+
+/// Returns warnings for an entry that is old or expired, or whose publisher is silent.
+#[must_use]
+pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<String> {
+    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let age = match entry.freshness {
+        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
+        Freshness::Expired => Some(language.say("show-expired")),
+        Freshness::Current | Freshness::Silent | Freshness::Withdrawn => None,
+    };
+    let silence = entry.silent_since.map(|since| dated("show-silent", since));
+    silence.into_iter().chain(age).collect()
+}
+
+/// Returns a `REFERENCE: note` line for each entry that is old or expired, or whose publisher is
+/// silent.
+#[must_use]
+pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
+    let aged = entries
+        .iter()
+        .filter(|entry| !matches!(entry.freshness, Freshness::Current | Freshness::Withdrawn));
+    aged.map(|entry| {
+        let note = labels::freshness(language, entry);
+        format!("{}: {note}", terminal::line(&entry.reference))
+    })
+    .collect()
+}
+
+/// Describes the confirmed copies, such as "5 confirmed copies (3 Jan 2027)".
+#[must_use]
+pub fn copies(language: Language, data: &ShowData) -> String {
+    data.copies.map_or_else(
+        || language.say("show-copies-unknown"),
+        |copies| {
+            let day = day_of(language, copies.checked);
+            language.text(
+                "show-copies",
+                &args!["count" => copies.confirmed, "day" => day],
+            )
+        },
+    )
+}
+
+/// Returns the key facts: adopters, costs and results for a solution, and the main fields for other
+/// kinds. Findings, measures and matches are limited to `items` each.
+#[must_use]
+pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
+    let kind = &data.entry.kind;
+    let mut facts = fields::selected(language, kind, &data.body, main_fields(kind));
+    facts.extend(use_and_costs(language, data));
+    facts.extend(results(language, data, Some(items)));
+    for mut list in [
+        related::measures(language, data, false),
+        related::matches(language, data),
+    ] {
+        let left_out = list.len().saturating_sub(items);
+        list.truncate(items);
+        count_in_heading(&mut list, items, left_out);
+        facts.extend(list);
+    }
+    facts.extend(compared_with_us(language, data));
+    if !data.similar_list.is_empty() {
+        let names = data
+            .similar_list
+            .iter()
+            .map(|county| line(&county.publisher.name));
+        facts.push(Fact::new(
+            language,
+            "heading-similar",
+            listed(language, names, usize::MAX),
+        ));
+    }
+    facts
+}
+
+/// Appends a count such as "1/3" to the heading of a truncated list.
+fn count_in_heading(facts: &mut [Fact], shown: usize, left_out: usize) {
+    for fact in facts.iter_mut().filter(|_| left_out > 0) {
+        fact.name
+            .push_str(&format!(" {shown}/{}", shown + left_out));
+    }
+}
+
+fn main_fields(kind: &str) -> &'static [&'static str] {
+    match kind {
+        "asset" => &["successor"],
+        "service" => &["audience", "channels", "uses"],
+        "county" => &["population", "area_km2", "rural_type", "programmes"],
+        "node" => &["nodes", "export_url"],
+        "strategy" => &["period", "approval", "goals"],
+        "training" => &[
+            "provider", "audience", "course", "fees", "dates", "material",
+        ],
+        "actor" => &["type", "seat", "since", "until"],
+        "participation" => &[
+            "question",
+            "period",
+            "methods",
+            "participants",
+            "results",
+            "outcome",
+        ],
+        "feedback" => &[
+            "about",
+            "reply_to",
+            "audience",
+            "responses",
+            "ratings",
+            "text",
+        ],
+        "pilot" => &[
+            "about",
+            "question",
+            "findings",
+            "recommendation",
+            "period",
+            "metrics",
+            "costs",
+        ],
+        "evaluation" => &[
+            "about",
+            "lessons",
+            "limitations",
+            "scores",
+            "period",
+            "commissioned_by",
+        ],
+        "adoption" => &[
+            "about",
+            "dates",
+            "ended_reason",
+            "replaced_by",
+            "operating_model",
+            "costs",
+            "effort_days",
+            "lessons",
+        ],
+        "support-offer" => &["forms", "about", "cost", "places", "laender", "valid_until"],
+        "support-request" => &["need", "forms", "about", "deadline", "matched"],
+        "programme" => &[
+            "funder", "target", "terms", "call", "period", "laender", "duties", "source",
+        ],
+        "vouch" => &["class", "ags", "methods", "expires"],
+        _ => &[],
+    }
+}
+
+/// Returns the contacts: the most similar adopter first, then the publisher.
+#[must_use]
+pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
+    let adopter = data.closest_adopter().and_then(|adopter| {
+        let key = if adopter.distance.is_some() {
+            "ask-closest"
+        } else {
+            "ask-adopter"
+        };
+        Some((
+            key,
+            &adopter.publisher,
+            adopter.experience.contact.as_ref()?,
+        ))
+    });
+    let key = if adopter.is_some() {
+        "ask-publisher"
+    } else {
+        "ask-office"
+    };
+    let publisher = data
+        .contact
+        .as_ref()
+        .map(|contact| (key, &data.entry.publisher, contact));
+    adopter
+        .into_iter()
+        .chain(publisher)
+        .map(|(key, who, contact)| {
+            language.text(
+                key,
+                &args!["name" => &who.name, "office" => labels::office(contact)],
+            )
+        })
+        .chain(
+            data.entry
+                .mirror
+                .iter()
+                .map(|mirror| language.text("ask-maker", &args!["url" => &mirror.repository])),
+        )
+        .map(|text| Fact::new(language, "heading-contact", text))
+        .collect()
+}
+
+/// Returns all facts except the description and the reports of individual adopters.
+#[must_use]
+pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
+    let entry = &data.entry;
+    let fact = |key, text| Fact::new(language, key, text);
+    let mut facts = use_and_costs(language, data);
+    facts.extend(results(language, data, None));
+    facts.extend(contacts(language, data));
+    facts.extend(
+        data.contact
+            .iter()
+            .filter_map(|contact| Some(fact("heading-contact", line(contact.url.as_ref()?)))),
+    );
+    facts.push(fact(
+        "heading-topics",
+        joined(
+            entry
+                .topics
+                .iter()
+                .map(|topic| labels::topic(language, topic)),
+            "; ",
+        ),
+    ));
+    let mut body = data.body.clone();
+    body.entry("maintenance")
+        .and_modify(|given| *given = fields::maintenance(entry, given));
+    facts.extend(fields::all(language, &entry.kind, &body));
+    if let Some(mirror) = &entry.mirror {
+        let as_of = mirror
+            .as_of
+            .map(|on| language.text("origin-updated", &args!["day" => day(language, on)]));
+        facts.push(fact(
+            "compare-mirrored_from",
+            joined([Some(line(&mirror.source)), as_of], ", "),
+        ));
+    }
+    facts.extend(related::measures(language, data, true));
+    facts.extend(related::matches(language, data));
+    facts.extend(related::twins(language, data));
+    facts.extend(compared_with_us(language, data));
+    facts.extend(related::similar(language, data));
+    facts.extend(files(language, data));
+    for link in &data.links {
+        let label = link
+            .label
+            .as_ref()
+            .map_or_else(|| labels::term(&REL, language, &link.rel), line);
+        facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
+    }
+    facts.push(fact("show-signed", signed(language, data)));
+    facts.retain(|fact| !fact.text.is_empty());
+    facts
+}
+
+fn compared_with_us(language: Language, data: &ShowData) -> Option<Fact> {
+    Some(Fact::new(
+        language,
+        "heading-size",
+        related::size(language, data.size?),
+    ))
+}
+
+fn use_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
+    if !data.entry.is_solution() && data.entry.adopters == AdoptionCounts::default() {
+        return Vec::new();
+    }
+    let running = data
+        .adopters_list
+        .iter()
+        .filter(|adopter| adopter.stage == "operation");
+    let names: Vec<_> = running
+        .map(|adopter| adopter.publisher.name.clone())
+        .collect();
+    let mut lines = costs::summary(language, &data.costs);
+    if data.costs.five_years.is_some() {
+        lines.push(costs::basis(language, data.costs.population));
+    } else if data.costs.unit_prices.is_empty() {
+        let key = if data.body.contains_key("uses") {
+            "cost-see-asset"
+        } else {
+            "cost-unknown"
+        };
+        lines.insert(0, language.say(key));
+    }
+    let mut facts = vec![Fact::new(
+        language,
+        "heading-use",
+        adopters::in_use(language, data.entry.adopters, &names),
+    )];
+    facts.extend(
+        lines
+            .into_iter()
+            .map(|text| Fact::new(language, "heading-costs", text)),
+    );
+    facts
+}
+
+/// Returns up to `most` findings, each followed by its limitations.
+fn results(language: Language, data: &ShowData, most: Option<usize>) -> Vec<Fact> {
+    let in_full = most.is_none();
+    let fact = |text| Fact::new(language, "heading-results", text);
+    let notes = data.findings();
+    let mut facts = Vec::new();
+    if notes.is_empty() && data.entry.is_solution() {
+        facts.push(fact(language.say("finding-none")));
+    }
+    for note in notes.iter().take(most.unwrap_or(usize::MAX)) {
+        facts.push(Fact {
+            see: in_full.then(|| note.reference.clone()),
+            ..fact(findings::finding(language, note, usize::MAX))
+        });
+        facts.extend(findings::limits(language, note, usize::MAX).map(fact));
+        for reply in note.replies.iter().filter(|_| in_full) {
+            facts.push(fact(language.text(
+                "show-reply",
+                &args!["publisher" => &reply.publisher.name, "text" => &reply.text],
+            )));
+        }
+    }
+    if notes.is_empty() && !in_full {
+        facts.extend(data.all_adopters().find_map(|adopter| {
+            let lessons = quoted(language, adopter.experience.lessons.as_ref()?, usize::MAX);
+            Some(fact(format!(
+                "{}: {lessons}",
+                line(&adopter.publisher.name)
+            )))
+        }));
+    }
+    if !data.evidence.is_empty() && (in_full || notes.is_empty()) {
+        let words = data
+            .evidence
+            .iter()
+            .map(|name| labels::value(language, "evidence", name));
+        facts.push(fact(joined(words, ", ")));
+    }
+    if is_unproven(data) {
+        facts.push(fact(language.say("finding-unproven")));
+    }
+    if let Some(most) = most {
+        count_in_heading(&mut facts, most, notes.len().saturating_sub(most));
+    }
+    facts
+}
+
+/// Returns the number and size of the files, and their confirmed copies.
+#[must_use]
+pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
+    let files = data.entry.files.filter(|files| files.count > 0)?;
+    let args = args!["count" => files.count, "size" => size(language, files.bytes)];
+    let files = language.text("show-files-known", &args);
+    let text = format!("{files}, {}", copies(language, data));
+    Some(Fact::new(language, "show-files", text))
+}
+
+fn signed(language: Language, data: &ShowData) -> String {
+    let signed = &data.signed;
+    let witnesses = signed.witnesses.unwrap_or_default();
+    let args = args![
+        "name" => &data.entry.publisher.name,
+        "seq" => signed.seq.to_string(),
+        "day" => day_of(language, signed.issued),
+        "witnesses" => witnesses,
+    ];
+    language.text(
+        if witnesses > 0 {
+            "show-signature-witnessed"
+        } else {
+            "show-signature"
+        },
+        &args,
+    )
+}
+
+/// Whether an asset claims to be piloted or in operation without any supporting evidence.
+fn is_unproven(data: &ShowData) -> bool {
+    let claims = matches!(data.entry.state.as_deref(), Some("piloted" | "operation"));
+    data.entry.kind == "asset"
+        && claims
+        && data.evidence.is_empty()
+        && data.service_judgements_list.is_empty()
+}
+
+/// Whether sanitising changes any of the entry's texts.
+fn is_altered(data: &ShowData) -> bool {
+    let entry = &data.entry;
+    let mut texts = vec![
+        Some(&entry.title),
+        entry.summary.as_ref(),
+        entry.version.as_ref(),
+        entry.licence.as_ref(),
+        data.description.as_ref(),
+    ];
+    texts.extend(data.links.iter().map(|link| Some(&link.url)));
+    texts
+        .into_iter()
+        .flatten()
+        .any(|text| terminal::is_altered(text.as_untrusted()))
+}

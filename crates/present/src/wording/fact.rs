@@ -1,0 +1,29 @@
+//! Labelled statements.
+
+use kreisnetz_api::i18n::Language;
+
+/// A statement under a short heading, such as "Wartung: durch den Kreis, bis 31.12.2027".
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Fact {
+    /// The heading. Consecutive facts may share it.
+    pub name: String,
+    /// The statement, on one line.
+    pub text: String,
+    /// `county/slug` of an entry with more information.
+    pub see: Option<String>,
+}
+
+impl Fact {
+    pub(super) fn new(language: Language, key: &str, text: String) -> Self {
+        Self {
+            name: language.say(key),
+            text,
+            see: None,
+        }
+    }
+
+    pub(super) fn see(mut self, reference: &str) -> Self {
+        self.see = Some(reference.to_owned());
+        self
+    }
+}

@@ -1,0 +1,382 @@
+//! Human-readable text for entry fields.
+//!
+//! The schema defines order and types, and `fields.ftl` the wording. `label-KIND-FIELD` or
+//! `label-FIELD` is the heading, and `phrase-FIELD` or `phrase-TABLE-FIELD` wraps the value in a
+//! phrase. Without these messages, the schema's label and the bare value are used.
+
+use kreisnetz_entries::county;
+use kreisnetz_entries::schema::{self, Field, Shape};
+use kreisnetz_entries::vocabulary::MAINTENANCE;
+use serde_json::{Map, Value};
+
+use super::text::{capital, joined};
+use super::{Fact, adopters, findings, labels};
+use kreisnetz_api::i18n::{Args, Language, args, day, decimal_of, whole};
+use kreisnetz_api::{Day, Entry, PublisherKind, terminal};
+
+/// Fields that are rendered elsewhere, by kind.
+const SAID_ELSEWHERE: [(&str, &[&str]); 4] = [
+    ("adoption", &["stage"]),
+    (
+        "asset",
+        &["type", "version", "files", "manifest", "same_as", "mirror"],
+    ),
+    ("county", &["short_name"]),
+    ("strategy", &["measures"]),
+];
+/// Fields with this upper bound are years, and are formatted without thousands separators.
+const YEAR_MAX: u64 = 2099;
+
+/// Returns the fields present in `body`, in schema order. Long list items become separate facts.
+#[must_use]
+pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    for field in fields_of(kind) {
+        let is_elsewhere = SAID_ELSEWHERE
+            .iter()
+            .any(|(of, names)| *of == kind && names.contains(&field.name));
+        let texts = match (field.shape, body.get(field.name).filter(|_| !is_elsewhere)) {
+            (_, None) => continue,
+            (Shape::List { of, .. }, Some(Value::Array(items))) if is_long(of) => items
+                .iter()
+                .map(|item| value(language, field.name, of, item))
+                .collect(),
+            (_, Some(given)) => vec![phrase(language, field.name, field, given)],
+        };
+        facts.extend(texts.into_iter().map(|text| Fact {
+            name: label(language, kind, field),
+            text,
+            see: None,
+        }));
+    }
+    facts
+}
+
+/// Returns one fact for each field in `names` that is present in `body`.
+#[must_use]
+pub fn selected(
+    language: Language,
+    kind: &str,
+    body: &Map<String, Value>,
+    names: &[&str],
+) -> Vec<Fact> {
+    names
+        .iter()
+        .filter_map(|name| one(language, kind, name, body.get(*name)?))
+        .filter(|fact| !fact.text.is_empty())
+        .collect()
+}
+
+/// Formats one field. Returns `None` if `kind` has no such field.
+#[must_use]
+pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<Fact> {
+    let field = fields_of(kind).iter().find(|field| field.name == name)?;
+    Some(Fact {
+        name: label(language, kind, field),
+        text: phrase(language, name, field, given),
+        see: None,
+    })
+}
+
+/// Adjusts the `maintenance` field for display: `internal` reads as "by the county" only if a
+/// county made the asset.
+#[must_use]
+pub fn maintenance(entry: &Entry, given: &Value) -> Value {
+    let is_countys = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
+    let mut field = given.clone();
+    if !is_countys && given["type"] == "internal" && given["by"].is_null() {
+        field["type"] = "maker".into();
+    }
+    field
+}
+
+fn fields_of(kind: &str) -> &'static [Field] {
+    kind.parse().map_or(&[], |kind| schema::of(kind).body)
+}
+
+pub(super) fn label(language: Language, kind: &str, field: &Field) -> String {
+    [
+        format!("label-{kind}-{}", field.name),
+        format!("label-{}", field.name),
+    ]
+    .iter()
+    .find_map(|key| language.try_text(key, &Args::default()))
+    .unwrap_or_else(|| capital(name(field, language)))
+}
+
+/// Returns the field's label from the schema.
+pub(super) fn name(field: &Field, language: Language) -> &'static str {
+    match language {
+        Language::German => field.label_de(),
+        Language::English => field.label_en(),
+    }
+}
+
+fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> String {
+    let text = value(language, field.name, &field.shape, given);
+    if text.is_empty() {
+        return text;
+    }
+    let mut args = args!["value" => &text];
+    // Pass the raw value too, because messages use it to select a variant.
+    match given {
+        Value::Number(number) => args.set("raw", number.as_u64().unwrap_or_default()),
+        Value::String(word) => args.set("raw", word),
+        Value::Bool(is_so) => args.set("raw", is_so.to_string()),
+        _ => {}
+    }
+    language
+        .try_text(&format!("phrase-{path}"), &args)
+        .unwrap_or(text)
+}
+
+/// Whether values of this shape may contain commas.
+const fn is_long(shape: &Shape) -> bool {
+    matches!(shape, Shape::Table(_) | Shape::LangLine { .. })
+}
+
+/// Formats the value of the field `name` without a surrounding phrase.
+pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value) -> String {
+    match (shape, given) {
+        (Shape::List { of, .. }, Value::Array(items)) => joined(
+            items.iter().map(|item| value(language, name, of, item)),
+            if is_long(of) { "; " } else { ", " },
+        ),
+        (
+            Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
+            Value::Object(map),
+        ) => text(
+            map.get(language.tag())
+                .or_else(|| map.get("de"))
+                .or_else(|| map.values().next()),
+        ),
+        (Shape::Term(vocabulary), Value::String(word)) => {
+            labels::spoken(vocabulary, language, word)
+        }
+        (Shape::Land, Value::String(code)) => labels::land(code),
+        (Shape::Ags, Value::String(key)) => key
+            .parse()
+            .ok()
+            .and_then(county::by_ags)
+            .filter(|county| county.ags().to_string() == *key)
+            .map_or_else(
+                || terminal::line(key),
+                |county| format!("{} ({key})", county.name()),
+            ),
+        (Shape::State(_), Value::String(state)) => labels::state(language, state),
+        (Shape::Euro, Value::Number(cents)) => cents
+            .as_u64()
+            .map_or_else(|| cents.to_string(), |cents| labels::euros(language, cents)),
+        (Shape::Date | Shape::FactDate, _) => {
+            date(Some(given)).map_or_else(|| text(Some(given)), |on| day(language, on))
+        }
+        (Shape::Bool, Value::Bool(is_so)) => language.say(if *is_so { "yes" } else { "no" }),
+        (Shape::Decimal, Value::String(number)) => terminal::line(&decimal_of(language, number)),
+        (Shape::Uint { max: YEAR_MAX, .. }, Value::Number(year)) => year.to_string(),
+        (Shape::Uint { .. }, Value::Number(number)) => number
+            .as_u64()
+            .map_or_else(|| number.to_string(), |number| whole(language, number)),
+        (Shape::Ref(_) | Shape::RefOrUrl(_), Value::Object(_)) => reference(given),
+        (Shape::Org, Value::Object(map)) => map
+            .get("ref")
+            .map_or_else(|| text(map.get("name")), reference),
+        (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
+        (Shape::DateOf(stages), Value::Object(map)) => joined(
+            stages.values().map(|stage| {
+                Some(adopters::stage(
+                    language,
+                    stage,
+                    Some(date(map.get(stage))?),
+                    false,
+                ))
+            }),
+            ", ",
+        ),
+        (Shape::ScoreOf(_), Value::Object(map)) => findings::scores(language, map),
+        (_, Value::String(tag)) if name == "languages" => {
+            language.text("language-name", &args!["tag" => tag])
+        }
+        (_, Value::String(words)) => terminal::line(words),
+        (_, other) => terminal::line(&other.to_string()),
+    }
+}
+
+fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {
+    let name = match name {
+        "indicators" | "kpi" => "metrics",
+        "fees" => "costs",
+        name => name,
+    };
+    let part = |key: &str| {
+        let field = fields.iter().find(|field| field.name == key)?;
+        Some(phrase(
+            language,
+            &format!("{name}-{key}"),
+            field,
+            map.get(key)?,
+        ))
+    };
+    let parts = |keys: &[&str], separator| joined(keys.iter().map(|key| part(key)), separator);
+    let noted = |main: String, note: String| {
+        if note.is_empty() {
+            main
+        } else {
+            format!("{main} ({note})")
+        }
+    };
+    match name {
+        "period" => labels::period(language, date(map.get("from")), date(map.get("until"))),
+        "call" => labels::period(language, date(map.get("opens")), date(map.get("closes"))),
+        "approval" => approval(language, &parts(&["body"], ""), &parts(&["date"], "")),
+        "maintenance" if map.contains_key("by") => joined(
+            [
+                Some(noted(
+                    parts(&["by"], ""),
+                    labels::term(&MAINTENANCE, language, &text(map.get("type"))),
+                )),
+                part("until"),
+            ],
+            ", ",
+        ),
+        "costs" => noted(
+            parts(&["eur", "basis", "what"], " "),
+            parts(&["confidence", "year"], ", "),
+        ),
+        "metrics" => joined(
+            [
+                noted(parts(&["name"], ""), parts(&["unit"], "")),
+                parts(&["baseline", "actual", "target", "as_of"], ", "),
+            ],
+            " ",
+        ),
+        "channels" => noted(parts(&["type", "url"], " "), parts(&["note"], "")),
+        "goals" => noted(parts(&["title"], ""), parts(&["topics"], "")),
+        "funder" => noted(parts(&["name", "ref"], ", "), parts(&["level"], "")),
+        "target" => noted(parts(&["text"], ""), parts(&["levels"], "")),
+        "population" => noted(parts(&["value", "date"], " "), parts(&["source"], "")),
+        "rural_type" => noted(parts(&["code"], ""), parts(&["scheme", "year"], " ")),
+        "programmes" => parts(&["role", "programme"], " "),
+        _ => {
+            let mut said: Vec<_> = fields
+                .iter()
+                .filter(|field| !matches!(field.shape, Shape::Signature))
+                .collect();
+            said.sort_by_key(|field| field.name != "type");
+            joined(said.iter().map(|field| part(field.name)), ", ")
+        }
+    }
+}
+
+/// Formats an approval. German needs the grammatical gender of the deciding body, which is guessed
+/// from its suffix.
+fn approval(language: Language, body: &str, day: &str) -> String {
+    let noun = body.split(' ').next().unwrap_or_default().to_lowercase();
+    let ends = |endings: &[&str]| endings.iter().any(|ending| noun.ends_with(ending));
+    let key = if ends(&["tag", "rat", "ausschuss", "vorstand", "senat"]) {
+        "approval-masculine"
+    } else if ends(&["ung", "schaft", "konferenz", "rätin"]) {
+        "approval-feminine"
+    } else {
+        "approval-other"
+    };
+    language.text(key, &args!["body" => body, "day" => day])
+}
+
+fn reference(to: &Value) -> String {
+    joined([text(to.get("ref")), text(to.get("part"))], "#")
+}
+
+fn date(value: Option<&Value>) -> Option<Day> {
+    value?.as_str()?.parse().ok()
+}
+
+fn text(value: Option<&Value>) -> String {
+    terminal::line(value.and_then(Value::as_str).unwrap_or_default().trim())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_entries::kind::Kind;
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn formats_fields_as_phrases() {
+        let said = |kind, name, given: Value| {
+            let fact = one(Language::German, kind, name, &given).unwrap();
+            format!("{}: {}", fact.name, fact.text).replace('\u{a0}', " ")
+        };
+        assert_eq!(
+            said(
+                "asset",
+                "maintenance",
+                json!({ "type": "internal", "until": "2027-12-31" })
+            ),
+            "Wartung: durch den Kreis, bis 31.12.2027"
+        );
+        assert_eq!(
+            said("service", "channels", json!([{ "type": "phone" }])),
+            "Erreichbar: telefonisch"
+        );
+        assert_eq!(
+            said(
+                "strategy",
+                "approval",
+                json!({ "body": "Kreistag", "date": "2024-03-01" })
+            ),
+            "Beschluss: vom Kreistag beschlossen am 01.03.2024"
+        );
+        assert_eq!(
+            said(
+                "strategy",
+                "approval",
+                json!({ "body": "Bürgerschaft", "date": "2024-03-01" })
+            ),
+            "Beschluss: von der Bürgerschaft beschlossen am 01.03.2024"
+        );
+        assert_eq!(
+            said(
+                "programme",
+                "terms",
+                json!({ "max_eur": 500_000, "max_months": 1 })
+            ),
+            "Förderung: bis zu 5 000 €, für höchstens 1 Monat"
+        );
+    }
+
+    fn example(shape: &Shape) -> Value {
+        match shape {
+            Shape::List { of, .. } => json!([example(of)]),
+            Shape::Table(fields) => fields
+                .iter()
+                .map(|field| (field.name, example(&field.shape)))
+                .collect(),
+            Shape::Term(vocabulary) => json!(vocabulary.values().next()),
+            Shape::Uint { .. } | Shape::Euro => json!(7),
+            Shape::Decimal => json!("7"),
+            Shape::Date | Shape::FactDate => json!("2026-03-01"),
+            Shape::Bool => json!(true),
+            _ => json!("Text"),
+        }
+    }
+
+    #[test]
+    fn no_field_renders_raw_values() {
+        for kind in Kind::ALL {
+            let body = example(&Shape::Table(schema::of(*kind).body));
+            for language in Language::ALL {
+                for fact in all(language, kind.name(), body.as_object().unwrap()) {
+                    let is_bare = |part: &str| !part.contains(char::is_alphabetic) || part == "ja";
+                    assert!(!fact.text.contains([':', '{']), "{fact:?}");
+                    assert!(!fact.text.split(", ").skip(1).any(is_bare), "{fact:?}");
+                    assert!(
+                        fact.name.chars().count() <= 18,
+                        "too wide a heading: {fact:?}"
+                    );
+                }
+            }
+        }
+    }
+}

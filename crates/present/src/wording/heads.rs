@@ -1,0 +1,63 @@
+//! Describes foreign heads and conflicts, for the command line and the web pages.
+
+use kreisnetz_api::i18n::{Language, args, day_of};
+use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
+
+/// Returns a title for a foreign head and lines describing its changes. `unsaved` is
+/// [`ForeignHeads::unsaved`].
+#[must_use]
+pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
+    let title = args![
+        "epoch" => head.epoch.to_string(),
+        "seq" => head.seq.to_string(),
+        "issued" => day_of(language, head.issued),
+        "seen" => day_of(language, head.seen),
+    ];
+    let list = |key, slugs: &[String], count: u64| {
+        let more = count.saturating_sub(slugs.len() as u64);
+        language.text(key, &args!["slugs" => slugs.join(", "), "more" => more])
+    };
+    let marked = |slug: &String| {
+        if head.recalled.contains(slug) {
+            language.text("foreign-recalled", &args!["slug" => slug])
+        } else if head.withdrawn.contains(slug) {
+            language.text("foreign-withdrawn", &args!["slug" => slug])
+        } else {
+            slug.clone()
+        }
+    };
+    let changed: Vec<String> = head.changed.iter().map(marked).collect();
+    let mut lines = vec![match (head.merged, head.changed_count) {
+        (false, 0) => language.say("foreign-unmerged"),
+        (true, 0) => language.say("foreign-unchanged"),
+        (_, count) => list("foreign-changed", &changed, count),
+    }];
+    if head.skipped > 0 {
+        // Pass the count as text, because an attacker can choose a number that a float cannot
+        // represent.
+        let count = head.skipped.to_string();
+        lines.push(language.text("foreign-skipped", &args!["count" => count]));
+    }
+    if head.lost_count > 0 {
+        let key = if unsaved == 0 {
+            "foreign-lost"
+        } else {
+            "foreign-lost-unsaved"
+        };
+        lines.push(list(key, &head.lost, head.lost_count));
+    }
+    (language.text("foreign-title", &title), lines)
+}
+
+/// Returns a line that counts the foreign heads beyond the listed ones, if there are any.
+#[must_use]
+pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
+    let count = heads.count.saturating_sub(heads.listed.len() as u64);
+    (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
+}
+
+/// Returns the date and digest of one head of a conflict.
+#[must_use]
+pub fn conflicting(language: Language, head: &ConflictHead) -> String {
+    format!("{} {}", day_of(language, head.issued), head.digest)
+}

@@ -1,0 +1,276 @@
+//! Localised labels for vocabulary terms and publishers.
+
+use kreisnetz_api::i18n::{Args, Language, args, day, day_of, decimal_of, pointed, whole};
+use kreisnetz_api::{Admission, ContactNote, Day, Entry, Freshness, Publisher, terminal};
+use kreisnetz_entries::county;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::{
+    ASSET_TYPE, AUDIENCE, DUTY, FUNDER_LEVEL, MEASURE_STATE, OPERATING_MODEL, RURAL_TYPE, STAGE,
+    STATE, SUPPORT_FORM, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
+};
+
+use super::text::{joined, line};
+
+/// Returns the label of an entry kind. Unknown kinds are returned as is.
+#[must_use]
+pub fn kind(language: Language, value: &str) -> String {
+    value.parse::<Kind>().map_or_else(
+        |_| terminal::line(value),
+        |kind| kind.label(language.tag()).to_owned(),
+    )
+}
+
+/// Returns the label of a topic.
+#[must_use]
+pub fn topic(language: Language, value: &str) -> String {
+    term(&TOPIC, language, value)
+}
+
+/// Returns the label of an adoption stage.
+#[must_use]
+pub fn stage(language: Language, value: &str) -> String {
+    term(&STAGE, language, value)
+}
+
+/// Returns the label of an entry state or adoption stage.
+#[must_use]
+pub fn state(language: Language, value: &str) -> String {
+    STATE.term(value).map_or_else(
+        || stage(language, value),
+        |term| term.label(language.tag()).to_owned(),
+    )
+}
+
+/// Returns the label of a membership status.
+#[must_use]
+pub fn admission(language: Language, admission: Admission) -> String {
+    language.say(match admission {
+        Admission::Own => "admission-self",
+        Admission::Founding => "admission-founding",
+        Admission::Admitted => "admission-admitted",
+        Admission::Pending => "admission-pending",
+        Admission::Blocked => "admission-blocked",
+    })
+}
+
+/// Returns the JSON name of a membership status.
+#[must_use]
+pub const fn admission_value(admission: Admission) -> &'static str {
+    match admission {
+        Admission::Own => "self",
+        Admission::Founding => "founding",
+        Admission::Admitted => "admitted",
+        Admission::Pending => "pending",
+        Admission::Blocked => "blocked",
+    }
+}
+
+/// Returns how current an entry is, such as "publisher silent since 3 Jan 2027".
+#[must_use]
+pub fn freshness(language: Language, entry: &Entry) -> String {
+    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let state = match entry.freshness {
+        Freshness::Current => Some(language.say("freshness-current")),
+        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
+        Freshness::Silent => None,
+        Freshness::Expired => Some(language.say("freshness-expired")),
+        Freshness::Withdrawn if entry.recalled => Some(language.say("freshness-recalled")),
+        Freshness::Withdrawn => Some(language.say("freshness-withdrawn")),
+    };
+    let silence = entry
+        .silent_since
+        .map(|since| dated("freshness-silent", since));
+    joined([state, silence], ", ")
+}
+
+/// Returns the publisher's name and AGS.
+#[must_use]
+pub fn publisher(publisher: &Publisher) -> String {
+    let name = terminal::line(publisher.name.as_untrusted());
+    match &publisher.ags {
+        Some(ags) => format!("{name} ({})", terminal::line(ags)),
+        None => name,
+    }
+}
+
+/// Returns the label of a withdrawal reason. Unknown reasons are returned as is.
+#[must_use]
+pub fn withdrawal(language: Language, value: &str) -> String {
+    // Blocked entries are reported as withdrawn with the reason `blocked`.
+    if value == "blocked" {
+        return language.say("withdrawal-blocked");
+    }
+    term(&WITHDRAW_REASON, language, value)
+}
+
+/// Formats an amount in euros, omitting zero cents.
+#[must_use]
+pub fn euros(language: Language, cents: u64) -> String {
+    language.text("money", &args!["amount" => amount(language, cents)])
+}
+
+/// Like `euros`, but without the currency symbol.
+#[must_use]
+pub fn amount(language: Language, cents: u64) -> String {
+    match (cents / 100, cents % 100) {
+        (euros, 0) => whole(language, euros),
+        (euros, rest) => pointed(language, euros, &format!("{rest:02}")),
+    }
+}
+
+/// Formats a value in the comparison row `field`. Values without a label are returned as is.
+#[must_use]
+pub fn value(language: Language, field: &str, value: &str) -> String {
+    let vocabulary = match field {
+        "kind" => return kind(language, value),
+        "state" => return state(language, value),
+        "evidence" => {
+            return language
+                .try_text(&format!("evidence-{value}"), &Args::default())
+                .unwrap_or_else(|| terminal::line(value));
+        }
+        "updated" => {
+            return value
+                .parse()
+                .map_or_else(|_| terminal::line(value), |at| day_of(language, at));
+        }
+        "population_date" => {
+            return value
+                .parse()
+                .map_or_else(|_| terminal::line(value), |on| day(language, on));
+        }
+        "area_km2" | "density" | "feedback" => return terminal::line(&decimal_of(language, value)),
+        "same" => {
+            // Show only the county; the full reference would crowd out the other columns.
+            let (why, reference) = value.split_once(':').unwrap_or(("source", value));
+            return sameness(
+                language,
+                why,
+                reference.split('/').next().unwrap_or(reference),
+            );
+        }
+        "topics" => &TOPIC,
+        "type" => &ASSET_TYPE,
+        "operating_models" => &OPERATING_MODEL,
+        "rural_type" => &RURAL_TYPE,
+        "funder_level" => &FUNDER_LEVEL,
+        "transfer" | "open_source" => &DUTY,
+        "approved_on" => {
+            return value
+                .parse()
+                .map_or_else(|_| terminal::line(value), |on| day(language, on));
+        }
+        "period" | "call" => return interval(language, value),
+        field if TOPIC.term(field).is_some() => return counted(language, value),
+        _ => return terminal::line(value),
+    };
+    term(vocabulary, language, value)
+}
+
+/// Formats a `from/until` date interval, omitting open ends.
+fn interval(language: Language, value: &str) -> String {
+    let (from, until) = value.split_once('/').unwrap_or_default();
+    period(language, from.parse().ok(), until.parse().ok())
+}
+
+/// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
+#[must_use]
+pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
+    let key = match (from, until) {
+        (Some(_), Some(_)) => "period-between",
+        (Some(_), None) => "period-from",
+        (None, Some(_)) => "period-until",
+        (None, None) => return String::new(),
+    };
+    let [from, until] =
+        [from, until].map(|end| end.map(|end| day(language, end)).unwrap_or_default());
+    language.text(key, &args!["from" => from, "until" => until])
+}
+
+/// Formats a strategy's number of goals or measures in a topic, given as `goals:2` or `running:1`.
+fn counted(language: Language, value: &str) -> String {
+    let named = value.split_once(':').and_then(|(what, count)| {
+        let key = if what == "goals" {
+            "compare-goals".to_owned()
+        } else {
+            format!("compare-measures_{what}")
+        };
+        Some(format!(
+            "{} {}",
+            language.try_text(&key, &Args::default())?,
+            terminal::line(count)
+        ))
+    });
+    named.unwrap_or_else(|| terminal::line(value))
+}
+
+/// Returns the label of a measure's state.
+#[must_use]
+pub fn measure_state(language: Language, value: &str) -> String {
+    term(&MEASURE_STATE, language, value)
+}
+
+/// Returns the label of a method for comparing check digits.
+#[must_use]
+pub fn vouch_method(language: Language, value: &str) -> String {
+    term(&VOUCH_METHOD, language, value)
+}
+
+/// Returns the name of the Land with this two-digit code.
+#[must_use]
+pub fn land(code: &str) -> String {
+    let found = county::all()
+        .iter()
+        .find(|county| county.ags().land() == code);
+    found.map_or_else(|| terminal::line(code), |county| county.land().to_owned())
+}
+
+/// Returns the label of a form of support.
+#[must_use]
+pub fn support_form(language: Language, value: &str) -> String {
+    term(&SUPPORT_FORM, language, value)
+}
+
+/// Returns the label of a feedback audience.
+#[must_use]
+pub fn audience(language: Language, value: &str) -> String {
+    term(&AUDIENCE, language, value)
+}
+
+/// Returns the label of a vocabulary value. Unknown values are returned as is.
+#[must_use]
+pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
+    vocabulary.term(value).map_or_else(
+        || terminal::line(value),
+        |term| term.label(language.tag()).to_owned(),
+    )
+}
+
+/// Returns the in-sentence form of a vocabulary value, such as "telefonisch" for "Telefon".
+#[must_use]
+pub fn spoken(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
+    language
+        .try_text(
+            &format!("spoken-{}-{value}", vocabulary.name),
+            &Args::default(),
+        )
+        .unwrap_or_else(|| term(vocabulary, language, value))
+}
+
+/// Formats a contact with its email address and telephone number.
+#[must_use]
+pub fn office(contact: &ContactNote) -> String {
+    joined(
+        [&contact.role, &contact.email]
+            .into_iter()
+            .chain(&contact.phone)
+            .map(line),
+        ", ",
+    )
+}
+
+/// Formats an equivalent entry or URL with the reason from [`SameNote::why`](kreisnetz_api::SameNote::why).
+#[must_use]
+pub fn sameness(language: Language, why: &str, what: &str) -> String {
+    language.text(&format!("same-{why}"), &args!["what" => what])
+}

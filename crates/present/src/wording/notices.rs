@@ -1,0 +1,77 @@
+//! Text for notices about the support and succession of adopted entries.
+
+use super::labels;
+use super::text::line;
+use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::{AdoptionItem, Day, InboxItem, InboxKind, SearchHit};
+
+/// Maximum number of email addresses in a notice. `adopters` lists all of them.
+const MAILBOXES_MAX: usize = 20;
+
+/// Formats an erasure, support or succession notice. Returns `None` for other inbox items.
+#[must_use]
+pub fn text(language: Language, item: &InboxItem) -> Option<String> {
+    let reason = item.reason.as_deref().unwrap_or_default();
+    if item.what == InboxKind::Withdrawn && matches!(reason, "personal-data" | "legal") {
+        let values =
+            args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
+        return Some(language.text("notice-erased", &values));
+    }
+    let is_succession = matches!(item.what, InboxKind::Continued | InboxKind::NewIdentity);
+    if !is_succession && !item.what.is_loss_of_support() {
+        return None;
+    }
+    let name = item
+        .publisher
+        .as_ref()
+        .map(|publisher| line(&publisher.name));
+    let values = args![
+        "name" => name.unwrap_or_default(),
+        "ref" => &item.reference,
+        "former" => reason,
+        "source" => reason,
+        "day" => reason.parse::<Day>().map(|date| day(language, date)).unwrap_or_default(),
+    ];
+    let sentence = language.text(&format!("notice-{}", item.what.name()), &values);
+    if is_succession {
+        return Some(sentence);
+    }
+    let listed = item.other_users.iter().take(MAILBOXES_MAX);
+    let mut mailboxes: Vec<String> = listed.map(line).collect();
+    mailboxes.extend((item.other_users.len() > MAILBOXES_MAX).then(|| "…".to_owned()));
+    let users = if mailboxes.is_empty() {
+        language.say("other-users-none")
+    } else {
+        language.text("other-users", &args!["mailboxes" => mailboxes.join(", ")])
+    };
+    Some(format!("{sentence} {users}"))
+}
+
+/// Returns the badge for a hit that is discontinued or no longer maintained.
+#[must_use]
+pub fn unsupported(language: Language, hit: &SearchHit) -> Option<String> {
+    if hit.entry.state.as_deref() == Some("discontinued") {
+        return Some(language.say("inbox-what-discontinued"));
+    }
+    (hit.usage.maintenance_ended).then(|| language.say("inbox-what-maintenance_ended"))
+}
+
+/// Returns why an adopted entry is no longer offered.
+#[must_use]
+pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String> {
+    Some(language.say(match item.provider_state.as_deref()? {
+        "blocked" => "inbox-what-blocked",
+        "recalled" => "freshness-recalled",
+        "not_admitted" => "provider-not_admitted",
+        "withdrawn" => "freshness-withdrawn",
+        "discontinued" => "inbox-what-discontinued",
+        _ => return None,
+    }))
+}
+
+/// Returns the badge for an adopted entry whose publisher is silent.
+#[must_use]
+pub fn silence(language: Language, item: &AdoptionItem) -> Option<String> {
+    item.silent_since
+        .map(|_| language.say("inbox-what-publisher_silent"))
+}

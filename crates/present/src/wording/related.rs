@@ -1,0 +1,141 @@
+//! Text for related items: measures, matching support, equivalent entries and similar counties.
+
+use super::text::{joined, line};
+use super::{Fact, labels};
+use kreisnetz_api::i18n::{Language, args, decimal};
+use kreisnetz_api::{CountySize, Foreign, ShowData};
+
+/// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
+/// it.
+#[must_use]
+pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
+    let fact = |text| Fact::new(language, "heading-measures", text);
+    let mut facts = Vec::new();
+    for measure in &data.measures_list {
+        let notes = [
+            refs.then(|| kreisnetz_api::terminal::line(&measure.id)),
+            Some(labels::measure_state(language, &measure.state)),
+            measure
+                .budget_cents
+                .map(|cents| labels::euros(language, cents)),
+        ];
+        facts.push(fact(format!(
+            "{} ({})",
+            line(&measure.title),
+            joined(notes, ", ")
+        )));
+        for to in measure.refs.iter().filter(|_| refs) {
+            let parts = [
+                to.kind.as_ref().map(|kind| labels::kind(language, kind)),
+                to.title.as_ref().map(line),
+                to.state
+                    .as_ref()
+                    .map(|state| labels::state(language, state)),
+            ];
+            facts.push(fact(format!("– {}", joined(parts, ", "))).see(&to.reference));
+        }
+    }
+    facts
+}
+
+/// Returns the offers that match a request, or the requests that match an offer.
+#[must_use]
+pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
+    let none = match data.entry.kind.as_str() {
+        "support-request" => "match-no-offer",
+        "support-offer" => "match-no-request",
+        _ => return Vec::new(),
+    };
+    let fact = |text| Fact::new(language, "heading-matches", text);
+    if data.matches_list.is_empty() {
+        return vec![fact(language.say(none))];
+    }
+    data.matches_list
+        .iter()
+        .map(|found| {
+            let mut parts = vec![format!(
+                "{} ({})",
+                line(&found.title),
+                line(&found.publisher.name)
+            )];
+            parts.extend(
+                found
+                    .forms
+                    .iter()
+                    .map(|form| labels::support_form(language, form)),
+            );
+            parts.push(labels::period(language, None, found.until));
+            fact(joined(parts, ", ")).see(&found.reference)
+        })
+        .collect()
+}
+
+/// Returns equivalent entries and URLs, each with the reason.
+#[must_use]
+pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
+    data.same_list
+        .iter()
+        .map(|note| {
+            let what = note
+                .reference
+                .as_deref()
+                .or(note.url.as_ref().map(Foreign::as_untrusted))
+                .unwrap_or_default();
+            Fact {
+                see: note.reference.clone(),
+                ..Fact::new(
+                    language,
+                    "show-same",
+                    labels::sameness(language, note.why(), what),
+                )
+            }
+        })
+        .collect()
+}
+
+/// Returns similar counties and their adoptions.
+#[must_use]
+pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
+    data.similar_list
+        .iter()
+        .map(|county| {
+            let parts = [
+                Some(line(&county.publisher.name)),
+                county.size.map(|its| format!("({})", size(language, its))),
+                (!county.adopted.is_empty()).then(|| {
+                    language.text("similar-uses", &args!["refs" => county.adopted.join(", ")])
+                }),
+            ];
+            Fact::new(language, "heading-similar", joined(parts, " "))
+        })
+        .collect()
+}
+
+/// Formats a size comparison, such as "1,9-mal so viele Einwohner, 62 % der Dichte". Values within
+/// 10% are described as about equal.
+#[must_use]
+pub fn size(language: Language, size: CountySize) -> String {
+    ratios(language, size).join(", ")
+}
+
+/// Compares the population and the density with another county's.
+#[must_use]
+pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
+    let compared = |(what, percent): (&str, u64)| {
+        let how = match percent {
+            ..90 => "less",
+            90..=110 => "same",
+            _ => "more",
+        };
+        let times = decimal(language, percent.saturating_add(5) / 10);
+        language.text(
+            &format!("ratio-{what}-{how}"),
+            &args!["percent" => percent, "times" => times],
+        )
+    };
+    [
+        ("population", size.population_percent),
+        ("density", size.density_percent),
+    ]
+    .map(compared)
+}

@@ -1,0 +1,351 @@
+//! Membership queries: `pending`, `trust` and the list of vouches.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{
+    AdmissionPath, AdmissionRule, Answer, LackNote, LackWhat, LocalRule, Members, PendingData,
+    PendingNote, PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest, VouchCounts,
+    VouchData, VouchNote, VouchesRequest,
+};
+use kreisnetz_catalog::admission::{Counting, Lack, Membership, Reason, VOUCHES_ADVISED};
+use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_identity::{Class, PublisherId};
+
+use super::{Answered, Context, QueryView, Question};
+use kreisnetz_home::policy;
+use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
+
+impl QueryView {
+    /// Lists the local publisher's vouches.
+    ///
+    /// # Errors
+    ///
+    /// `not_initialised`.
+    pub fn vouches(&self) -> Result<Answer<VouchData>, Failure> {
+        Ok(self.answer(VouchData {
+            dry_run: false,
+            own: self.membership.publisher(self.own()?),
+            own_check_digits: self.membership.own.check_digits().to_string(),
+            given: None,
+            items: vouch_notes(&self.derived, &self.membership),
+        }))
+    }
+
+    /// Lists all non-members that are known or vouched for, the local publisher first.
+    #[must_use]
+    pub fn pending(&self) -> Answer<PendingData> {
+        let admission = &self.membership.admission;
+        let mut bearers: BTreeMap<String, usize> = BTreeMap::new();
+        for known in self.derived.publishers.values() {
+            *bearers.entry(known.stable_slug()).or_default() += 1;
+        }
+        // Identities received since admission was last computed.
+        let new =
+            (self.derived.publishers.keys().copied()).filter(|id| admission.reason(id).is_none());
+        let mut items: Vec<PendingNote> = (admission.all().map(|(id, _)| id).chain(new))
+            .filter(|id| !admission.membership(id).is_member())
+            .map(|id| self.pending_note(id, &bearers))
+            .collect();
+        let own = self.membership.own.to_string();
+        let slug = |item: &PendingNote| {
+            item.publisher
+                .as_ref()
+                .map(|publisher| publisher.slug.clone())
+        };
+        items.sort_by_cached_key(|item| {
+            (item.id != own, item.standing, slug(item), item.id.clone())
+        });
+        self.answer(PendingData { items, hidden: 0 })
+    }
+
+    /// Returns a publisher's check digits and its status in the local policy. Also works for
+    /// non-members.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`, `ambiguous`.
+    pub fn trust(&self, county: &str, file: String) -> Result<Answer<TrustData>, Failure> {
+        let known = self.named(county)?;
+        let (id, policy) = (
+            known.identity.publisher(),
+            self.membership.register.policy(),
+        );
+        let local = match (policy.blocks(&id), policy.allows(&id)) {
+            (true, _) => LocalRule::Blocked,
+            (false, true) => LocalRule::Allowed,
+            (false, false) => LocalRule::None,
+        };
+        Ok(self.answer(TrustData {
+            dry_run: false,
+            publisher: self.membership.publisher(known),
+            check_digits: id.check_digits().to_string(),
+            own_check_digits: self.membership.own.check_digits().to_string(),
+            local,
+            compared: false,
+            ignored: false,
+            put_off_until: None,
+            decided: None,
+            file,
+            lapsing: Vec::new(),
+            undo: None,
+        }))
+    }
+
+    /// Returns how a publisher was admitted, or which requirements it has yet to meet.
+    pub(super) fn path(&self, known: &KnownPublisher) -> AdmissionPath {
+        let id = known.identity.publisher();
+        let rule = match self.membership.admission.membership(&id) {
+            Membership::Founding => AdmissionRule::Founding,
+            Membership::Allowed => AdmissionRule::Allowed,
+            Membership::Admitted => AdmissionRule::Vouched,
+            Membership::Pending | Membership::Blocked => AdmissionRule::None,
+        };
+        AdmissionPath {
+            rule,
+            vouchers: self.vouchers(&id),
+            standing: (rule == AdmissionRule::None).then(|| self.standing(&id)),
+            lacks: self.lacks(&id),
+        }
+    }
+
+    /// Returns member counts for `status`, and the vouches that our own membership depends on.
+    pub(super) fn members(&self, own: &KnownPublisher) -> Members {
+        let (membership, admission) = (&self.membership, &self.membership.admission);
+        let known = || self.derived.publishers.iter();
+        let is_first_of_ags =
+            |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
+        let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
+        // More vouches do not help a municipality: only its county's vouch counts.
+        let advised = is_vouched && own.identity.class() != Class::Municipality;
+        let lapsed = known().filter(|(id, _)| {
+            !admission.membership(id).is_member() && self.standing(id) == PendingStanding::Lapsed
+        });
+        Members {
+            admitted: admission.members().filter(is_first_of_ags).count() as u64,
+            pending: known()
+                .filter(|(id, _)| admission.membership(id) == Membership::Pending)
+                .filter(|(id, _)| self.standing(id) != PendingStanding::Replaced)
+                .count() as u64,
+            disputed: known()
+                .filter(|(id, known)| known.is_disputed && is_first_of_ags(id))
+                .count() as u64,
+            lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
+            vouches: admission.vouchers(&membership.own).len() as u64,
+            vouches_advised: advised.then_some(VOUCHES_ADVISED as u64),
+            sole_supports: if is_vouched {
+                membership.publishers(&self.derived, membership.sole_supports().iter().copied())
+            } else {
+                Vec::new()
+            },
+        }
+    }
+
+    /// Warns if the local publisher is not a member or is disputed, or if it vouches for a disputed
+    /// publisher.
+    pub(super) fn check_membership(&self, checks: &mut Checks, own: &KnownPublisher) {
+        let (id, admission) = (self.membership.own, &self.membership.admission);
+        if !admission.membership(&id).is_member() {
+            let rival = (own.identity.ags()).and_then(|ags| admission.with_ags(ags).first());
+            let cause = match admission.reason(&id) {
+                Some(Reason::Blocked { by_charter: true }) => "charter",
+                _ if self.membership.charter.trustees.is_empty() => "unfounded",
+                _ if rival.is_some() => "rival",
+                _ => "vouches",
+            };
+            let rival = rival.map(ToString::to_string).unwrap_or_default();
+            checks.report(
+                CheckId::NotAdmitted,
+                &args!["cause" => cause, "rival" => rival],
+            );
+        }
+        let vouched = self.derived.vouches.of(&id).map(|(_, it)| it.publisher());
+        let disputed: Vec<_> = (std::iter::once(id).chain(vouched))
+            .filter_map(|id| self.derived.publisher(&id))
+            .filter(|known| known.is_disputed)
+            .collect();
+        if let Some(first) = disputed.first() {
+            let names: Vec<_> = disputed.iter().map(|known| known.claim().name()).collect();
+            let args = args!["names" => names.join(", "), "first" => first.slug()];
+            checks.report(CheckId::Disputed, &args);
+        }
+    }
+
+    fn vouchers(&self, id: &PublisherId) -> Vec<Publisher> {
+        let vouchers = self.membership.admission.vouchers(id);
+        (self.membership).publishers(&self.derived, vouchers.iter().copied())
+    }
+
+    /// Returns the standing of a non-member.
+    fn standing(&self, id: &PublisherId) -> PendingStanding {
+        match (
+            self.membership.admission.reason(id),
+            self.derived.publisher(id),
+        ) {
+            (Some(Reason::Blocked { by_charter: true }), _) => PendingStanding::BlockedByCharter,
+            (Some(Reason::Blocked { .. }), _) => PendingStanding::Blocked,
+            (_, None) => PendingStanding::Unknown,
+            (_, Some(known)) if known.head.is_some() && *id != self.membership.own => {
+                match self.member_with_ags(known) {
+                    Some(_) => PendingStanding::Replaced,
+                    None => PendingStanding::Lapsed,
+                }
+            }
+            (_, Some(_)) => PendingStanding::Pending,
+        }
+    }
+
+    fn member_with_ags(&self, known: &KnownPublisher) -> Option<&PublisherId> {
+        self.membership
+            .admission
+            .with_ags(known.identity.ags()?)
+            .first()
+    }
+
+    fn lacks(&self, id: &PublisherId) -> Vec<LackNote> {
+        if self.standing(id) == PendingStanding::Replaced {
+            return Vec::new();
+        }
+        let Some(Reason::Pending { lacks }) = self.membership.admission.reason(id) else {
+            return Vec::new();
+        };
+        let note = |lack: &Lack| {
+            let (what, have, need) = match lack {
+                Lack::Counties { have, need } => (LackWhat::Counties, *have, *need),
+                Lack::Laender { have, need } => (LackWhat::Laender, *have, *need),
+                Lack::OwnCounty => (LackWhat::OwnCounty, 0, 1),
+                Lack::Capacity => (LackWhat::Capacity, 0, 1),
+            };
+            LackNote {
+                what,
+                have: have as u64,
+                need: need as u64,
+            }
+        };
+        lacks.iter().map(note).collect()
+    }
+
+    /// `bearers` maps each slug to the number of known identities that use it.
+    fn pending_note(&self, id: PublisherId, bearers: &BTreeMap<String, usize>) -> PendingNote {
+        let (known, standing) = (self.derived.publisher(&id), self.standing(&id));
+        PendingNote {
+            id: id.to_string(),
+            publisher: known.map(|known| self.membership.publisher(known)),
+            check_digits: id.check_digits().to_string(),
+            standing,
+            held_by: known
+                .and_then(|known| self.member_with_ags(known))
+                .map(ToString::to_string),
+            vouchers: self.vouchers(&id),
+            lacks: self.lacks(&id),
+            next: known.and_then(|known| {
+                let slug = known.stable_slug();
+                let is_unique = bearers.get(&slug) == Some(&1);
+                let name = if is_unique { slug } else { id.to_string() };
+                self.next(known, &name, standing)
+            }),
+        }
+    }
+
+    /// Suggests the next command to run on this node, or `None` if there is nothing to do locally.
+    fn next(
+        &self,
+        known: &KnownPublisher,
+        name: &str,
+        standing: PendingStanding,
+    ) -> Option<String> {
+        let (id, own) = (known.identity.publisher(), self.own().ok()?);
+        if id == self.membership.own {
+            return Some("kreisnetz help admission".to_owned());
+        }
+        match standing {
+            PendingStanding::Pending | PendingStanding::Lapsed => {
+                // We vouch for only one identity per AGS. Switching to another needs a request from
+                // that county.
+                let ags = known.identity.ags();
+                let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
+                let mut given = self.derived.vouches.of(&self.membership.own);
+                let is_taken = self.member_with_ags(known).is_some()
+                    || is_same(self.membership.own, own.identity.ags())
+                    || given.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()));
+                (own.may_vouch_for(known) && !is_taken).then(|| format!("kreisnetz vouch {name}"))
+            }
+            PendingStanding::Blocked => Some(format!("kreisnetz trust {name} --forget")),
+            PendingStanding::Replaced
+            | PendingStanding::BlockedByCharter
+            | PendingStanding::Unknown => None,
+        }
+    }
+}
+
+impl Question for VouchesRequest {
+    const PATH: &'static str = "/v1/vouch";
+    type Data = VouchData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<VouchData> {
+        context.catalogs.vouches()
+    }
+}
+
+impl Question for PendingRequest {
+    const PATH: &'static str = "/v1/pending";
+    type Data = PendingData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<PendingData> {
+        let mut answer = context.catalogs.pending();
+        if !self.all {
+            let own = context.catalogs.membership.own.to_string();
+            let notes = policy::notes(&context.home.policy)?;
+            notes.sift(&mut answer.data, &own, context.catalogs.today());
+        }
+        Ok(answer)
+    }
+}
+
+impl Question for TrustRequest {
+    const PATH: &'static str = "/v1/trust/{county}";
+    type Data = TrustData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<TrustData> {
+        let policy = &context.home.policy;
+        let mut answer = context
+            .catalogs
+            .trust(&self.county, policy.display().to_string())?;
+        policy::notes(policy)?.mark(&mut answer.data, context.catalogs.today());
+        Ok(answer)
+    }
+
+    fn sought(&self) -> Option<&str> {
+        Some(&self.county)
+    }
+}
+
+/// Returns the local publisher's vouches, and whether each counts towards admission.
+pub fn vouch_notes(derived: &Derived, membership: &MembershipView) -> Vec<VouchNote> {
+    let own = membership.own;
+    let slug = derived
+        .publisher(&own)
+        .map(KnownPublisher::slug)
+        .unwrap_or_default();
+    let note = |(entry, (vouch, counting)): (&Slug, (Vouch, Counting))| VouchNote {
+        reference: format!("{slug}/{entry}"),
+        id: vouch.publisher().to_string(),
+        publisher: derived
+            .publisher(&vouch.publisher())
+            .map(|known| membership.publisher(known)),
+        check_digits: vouch.publisher().check_digits().to_string(),
+        counts: match counting {
+            Counting::Counts => VouchCounts::Yes,
+            Counting::Duplicate => VouchCounts::Duplicate,
+            Counting::OverLimit => VouchCounts::OverLimit,
+            Counting::Unknown => VouchCounts::Unknown,
+            Counting::Mismatch => VouchCounts::Mismatch,
+            Counting::NotEligible => VouchCounts::NotEligible,
+        },
+    };
+    let slugs = derived.vouches.of(&own).map(|(slug, _)| slug);
+    let judged = membership.current_register(derived).vouches(&own);
+    slugs.zip(judged).map(note).collect()
+}

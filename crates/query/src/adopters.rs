@@ -1,0 +1,88 @@
+//! The `adopters` query: the counties that use an entry, according to their signed adoptions.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, CostSummary, Day};
+use kreisnetz_catalog::Content;
+
+use super::adoptions::cost;
+use super::{Answered, Context, QueryView, Question};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{AdoptionClass, Effort, RECALL};
+
+impl QueryView {
+    /// Lists the adopters of an entry.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
+    pub fn adopters(&self, request: &AdoptersRequest) -> Result<Answer<AdoptersData>, Failure> {
+        let population = self.population()?;
+        let lang = request.lang.as_deref().unwrap_or("de");
+        let (subject, reference, costs) = match self.find(&request.reference) {
+            Ok(found) => (
+                found.subject(),
+                found.reference(),
+                self.usage(&found, population, None)?.costs,
+            ),
+            // The publisher of a withdrawn entry still needs to see its adopters.
+            Err(failure) if failure.slug() == ErrorCode::Withdrawn => {
+                let subject = self.subject(&request.reference)?;
+                let publisher = self
+                    .derived
+                    .publisher(&subject.0)
+                    .map(|known| known.slug())
+                    .unwrap_or_default();
+                let reference = format!("{publisher}/{}", subject.1);
+                (subject, reference, CostSummary::default())
+            }
+            Err(failure) => return Err(failure),
+        };
+        let mut counted = self
+            .derived
+            .counted(&subject, &self.membership, self.today());
+        counted.retain(|(_, _, class)| request.all || *class != AdoptionClass::Ended);
+        counted.sort_by_key(|(known, _, class)| (*class, known.slug()));
+        let mut items = Vec::with_capacity(counted.len());
+        for (known, adoption, _) in counted {
+            items.push(AdopterItem {
+                publisher: self.membership.publisher(known),
+                stage: adoption.stage.clone(),
+                since: adoption.since.map(Day::from),
+                version: self.version_in_use(adoption)?,
+                confirmed: adoption.confirmed_on.map(Day::from),
+                experience: self.experience(adoption, population, lang)?,
+                cost: (adoption.effort != Effort::default()).then(|| cost(&adoption.effort)),
+            });
+        }
+        let counts = self.adoption_counts(&subject);
+        let stated = self.stated(&subject);
+        let leaf = self
+            .reader
+            .leaf(&subject.0, &subject.1)
+            .map_err(read_failure)?;
+        let is_recalled = leaf.is_some_and(
+            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
+        );
+        let answer = self.answer(AdoptersData {
+            reference: reference.clone(),
+            items,
+            counts,
+            stated,
+            costs,
+        });
+        Ok(if is_recalled {
+            answer.warn("recalled", Some(reference))
+        } else {
+            answer
+        })
+    }
+}
+
+impl Question for AdoptersRequest {
+    const PATH: &'static str = "/v1/entries/{county}/{slug}/adopters";
+    type Data = AdoptersData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<AdoptersData> {
+        context.catalogs.adopters(self)
+    }
+}

@@ -1,0 +1,233 @@
+//! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
+
+use jiff::ToSpan;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{
+    Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, Day, Foreign,
+    Publisher, PublisherKind, choice,
+};
+use kreisnetz_entries::entry::{AdoptionView, Entry};
+use kreisnetz_entries::vocabulary::STAGE;
+
+use super::finding::Found;
+use super::{Answered, Context, QueryView, Question};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{Adoption, Effort, Subject};
+
+/// State reported for an entry that its publisher recalled.
+const RECALLED: &str = "recalled";
+/// State reported for an entry that its publisher withdrew.
+const WITHDRAWN: &str = "withdrawn";
+/// Months after which an adoption in the `operation` stage must be reconfirmed.
+const CONFIRMED_MONTHS: i32 = 12;
+/// Preferred language for adoption notes.
+const LANGUAGE: &str = "de";
+/// State reported for an entry whose publisher is no longer a member.
+const NOT_ADMITTED: &str = "not_admitted";
+/// State reported for an entry blocked by the charter or the local policy.
+const BLOCKED: &str = "blocked";
+
+impl QueryView {
+    /// Lists this county's adoptions, sorted by reference.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for an unknown stage, `not_initialised`, `store_damaged`.
+    pub fn adoptions(&self, request: &AdoptionsRequest) -> Result<Answer<AdoptionsData>, Failure> {
+        let stage = request
+            .stage
+            .as_deref()
+            .map(|stage| choice::term("--stage", stage, &STAGE))
+            .transpose()?;
+        let own = self.own()?.identity.publisher();
+        let mut items = Vec::new();
+        for (subject, adoption) in self.derived.ledger.by(own) {
+            let item = self.adoption_item(subject, adoption)?;
+            let is_asked = stage.is_none_or(|stage| stage == item.stage);
+            if is_asked && (item.newer || !request.newer) {
+                items.push(item);
+            }
+        }
+        items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
+        let has_silent = items.iter().any(|item| item.silent_since.is_some());
+        Ok(self.qualify_silence(self.answer(AdoptionsData { items }), has_silent))
+    }
+
+    fn adoption_item(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<AdoptionItem, Failure> {
+        let provided = self.live_of(subject)?;
+        let own = self.live_of(&(adoption.adopter, adoption.slug.clone()))?;
+        let view = own.as_ref().and_then(|own| own.entry.adoption());
+        let confirm_by = adoption
+            .confirmed_on
+            .filter(|_| adoption.stage == "operation");
+        let files_unconfirmed = match self.adopted_entry(adoption)? {
+            Some(entry) => self.has_unconfirmed_files(adoption.named.0, &entry)?,
+            None => false,
+        };
+        Ok(AdoptionItem {
+            files_unconfirmed,
+            reference: self.name_of(&subject.0, &subject.1),
+            adoption_ref: self.name_of(&adoption.adopter, &adoption.slug),
+            publisher: self.provider(subject),
+            stage: adoption.stage.clone(),
+            since: adoption.since.map(Day::from),
+            newer: match &provided {
+                Some(provided) => self.is_newer(provided, adoption)?,
+                None => false,
+            },
+            notices: self.notices(subject, adoption, LANGUAGE)?,
+            version: self.version_in_use(adoption)?,
+            latest_version: provided
+                .as_ref()
+                .and_then(|provided| provided.entry.content_version())
+                .map(Foreign::from),
+            confirm_by: confirm_by
+                .and_then(|day| day.checked_add(CONFIRMED_MONTHS.months()).ok())
+                .map(Day::from),
+            note: view
+                .as_ref()
+                .and_then(AdoptionView::note)
+                .and_then(|note| note.best(LANGUAGE))
+                .map(|(_, text)| text.into()),
+            cost: cost(&adoption.effort),
+            held_bytes: 0,
+            total_bytes: provided.as_ref().and_then(total_bytes).unwrap_or_default(),
+            silent_since: (provided.as_ref())
+                .and_then(|provided| provided.known.silent_since(self.now))
+                .map(moment_of),
+            provider_state: match &provided {
+                _ if self.membership.blocks(subject) => Some(BLOCKED.to_owned()),
+                Some(provided) if provided.is_recalled() => Some(RECALLED.to_owned()),
+                Some(provided) => provided.entry.state().map(str::to_owned),
+                None if self.derived.head(&subject.0).is_some()
+                    && !self.membership.is_searched(&subject.0) =>
+                {
+                    Some(NOT_ADMITTED.to_owned())
+                }
+                // The entry is missing, but was not withdrawn. Report no state, since a notice
+                // explains why it is unavailable.
+                None if (adoption.named != *subject
+                    || !self.membership.is_searched(&subject.0))
+                    && (self.reader.leaf(&subject.0, &subject.1))
+                        .map_err(read_failure)?
+                        .is_none() =>
+                {
+                    None
+                }
+                None => self
+                    .derived
+                    .publisher(&subject.0)
+                    .map(|_| WITHDRAWN.to_owned()),
+            },
+        })
+    }
+
+    /// Whether an update is available. A successor's copy always has a different digest, so in that
+    /// case only the versions are compared.
+    pub(super) fn is_newer(
+        &self,
+        provided: &Found<'_>,
+        adoption: &Adoption,
+    ) -> Result<bool, Failure> {
+        if provided.is_recalled() || provided.entry.is_discontinued() {
+            return Ok(false);
+        }
+        if adoption.named == provided.subject() && provided.entry.digest() != adoption.about_digest
+        {
+            return Ok(true);
+        }
+        let versions = self
+            .version_in_use(adoption)?
+            .zip(provided.entry.content_version());
+        Ok(versions.is_some_and(|(in_use, offered)| in_use.as_untrusted() != offered))
+    }
+
+    pub(super) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
+        let bytes = self.reader.entry(&adoption.about_digest);
+        Ok(bytes
+            .map_err(read_failure)?
+            .and_then(|bytes| Entry::parse(&bytes).ok()))
+    }
+
+    /// Returns the adopted entries whose adopted version has unconfirmed files. Skips ended
+    /// adoptions.
+    pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
+        let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;
+        let mut subjects = Vec::new();
+        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+            let mut of_publisher = sightings
+                .iter()
+                .filter(|seen| seen.publisher == adoption.named.0)
+                .peekable();
+            if adoption.stage != "ended"
+                && of_publisher.peek().is_some()
+                && let Some(entry) = self.adopted_entry(adoption)?
+                && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
+                && of_publisher.any(|seen| seen.manifest == manifest.digest())
+            {
+                subjects.push(subject.clone());
+            }
+        }
+        Ok(subjects)
+    }
+
+    /// Returns the entry's publisher, or a placeholder named by its id if the identity is unknown.
+    fn provider(&self, subject: &Subject) -> Publisher {
+        self.derived.publisher(&subject.0).map_or_else(
+            || Publisher {
+                id: subject.0.to_string(),
+                ags: None,
+                slug: subject.0.to_string(),
+                name: subject.0.to_string().into(),
+                land: None,
+                kind: PublisherKind::Partner,
+                admission: Admission::Pending,
+                disputed: false,
+            },
+            |known| self.membership.publisher(known),
+        )
+    }
+}
+
+impl Question for AdoptionsRequest {
+    const PATH: &'static str = "/v1/adoptions";
+    type Data = AdoptionsData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<AdoptionsData> {
+        let mut answer = context.catalogs.adoptions(self)?;
+        let Some(node) = context.node else {
+            return Ok(answer);
+        };
+        for item in answer
+            .data
+            .items
+            .iter_mut()
+            .filter(|item| item.total_bytes > 0)
+        {
+            // Keep the adoption in the list even if the asset is no longer available.
+            if let Ok(asset) = context.catalogs.asset(&item.reference, None) {
+                item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
+            }
+        }
+        Ok(answer)
+    }
+}
+
+fn total_bytes(provided: &Found<'_>) -> Option<u64> {
+    Some(provided.entry.asset()?.manifest()?.bytes())
+}
+
+/// Returns the costs reported in an adoption.
+pub(super) fn cost(effort: &Effort) -> AdoptionCost {
+    AdoptionCost {
+        once_cents: effort.once_cents(),
+        year_cents: effort.year_cents(),
+        currency: "EUR".to_owned(),
+        effort_days: effort.days,
+    }
+}

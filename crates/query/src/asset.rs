@@ -1,0 +1,120 @@
+//! Resolves a reference to an asset's files, and checks whether they may be fetched and served.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::reference::Reference;
+use kreisnetz_identity::{Digest, PublisherId};
+
+use super::QueryView;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{KnownPublisher, in_use};
+use kreisnetz_replica::files::{NamedAsset, unconfirmed};
+use kreisnetz_replica::storage::versions_named;
+
+impl QueryView {
+    /// Returns the current version of an asset, or the version with `digest` if this county adopted
+    /// or reviewed it. All file access from the web pages, the control API and `adopt` goes through
+    /// this function.
+    ///
+    /// # Errors
+    ///
+    /// `blocked`, `not_admitted`, `files_unconfirmed` or `encoding_invalid` if access is denied;
+    /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
+    pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
+        let (mut known, mut reference) = self.current_of(text)?;
+        // The adopted version may belong to a predecessor or an earlier identity.
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
+            && digest == Some(adoption.about_digest)
+            && let Some(named) = self.derived.publisher(&adoption.named.0)
+        {
+            (known, reference) = (named, Reference::new(None, adoption.named.1.clone()));
+        }
+        let name = format!("{}/{}", known.slug(), reference.slug());
+        self.membership.require_unblocked(
+            &(known.identity.publisher(), reference.slug().clone()),
+            &name,
+        )?;
+        let entry = match digest {
+            None => match self.find(text) {
+                Err(failure) if failure.slug() == ErrorCode::NotFound => {
+                    let subject = (known.identity.publisher(), reference.slug());
+                    let mut doubted = unconfirmed(&self.reader, &self.derived)?.into_iter();
+                    let is_doubted = doubted.any(|seen| (seen.publisher, &seen.slug) == subject);
+                    return Err(if is_doubted {
+                        files_unconfirmed(&name)
+                    } else {
+                        failure
+                    });
+                }
+                found => found?.entry,
+            },
+            Some(digest) => {
+                let entry = Entry::parse(&self.entry_bytes(&digest)?)
+                    .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", &name))?;
+                if entry.slug() != reference.slug() {
+                    return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+                }
+                entry
+            }
+        };
+        self.allow_files(known, &entry, &name)?;
+        let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
+        let publisher = known.identity.publisher();
+        Ok(NamedAsset::of(name, publisher, &entry, digest, epoch))
+    }
+
+    /// Whether `entry` references files that its publisher has not confirmed since recovering its
+    /// key.
+    pub(super) fn has_unconfirmed_files(
+        &self,
+        publisher: PublisherId,
+        entry: &Entry,
+    ) -> Result<bool, Failure> {
+        let Some(manifest) = entry.asset().and_then(|asset| asset.manifest()) else {
+            return Ok(false);
+        };
+        Ok(unconfirmed(&self.reader, &self.derived)?
+            .iter()
+            .any(|seen| (seen.publisher, seen.manifest) == (publisher, manifest.digest())))
+    }
+
+    pub(super) fn allow_files(
+        &self,
+        known: &KnownPublisher,
+        entry: &Entry,
+        name: &str,
+    ) -> Result<(), Failure> {
+        let (id, own) = (known.identity.publisher(), self.membership.own);
+        let leaf = self.reader.leaf(&id, entry.slug()).map_err(read_failure)?;
+        let is_current = |leaf: &Leaf| {
+            leaf.entry()
+                .is_some_and(|(digest, _)| digest == entry.digest())
+        };
+        let current = leaf.filter(is_current);
+        let is_pinned = versions_named(&self.derived, own, &(id, entry.slug().clone()))
+            .iter()
+            .any(|(_, digest)| *digest == entry.digest());
+        let refused = || Err(self.membership.refusal(&id, &known.slug()));
+        match current {
+            // The store looks up entries by digest only, so the entry found may belong to another
+            // publisher.
+            None if !is_pinned => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
+            None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
+            _ if id == own => Ok(()),
+            _ if self.membership.is_blocked(&id) => refused(),
+            _ if !is_pinned && !self.membership.is_searched(&id) => refused(),
+            _ if !entry.clone().read(&known.writer()).status.is_readable() => {
+                Err(Failure::new(ErrorCode::EncodingInvalid)
+                    .detail("entry_files")
+                    .with("ref", name))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+fn files_unconfirmed(name: &str) -> Failure {
+    Failure::new(ErrorCode::FilesUnconfirmed).with("ref", name)
+}

@@ -1,0 +1,337 @@
+//! Exports entries as RDF for other catalogues.
+
+use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::choice;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_interop::dcat::{self, Catalogue, Document, Format, Item, Page, Profile};
+
+use super::QueryView;
+use super::filters::not_among;
+use super::finding::Found;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{KnownPublisher, Subject};
+use kreisnetz_replica::files::{AssetFiles, write_failure};
+
+/// The result of an RDF export.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Rdf {
+    /// The triples, serialised in the requested format.
+    pub bytes: Vec<u8>,
+    /// Number of files omitted because they have no download URL: their publisher's `node` entry
+    /// lacks an `export_url`.
+    pub left_out: usize,
+}
+
+/// A publisher and its entries selected for export.
+struct Chosen<'a> {
+    known: &'a KnownPublisher,
+    county: Option<Entry>,
+    node: Option<Entry>,
+    entries: Vec<Going>,
+}
+
+/// An exported entry and the asset files it references.
+struct Going {
+    entry: Entry,
+    documents: Vec<Document>,
+}
+
+/// Parses the `--format` value.
+pub fn format(text: Option<&str>) -> Result<Format, Failure> {
+    named("--format", text, &Format::ALL, Format::name)
+}
+
+fn named<T: Copy + Default>(
+    flag: &str,
+    text: Option<&str>,
+    all: &[T],
+    name: fn(T) -> &'static str,
+) -> Result<T, Failure> {
+    let Some(text) = text else {
+        return Ok(T::default());
+    };
+    let found = all.iter().copied().find(|value| name(*value) == text);
+    found.ok_or_else(|| {
+        not_among(
+            flag,
+            text,
+            &all.iter()
+                .map(|value| name(*value))
+                .collect::<Vec<_>>()
+                .join(", "),
+        )
+    })
+}
+
+impl QueryView {
+    /// Exports the requested catalogs as RDF, by default all searchable ones. Skips invalid and
+    /// recalled entries.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for an unknown format, profile or kind, `not_found`, `ambiguous`, `not_admitted`,
+    /// `store_damaged`.
+    pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
+        let (format, profile) = (
+            format(request.format.as_deref())?,
+            named(
+                "--profile",
+                request.profile.as_deref(),
+                &Profile::ALL,
+                Profile::name,
+            )?,
+        );
+        let kinds = request
+            .kind
+            .iter()
+            .map(|kind| choice::kind("--kind", kind))
+            .collect::<Result<Vec<Kind>, Failure>>()?;
+        let programme = request
+            .programme
+            .as_deref()
+            .map(|name| self.subject(name))
+            .transpose()?;
+        let mut chosen = Vec::new();
+        for known in self.publishers_of(&request.publisher)? {
+            match &request.slug {
+                Some(slug) => chosen.push(self.chosen_one(known, slug)?),
+                None => chosen.extend(self.chosen(known, &kinds, programme.as_ref())?),
+            }
+        }
+        let names: Vec<String> = chosen
+            .iter()
+            .map(|one| {
+                self.membership
+                    .publisher(one.known)
+                    .name
+                    .as_untrusted()
+                    .to_owned()
+            })
+            .collect();
+        let mut catalogues: Vec<Catalogue<'_>> = chosen
+            .iter()
+            .zip(&names)
+            .map(|(one, name)| one.catalogue(name))
+            .collect();
+        let left_out = dcat::left_out(&catalogues, profile);
+        let written = match (&request.after, &mut catalogues[..]) {
+            (Some(after), [catalogue]) => {
+                let mut page = Page::behind(after, catalogue.clone(), profile);
+                self.read_lists(&mut page.catalogue)?;
+                page.write(format)
+            }
+            (_, all) => {
+                all.iter_mut()
+                    .try_for_each(|catalogue| self.read_lists(catalogue))?;
+                dcat::export(all, profile, format)
+            }
+        };
+        Ok(Rdf {
+            bytes: written.map_err(Failure::internal)?,
+            left_out,
+        })
+    }
+
+    /// Attaches each asset's manifest, if it is stored locally.
+    fn read_lists(&self, catalogue: &mut Catalogue<'_>) -> Result<(), Failure> {
+        for item in &mut catalogue.entries {
+            item.list = self.list(catalogue.id, item.entry)?;
+        }
+        Ok(())
+    }
+
+    /// Resolves `names`, or returns all searchable publishers if it is empty. Sorted by id so that
+    /// every node produces the same order.
+    fn publishers_of(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
+        let mut publishers: Vec<(PublisherId, &KnownPublisher)> = if names.is_empty() {
+            self.searched().map(|(id, known)| (*id, known)).collect()
+        } else {
+            let named = names.iter().map(|name| {
+                self.publisher(name)
+                    .map(|known| (known.identity.publisher(), known))
+            });
+            named.collect::<Result<_, Failure>>()?
+        };
+        publishers.retain(|(_, known)| known.head.is_some());
+        publishers.sort_by_key(|(id, _)| *id);
+        publishers.dedup_by_key(|(id, _)| *id);
+        if publishers.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound).detail("catalogs"));
+        }
+        Ok(publishers.into_iter().map(|(_, known)| known).collect())
+    }
+
+    fn chosen<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+        kinds: &[Kind],
+        programme: Option<&Subject>,
+    ) -> Result<Option<Chosen<'a>>, Failure> {
+        let id = known.identity.publisher();
+        let mut chosen = self.chosen_none(known)?;
+        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
+            // The leaf has the entry's kind, so unwanted entries can be skipped without loading
+            // them.
+            let is_asked = |kind: Kind| {
+                !matches!(kind, Kind::County | Kind::Node)
+                    && (kinds.is_empty() || kinds.contains(&kind))
+            };
+            if !leaf.kind().parse().is_ok_and(is_asked) {
+                continue;
+            }
+            match self.going_out(known, leaf.slug())? {
+                Some(found)
+                    if is_of(&found.entry, programme)
+                        && !self.derived.is_continued(&found.subject())
+                        && !self.is_retired(&found.entry)? =>
+                {
+                    chosen.entries.push(self.going(found.entry)?)
+                }
+                _ => {}
+            }
+        }
+        // If a filter is set, omit publishers without matching entries.
+        let is_asked = (kinds.is_empty() && programme.is_none()) || !chosen.entries.is_empty();
+        Ok(is_asked.then_some(chosen))
+    }
+
+    /// Selects a single entry for export. `county` and `node` entries are exported as part of the
+    /// publisher's description instead.
+    fn chosen_one<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+        slug: &str,
+    ) -> Result<Chosen<'a>, Failure> {
+        let not_found = || Failure::new(ErrorCode::NotFound).with("ref", slug);
+        let name: Slug = slug.parse().map_err(|_| not_found())?;
+        let Some(Found { entry, .. }) = self.going_out(known, &name)? else {
+            return Err(not_found());
+        };
+        let mut chosen = self.chosen_none(known)?;
+        if !matches!(entry.kind(), Some(Kind::County | Kind::Node)) {
+            chosen.entries.push(self.going(entry)?);
+        }
+        Ok(chosen)
+    }
+
+    /// Selects only the publisher's description: its `county` and `node` entries.
+    fn chosen_none<'a>(&'a self, known: &'a KnownPublisher) -> Result<Chosen<'a>, Failure> {
+        let only = |kind: Kind| match kind.fixed_slug().map(str::parse) {
+            Some(Ok(slug)) => {
+                Ok::<_, Failure>(self.going_out(known, &slug)?.map(|found| found.entry))
+            }
+            _ => Ok(None),
+        };
+        Ok(Chosen {
+            known,
+            county: only(Kind::County)?,
+            node: only(Kind::Node)?,
+            entries: Vec::new(),
+        })
+    }
+
+    fn going(&self, entry: Entry) -> Result<Going, Failure> {
+        let named = files_of_assets(&entry)
+            .into_iter()
+            .map(|to| self.document(to));
+        Ok(Going {
+            documents: named
+                .filter_map(Result::transpose)
+                .collect::<Result<_, Failure>>()?,
+            entry,
+        })
+    }
+
+    /// Returns an asset's manifest, if it is stored locally.
+    pub fn list(&self, publisher: PublisherId, entry: &Entry) -> Result<Option<Manifest>, Failure> {
+        let Some(files) = AssetFiles::of(publisher, entry) else {
+            return Ok(None);
+        };
+        kreisnetz_blobs::read_manifest(&self.blobs, &files.promised.digest)
+            .map_err(|error| write_failure(&error))
+    }
+
+    /// Resolves a reference to an asset file. Returns `None` if the asset is no longer available.
+    fn document(&self, to: EntryRef) -> Result<Option<Document>, Failure> {
+        let Some(known) = self.derived.publisher(&to.publisher()) else {
+            return Ok(None);
+        };
+        let Some(Found { entry, .. }) = self.going_out(known, to.slug())? else {
+            return Ok(None);
+        };
+        let node = self.chosen_none(known)?.node;
+        Ok(Some(Document {
+            licence: entry
+                .asset()
+                .and_then(|asset| asset.licence().map(str::to_owned)),
+            export_url: node.and_then(|node| node.node()?.export_url().map(str::to_owned)),
+            list: self.list(to.publisher(), &entry)?,
+            to,
+        }))
+    }
+}
+
+impl Chosen<'_> {
+    fn catalogue<'c>(&'c self, name: &'c str) -> Catalogue<'c> {
+        Catalogue {
+            id: self.known.identity.publisher(),
+            class: self.known.identity.class(),
+            ags: self.known.identity.ags(),
+            name,
+            export_url: self
+                .node
+                .as_ref()
+                .and_then(|entry| entry.node()?.export_url()),
+            county: self.county.as_ref(),
+            entries: self
+                .entries
+                .iter()
+                .map(|going| Item {
+                    entry: &going.entry,
+                    list: None,
+                    documents: &going.documents,
+                })
+                .collect(),
+        }
+    }
+}
+
+/// Returns the asset files referenced by a strategy, evaluation or training entry.
+fn files_of_assets(entry: &Entry) -> Vec<EntryRef> {
+    let Some(body) = entry.body() else {
+        return Vec::new();
+    };
+    let mut named: Vec<EntryRef> = match entry.kind() {
+        Some(Kind::Strategy) => body
+            .map("document")
+            .and_then(EntryRef::of)
+            .into_iter()
+            .collect(),
+        Some(Kind::Evaluation) => body
+            .map("report")
+            .and_then(EntryRef::of)
+            .into_iter()
+            .collect(),
+        Some(Kind::Training) => body
+            .items("material")
+            .iter()
+            .filter_map(|item| EntryRef::of(item.as_map()?))
+            .collect(),
+        _ => Vec::new(),
+    };
+    named.retain(|to| to.part().is_some());
+    named
+}
+
+fn is_of(entry: &Entry, programme: Option<&Subject>) -> bool {
+    programme.is_none_or(|(publisher, slug)| {
+        entry
+            .funding()
+            .any(|to| to.publisher() == *publisher && to.slug() == slug)
+    })
+}

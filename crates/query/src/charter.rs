@@ -1,0 +1,278 @@
+//! Charter queries and planning of charter updates. The caller stores the updates.
+
+mod proposal;
+pub mod report;
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{
+    Answer, CharterData, CharterEffect, CharterOperation, CharterProposal, CharterRelation,
+    CharterRequest, CharterStatus, CharterTaking, Warning,
+};
+use kreisnetz_catalog::charter::ADDRESSES_MAX;
+use kreisnetz_catalog::{Approval, Chain};
+use kreisnetz_identity::PublisherId;
+
+use super::{Answered, Context, QueryView, Question};
+use kreisnetz_home::charter_file::{self, Update};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::address_book::{AddressBook, NODE};
+use report::Names;
+
+/// Recommended number of trustees. With five, a majority remains after losing two.
+const TRUSTEES_ADVISED: usize = 5;
+const LAENDER_ADVISED: usize = 3;
+
+impl Question for CharterRequest {
+    const PATH: &'static str = "/v1/charter";
+    type Data = CharterData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<CharterData> {
+        let view = context.catalogs;
+        let chain = &view.membership.charter;
+        Ok(view.answer(CharterData {
+            contents: self.contents.then(|| hex::encode(chain.encode())),
+            ..Names::new(&view.derived, &view.membership, &[]).describe(chain)
+        }))
+    }
+}
+
+impl QueryView {
+    /// Returns the response to `operation`, and any update the caller must store before responding.
+    pub fn charter(
+        &self,
+        operation: &CharterOperation,
+    ) -> Result<(Answer<CharterData>, Option<Update>), Failure> {
+        let (data, update) = match operation {
+            CharterOperation::Examine(contents) => (self.examine(&self.decode(contents)?), None),
+            CharterOperation::Propose(request) => {
+                let merged = request.merge.as_deref().map(|it| self.decode(it));
+                let merged = merged.transpose()?;
+                let published = |id: &PublisherId| self.published_addresses(id);
+                let chain = proposal::propose(
+                    &self.derived,
+                    &self.membership,
+                    request,
+                    merged.as_ref(),
+                    published,
+                )?;
+                self.require_entries(request)?;
+                let data = CharterData {
+                    contents: Some(hex::encode(chain.encode())),
+                    ..self.examine(&chain)
+                };
+                return Ok((self.warn_of_unreachable(self.answer(data)), None));
+            }
+            CharterOperation::Take(request) => self.take(request)?,
+        };
+        Ok((self.answer(data), update))
+    }
+
+    /// Returns the addresses from a member's `node` entry, in the charter's address format.
+    fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
+        let Some(found) = self.live_of(&(*id, NODE.parse().map_err(Failure::internal)?))? else {
+            return Ok(Vec::new());
+        };
+        let nodes = AddressBook::nodes(id, &found.entry, &self.membership.charter);
+        let addresses = nodes.iter().flat_map(|node| {
+            let addresses = node.contact.addresses().iter();
+            addresses.map(|address| format!("{address}/p2p/{}", node.contact.peer()))
+        });
+        Ok(addresses.take(ADDRESSES_MAX).collect())
+    }
+
+    /// Adds a warning for each new trustee without an address.
+    fn warn_of_unreachable(&self, mut answer: Answer<CharterData>) -> Answer<CharterData> {
+        let held = &self.membership.charter.trustees;
+        let is_new = |id: &str| held.iter().all(|it| it.publisher().to_string() != id);
+        for trustee in &answer.data.trustees {
+            let party = &trustee.party;
+            if trustee.addresses.is_empty() && is_new(&party.id) {
+                let name = party.publisher.as_ref().map_or(&party.id, |it| &it.slug);
+                answer
+                    .warnings
+                    .push(Warning::new("charter_no_address", Some(name.clone())));
+            }
+        }
+        answer
+    }
+
+    fn decode(&self, contents: &str) -> Result<Chain, Failure> {
+        let chain = charter_file::parse("-", &hex::decode(contents).unwrap_or_default())?;
+        charter_file::require_network(&chain, self.membership.charter.network())
+            .map_err(|failure| failure.hint("charter"))?;
+        Ok(chain)
+    }
+
+    /// Checks that the entries to be blocked exist, because blocking a mistyped slug cannot be
+    /// undone. References that name the publisher by id are not checked.
+    fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
+        for reference in &request.block {
+            let Some((name, slug)) = reference.split_once('/') else {
+                continue;
+            };
+            let (Err(_), Ok(slug)) = (name.parse::<PublisherId>(), slug.parse()) else {
+                continue;
+            };
+            let id = self.named(name)?.identity.publisher();
+            if self
+                .reader
+                .leaf(&id, &slug)
+                .map_err(read_failure)?
+                .is_none()
+            {
+                return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
+            }
+        }
+        Ok(())
+    }
+
+    fn take(&self, request: &CharterTaking) -> Result<(CharterData, Option<Update>), Failure> {
+        let (held, chain) = (&self.membership.charter, self.decode(&request.contents)?);
+        let relation = relation(held, &chain);
+        let data = CharterData {
+            dry_run: request.dry_run,
+            ..self.examine(&chain)
+        };
+        if relation == CharterRelation::Held {
+            // The file may contain signatures missing from the stored copy.
+            let update = (!request.dry_run).then(|| Update::Extend(Arc::new(chain)));
+            return Ok((data, update));
+        }
+        if !charter_file::is_founded(&chain) {
+            return Err(Failure::new(ErrorCode::Usage).detail("charter_unfounded"));
+        }
+        if let Some(lacking) = lacking(&chain).filter(|_| !request.without_majority) {
+            return Err(Failure::new(ErrorCode::SignaturesMissing)
+                .detail("charter_majority")
+                .hint("charter_majority")
+                .with("name", &lacking.predecessor.name)
+                .with("version", lacking.predecessor.number())
+                .with("have", lacking.signers.len())
+                .with("need", lacking.needed));
+        }
+        if request.dry_run {
+            return Ok((data, None));
+        }
+        let update = match &request.replaces {
+            _ if !is_by_hand(relation, &chain) => Update::Extend(Arc::new(chain)),
+            Some(seen) if *seen == held.digest().to_string() => Update::Replace {
+                held: held.digest(),
+                chain: Arc::new(chain),
+            },
+            Some(_) => return Err(charter_file::changed_meanwhile()),
+            None => return Err(Failure::new(ErrorCode::MissingInput).with("flag", "replaces")),
+        };
+        Ok((data, Some(update)))
+    }
+
+    fn examine(&self, chain: &Chain) -> CharterData {
+        let (held, own) = (&self.membership.charter, self.membership.own);
+        let names = Names::new(&self.derived, &self.membership, &[chain]);
+        let relation = relation(held, chain);
+        let is_news = relation != CharterRelation::Held;
+        let is_compared = is_news
+            && charter_file::is_founded(held)
+            && !chain.predecessors().contains(&held.digest());
+        let ags = self
+            .derived
+            .publisher(&own)
+            .and_then(|it| it.identity.ags());
+        let mut others = chain.trustees.iter().filter(|it| it.publisher() != own);
+        let effect = CharterEffect {
+            held: held.digest().to_string(),
+            relation,
+            by_hand: is_news && is_by_hand(relation, chain),
+            changes: if is_compared {
+                names.changes(held, chain)
+            } else {
+                Vec::new()
+            },
+            lapsing: if is_news {
+                names.lapsing_under(chain)
+            } else {
+                Vec::new()
+            },
+            other_identity: ags.is_some() && others.any(|it| it.ags() == ags),
+        };
+        CharterData {
+            effect: Some(effect),
+            ..names.describe(chain)
+        }
+    }
+
+    pub(super) fn charter_status(&self) -> CharterStatus {
+        let chain = &self.membership.charter;
+        let members = self.derived.publishers.iter();
+        let members =
+            members.filter(|(id, _)| self.membership.admission.membership(id).is_member());
+        let is_enough =
+            |(counties, laender)| counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED;
+        let trustees = chain.trustees.iter().map(|it| &*it.identity);
+        CharterStatus {
+            version: chain.number(),
+            check_digits: chain.check_digits().to_string(),
+            trustees: chain.trustees.len() as u64,
+            needs_trustees: !is_enough(proposal::spread(trustees))
+                && is_enough(proposal::spread(members.map(|(_, it)| &*it.identity))),
+        }
+    }
+
+    pub(super) fn check_charter(&self, checks: &mut Checks) {
+        if let Some(rival) = self.membership.charter.rival() {
+            let digits = rival.check_digits().to_string();
+            let args = args!["version" => rival.number(), "digits" => digits];
+            checks.report(CheckId::CharterRival, &args);
+        }
+        let slugs = self.live_blocked_slugs();
+        if let Some(first) = slugs.first() {
+            let args = args!["first" => first, "names" => slugs.join(", ")];
+            checks.report(CheckId::EntryBlocked, &args);
+        }
+    }
+
+    /// Returns the slugs of blocked entries that are still live in our own catalog.
+    fn live_blocked_slugs(&self) -> Vec<String> {
+        let (chain, own) = (&self.membership.charter, self.membership.own);
+        if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
+            return Vec::new();
+        }
+        let signed = self.reader.delta(&own, kreisnetz_catalog::Since::Nothing);
+        let signed = signed.ok().flatten();
+        (signed.iter().flat_map(|delta| delta.leaves()))
+            .filter(|leaf| leaf.entry().is_some() && chain.blocks_entry(&own, leaf.slug()))
+            .map(|leaf| leaf.slug().to_string())
+            .collect()
+    }
+}
+
+fn relation(held: &Chain, file: &Chain) -> CharterRelation {
+    if held.contains(&file.digest()) {
+        return CharterRelation::Held;
+    }
+    let mut reached = held.clone();
+    reached.extend(file.versions().cloned());
+    if reached.digest() == file.digest() {
+        CharterRelation::Successor
+    } else if file.predecessors().contains(&reached.digest()) {
+        CharterRelation::Proposal
+    } else if file.digests().any(|digest| held.contains(&digest)) {
+        CharterRelation::Fork
+    } else {
+        CharterRelation::Unrelated
+    }
+}
+
+/// Finds a predecessor charter for which a majority of its trustees has not signed the new version.
+/// A merge needs approval from both sides, or one side would get trustees it never agreed to.
+fn lacking(chain: &Chain) -> Option<Approval<'_>> {
+    let mut approvals = chain.approvals().into_iter();
+    approvals.find(|approval| approval.signers.len() < approval.needed)
+}
+
+fn is_by_hand(relation: CharterRelation, chain: &Chain) -> bool {
+    relation != CharterRelation::Successor || lacking(chain).is_some()
+}

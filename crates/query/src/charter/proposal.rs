@@ -1,0 +1,216 @@
+//! Builds charter proposals. These rules apply only when proposing: nodes accept any version signed
+//! by a majority.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kreisnetz_api::CharterProposal;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM};
+use kreisnetz_catalog::{Chain, Terms, Trustee};
+use kreisnetz_identity::{Class, Identity, PublisherId};
+use kreisnetz_net::peer_address::Contact;
+
+use super::report::Names;
+use kreisnetz_home::charter_file::is_founded;
+use kreisnetz_replica::derived::{Derived, MembershipView};
+
+pub(super) fn propose(
+    derived: &Derived,
+    membership: &MembershipView,
+    request: &CharterProposal,
+    merged: Option<&Chain>,
+    published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
+) -> Result<Chain, Failure> {
+    let held = &membership.charter;
+    let mut draft = Draft {
+        terms: held.terms().clone(),
+        names: Names::new(derived, membership, merged.as_slice()),
+        membership,
+    };
+    if let Some(other) = merged {
+        if !is_founded(held) || !is_founded(other) {
+            return Err(usage("charter_unfounded"));
+        }
+        if held.contains(&other.digest()) || other.contains(&held.digest()) {
+            return Err(usage("charter_same"));
+        }
+        draft.terms.merge(other);
+    }
+    // Keep blocking the entries that the rival version blocks. Nodes that accepted that version
+    // have already deleted them.
+    let rival = held.rival().into_iter();
+    (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
+    // Remove first, so that a county's name resolves to its old identity here and to its new one
+    // below.
+    draft.remove(request)?;
+    draft.add_trustees(request, published_addresses)?;
+    draft.set_addresses(&request.address)?;
+    let mut terms = draft.terms;
+    if let Some(name) = &request.name {
+        name.trim().clone_into(&mut terms.name);
+    }
+    check_trustees(&terms)?;
+    if terms == *held.terms() && merged.is_none() && held.rival().is_none() {
+        return Err(usage("charter_unchanged"));
+    }
+    held.propose(terms, merged)
+        .map_err(|error| usage("charter_invalid").with("why", error))
+}
+
+struct Draft<'a> {
+    terms: Terms,
+    names: Names<'a>,
+    membership: &'a MembershipView,
+}
+
+impl Draft<'_> {
+    fn remove(&mut self, request: &CharterProposal) -> Result<(), Failure> {
+        for name in &request.unblock {
+            if let Some((publisher, slug)) = name.split_once('/') {
+                self.drop_block_of_rival(publisher, slug)?;
+                continue;
+            }
+            let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
+            self.terms.blocked.remove(&id);
+        }
+        for name in &request.remove_trustee {
+            let id = self.trustee(name)?;
+            self.terms.remove_trustee(&id);
+        }
+        for name in &request.drop {
+            let id = self.find(name, self.terms.starting_points(), "charter_no_start")?;
+            self.terms.remove_trustee(&id);
+            self.terms.former_trustees.remove(&id);
+        }
+        for name in &request.block {
+            let Some((publisher, slug)) = name.split_once('/') else {
+                self.terms.block(self.names.resolve(name)?);
+                continue;
+            };
+            let slug = slug
+                .parse()
+                .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", name))?;
+            let entry = (self.names.resolve(publisher)?, slug);
+            self.terms.blocked_entries.insert(entry);
+        }
+        Ok(())
+    }
+
+    fn drop_block_of_rival(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
+        let slug = slug.parse().map_err(|_| usage("charter_permanent"))?;
+        let entry = (self.names.resolve(publisher)?, slug);
+        let is_held = self.membership.charter.blocked_entries.contains(&entry);
+        if is_held || !self.terms.blocked_entries.remove(&entry) {
+            return Err(usage("charter_permanent"));
+        }
+        Ok(())
+    }
+
+    fn add_trustees(
+        &mut self,
+        request: &CharterProposal,
+        published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
+    ) -> Result<(), Failure> {
+        let mut identities = Vec::new();
+        for name in &request.trustee {
+            let id = self.names.resolve(name)?;
+            // Anyone can claim a county's name. Only members' claims have been verified.
+            let identity = self
+                .names
+                .identity(&id)
+                .filter(|_| self.membership.is_searched(&id));
+            identities.push(identity.ok_or_else(|| usage("charter_no_member").with("name", name))?);
+        }
+        for contents in &request.identities {
+            let bytes = hex::decode(contents).unwrap_or_default();
+            let identity = Identity::verify(&bytes, self.membership.charter.network());
+            let identity =
+                identity.map_err(|error| usage("charter_identity").with("why", error))?;
+            identities.push(Arc::new(identity));
+        }
+        for identity in identities {
+            let id = identity.publisher();
+            if self.terms.blocked.contains(&id) {
+                return Err(usage("charter_blocked").with("id", id));
+            }
+            self.names.add(&identity);
+            if self.terms.trustee(&id).is_none() {
+                let addresses = published_addresses(&id)?;
+                self.terms.add_trustee(Trustee {
+                    identity,
+                    addresses,
+                });
+            }
+        }
+        Ok(())
+    }
+
+    fn set_addresses(&mut self, given: &[String]) -> Result<(), Failure> {
+        let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
+        for text in given {
+            let (name, address) = (text.split_once('='))
+                .filter(|(_, address)| address.is_empty() || Contact::parse(address).is_ok())
+                .ok_or_else(|| usage("charter_address").with("value", text))?;
+            let list = addresses.entry(self.trustee(name)?).or_default();
+            list.extend((!address.is_empty()).then(|| address.to_owned()));
+        }
+        for trustee in &mut self.terms.trustees {
+            if let Some(list) = addresses.remove(&trustee.publisher()) {
+                trustee.addresses = list;
+            }
+        }
+        Ok(())
+    }
+
+    fn trustee(&self, name: &str) -> Result<PublisherId, Failure> {
+        let trustees = self.terms.trustees.iter().map(Trustee::publisher);
+        self.find(name, trustees, "charter_no_trustee")
+    }
+
+    fn find(
+        &self,
+        name: &str,
+        among: impl IntoIterator<Item = PublisherId>,
+        detail: &str,
+    ) -> Result<PublisherId, Failure> {
+        let found = self.names.resolve_among(name, among)?;
+        found.ok_or_else(|| usage(detail).with("name", name))
+    }
+}
+
+/// Checks that the trustees can admit a county on their own, and that no county has two votes.
+fn check_trustees(terms: &Terms) -> Result<(), Failure> {
+    let mut seen = BTreeMap::new();
+    for trustee in &terms.trustees {
+        if let Some(ags) = trustee.ags()
+            && let Some(first) = seen.insert(ags, trustee.publisher())
+        {
+            let failure = usage("charter_twice").with("ags", ags);
+            return Err(failure
+                .with("first", first)
+                .with("second", trustee.publisher()));
+        }
+    }
+    let (counties, laender) = spread(terms.trustees.iter().map(|it| &*it.identity));
+    if counties < QUORUM || laender < LAENDER_MIN {
+        return Err(usage("charter_few")
+            .with("need", QUORUM)
+            .with("need_laender", LAENDER_MIN)
+            .with("have", counties)
+            .with("laender", laender));
+    }
+    Ok(())
+}
+
+/// Returns the number of distinct counties and Länder among `identities`.
+pub(super) fn spread<'a>(identities: impl Iterator<Item = &'a Identity>) -> (usize, usize) {
+    let counties = identities.filter(|identity| identity.class() == Class::County);
+    let counties: BTreeSet<_> = counties.filter_map(Identity::ags).collect();
+    let laender: BTreeSet<_> = counties.iter().map(|ags| ags.land().to_owned()).collect();
+    (counties.len(), laender.len())
+}
+
+fn usage(detail: &str) -> Failure {
+    Failure::new(ErrorCode::Usage).detail(detail).hint(detail)
+}

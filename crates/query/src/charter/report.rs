@@ -1,0 +1,213 @@
+//! Describes a charter for display, and diffs charter versions.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{
+    CharterChange, CharterData, CharterEntry, CharterParty, CharterPredecessor, CharterTrustee,
+    CharterVersion,
+};
+use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
+use kreisnetz_identity::{Identity, PublisherId};
+
+use crate::finding::naming_failure;
+use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
+
+/// Resolves publisher names using the stored identities and those embedded in charters.
+pub struct Names<'a> {
+    derived: Derived,
+    membership: &'a MembershipView,
+}
+
+impl<'a> Names<'a> {
+    pub fn new(derived: &Derived, membership: &'a MembershipView, files: &[&Chain]) -> Self {
+        let mut names = Self {
+            derived: derived.clone(),
+            membership,
+        };
+        let chains = files.iter().copied().chain([&*membership.charter]);
+        for trustee in chains.flat_map(Chain::versions).flat_map(|it| &it.trustees) {
+            names.add(&trustee.identity);
+        }
+        names
+    }
+
+    pub(super) fn add(&mut self, identity: &Arc<Identity>) {
+        let known = self.derived.publishers.entry(identity.publisher());
+        known.or_insert_with(|| KnownPublisher::new(Arc::clone(identity)));
+    }
+
+    pub(super) fn identity(&self, id: &PublisherId) -> Option<Arc<Identity>> {
+        Some(Arc::clone(&self.derived.publisher(id)?.identity))
+    }
+
+    /// Resolves a publisher by id, slug, AGS or name. Unknown ids are accepted.
+    pub(super) fn resolve(&self, name: &str) -> Result<PublisherId, Failure> {
+        self.resolve_in(&self.derived, name)
+    }
+
+    /// Like [`Self::resolve`], but only considers the publishers in `among`.
+    pub(super) fn resolve_among(
+        &self,
+        name: &str,
+        among: impl IntoIterator<Item = PublisherId>,
+    ) -> Result<Option<PublisherId>, Failure> {
+        let among: BTreeSet<PublisherId> = among.into_iter().collect();
+        let mut derived = self.derived.clone();
+        derived.publishers.retain(|id, _| among.contains(id));
+        match self.resolve_in(&derived, name) {
+            Err(failure) if failure.slug() == kreisnetz_api::failure::ErrorCode::NotFound => {
+                Ok(None)
+            }
+            found => found.map(|id| among.contains(&id).then_some(id)),
+        }
+    }
+
+    fn resolve_in(&self, derived: &Derived, name: &str) -> Result<PublisherId, Failure> {
+        name.parse().or_else(|_| {
+            let found = self.membership.resolve(derived, name);
+            Ok(found.map_err(|error| naming_failure(name, error))?.0)
+        })
+    }
+
+    fn party(&self, id: PublisherId) -> CharterParty {
+        let known = self.derived.publisher(&id);
+        CharterParty {
+            id: id.to_string(),
+            check_digits: id.check_digits().to_string(),
+            publisher: known.map(|known| self.membership.publisher(known)),
+        }
+    }
+
+    pub fn describe(&self, chain: &Chain) -> CharterData {
+        let parties = |ids: &BTreeSet<PublisherId>| ids.iter().map(|id| self.party(*id)).collect();
+        let mut trustees: Vec<&Trustee> = chain.trustees.iter().collect();
+        trustees.sort_by_key(|trustee| trustee.ags());
+        CharterData {
+            dry_run: false,
+            file: None,
+            network: chain.network().to_string(),
+            name: chain.name.clone(),
+            version: chain.number(),
+            check_digits: chain.check_digits().to_string(),
+            trustees: (trustees.into_iter())
+                .map(|trustee| CharterTrustee {
+                    party: self.party(trustee.publisher()),
+                    addresses: trustee.addresses.clone(),
+                })
+                .collect(),
+            former_trustees: parties(&(&chain.former_trustees - &chain.blocked)),
+            blocked: parties(&chain.blocked),
+            blocked_entries: (chain.blocked_entries.iter())
+                .map(|(id, slug)| CharterEntry {
+                    party: self.party(*id),
+                    slug: slug.to_string(),
+                })
+                .collect(),
+            predecessors: (chain.approvals().iter())
+                .map(|approval| self.predecessor(approval, chain))
+                .collect(),
+            rival: chain.rival().map(version),
+            effect: None,
+            contents: None,
+        }
+    }
+
+    pub(super) fn lapsing_under(&self, terms: &Terms) -> Vec<kreisnetz_api::Publisher> {
+        let authors: BTreeSet<_> = terms.blocked_entries.iter().map(|(id, _)| *id).collect();
+        self.membership.lapsing(&self.derived, |register| {
+            register.set_charter(terms);
+            // A blocked entry may be a vouch.
+            for author in authors {
+                let vouches = self.derived.vouches.of(&author);
+                let vouches = vouches.filter(|(slug, _)| !terms.blocks_entry(&author, slug));
+                register.set_vouches(author, vouches.map(|(_, vouch)| *vouch));
+            }
+        })
+    }
+
+    fn predecessor(&self, approval: &Approval<'_>, successor: &Terms) -> CharterPredecessor {
+        let trustees = approval.predecessor.trustees.iter().map(Trustee::publisher);
+        let unsigned = trustees.filter(|id| !approval.signers.contains(id));
+        CharterPredecessor {
+            charter: version(approval.predecessor),
+            changes: self.changes(approval.predecessor, successor),
+            signed: approval.signers.iter().map(|id| self.party(*id)).collect(),
+            unsigned: unsigned.map(|id| self.party(id)).collect(),
+            needed: approval.needed as u64,
+        }
+    }
+
+    pub(super) fn changes(&self, before: &Terms, after: &Terms) -> Vec<CharterChange> {
+        let mut changes = Vec::new();
+        if before.name != after.name {
+            changes.push(CharterChange {
+                kind: "name".to_owned(),
+                party: None,
+                value: Some(after.name.clone()),
+            });
+        }
+        for ([added, removed], items) in LISTS {
+            let (old, new) = (items(before), items(after));
+            let removed = old.difference(&new).map(|item| (removed, item));
+            for (kind, (id, value)) in removed.chain(new.difference(&old).map(|it| (added, it))) {
+                // Omit changes implied by adding or removing the trustee.
+                let is_implied = match kind {
+                    "start_added" => after.trustee(id).is_some(),
+                    "address_removed" => after.trustee(id).is_none(),
+                    _ => false,
+                };
+                changes.extend((!is_implied).then(|| CharterChange {
+                    kind: kind.to_owned(),
+                    party: Some(self.party(*id)),
+                    value: value.clone(),
+                }));
+            }
+        }
+        changes
+    }
+}
+
+type Items = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
+
+/// The charter's lists, each with the change kinds reported for additions and removals.
+const LISTS: [([&str; 2], Items); 5] = [
+    (["blocked", "unblocked"], |terms| {
+        terms.blocked.iter().map(|id| (*id, None)).collect()
+    }),
+    (["entry_blocked", "entry_unblocked"], |terms| {
+        let entries = terms.blocked_entries.iter();
+        entries
+            .map(|(id, slug)| (*id, Some(slug.to_string())))
+            .collect()
+    }),
+    (["trustee_added", "trustee_removed"], |terms| {
+        terms
+            .trustees
+            .iter()
+            .map(|it| (it.publisher(), None))
+            .collect()
+    }),
+    (["start_added", "start_dropped"], |terms| {
+        terms.starting_points().map(|id| (id, None)).collect()
+    }),
+    (["address_added", "address_removed"], |terms| {
+        let trustees = terms.trustees.iter();
+        trustees
+            .flat_map(|it| {
+                it.addresses
+                    .iter()
+                    .map(|at| (it.publisher(), Some(at.clone())))
+            })
+            .collect()
+    }),
+];
+
+fn version(charter: &Charter) -> CharterVersion {
+    CharterVersion {
+        version: charter.number(),
+        check_digits: charter.check_digits().to_string(),
+        trustees: charter.trustees.len() as u64,
+    }
+}

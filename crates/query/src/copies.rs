@@ -1,0 +1,79 @@
+//! Reports how many confirmed copies of an asset's files exist.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::Copies;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+
+use super::QueryView;
+use super::finding::Found;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
+use kreisnetz_replica::derived::in_use;
+
+/// Grace period before warning of too few copies, since stewards need time to fetch a new asset.
+const LOW_FOR_SECONDS: u64 = 120;
+/// Maximum number of entries listed in the warning.
+const NAMED_MAX: usize = 5;
+
+impl QueryView {
+    /// Returns the result of the last audit of an entry's files, unless it is too old.
+    pub(super) fn copies(&self, found: &Found<'_>) -> Option<Copies> {
+        let digest = found.entry.asset()?.manifest()?.digest();
+        let audit = copies::read(&self.reader, &found.subject().0).remove(&digest)?;
+        Some(Copies {
+            confirmed: audit.copies(&self.derived, &self.membership, self.now)? as u64,
+            checked: moment_of(audit.at),
+        })
+    }
+
+    /// Warns if published or adopted assets have too few copies.
+    pub(super) fn check_copies(&self, checks: &mut Checks) {
+        let own = self.membership.own;
+        let adopted = self.derived.ledger.by(own).map(|(subject, _)| subject);
+        let adopted = adopted.filter(|subject| in_use(&self.derived, own, subject).is_some());
+        let mut subjects: Vec<_> = adopted.cloned().collect();
+        let publishers: BTreeSet<_> = subjects.iter().map(|(id, _)| *id).chain([own]).collect();
+        let mut low = BTreeSet::new();
+        for id in publishers {
+            let audits = copies::read(&self.reader, &id).into_iter();
+            let found = audits.filter(|(_, audit)| self.is_low(audit));
+            low.extend(found.map(|(digest, _)| (id, digest)));
+        }
+        if low.iter().any(|(id, _)| *id == own) {
+            let leaves = self.reader.leaves(&own).unwrap_or_default();
+            let assets = leaves.iter().filter(|leaf| leaf.kind() == "asset");
+            subjects.extend(assets.map(|leaf| (own, leaf.slug().clone())));
+        }
+        let names: Vec<String> = subjects
+            .iter()
+            .filter(|_| !low.is_empty())
+            .filter_map(|subject| {
+                let found = self.live_of(subject).ok()??;
+                let digest = found.entry.asset()?.manifest()?.digest();
+                low.contains(&(subject.0, digest))
+                    .then(|| found.reference())
+            })
+            .collect();
+        if let Some(first) = names.first() {
+            let named = names[..names.len().min(NAMED_MAX)].join(", ");
+            let args = args!["first" => first, "names" => named, "count" => names.len()];
+            checks.report(CheckId::FewCopies, &args);
+        }
+    }
+
+    /// Whether the number of copies has stayed below the minimum. The minimum is capped at the
+    /// number of active publishers, so that tiny networks get no warning.
+    fn is_low(&self, audit: &Audit) -> bool {
+        let live = self
+            .searched()
+            .filter(|(_, known)| !known.is_silent(self.now));
+        let possible = live.take(COPIES_MIN).count().max(1);
+        let is_lasting = |since| self.now.since(since) >= LOW_FOR_SECONDS;
+        audit.low_since.is_some_and(is_lasting)
+            && audit
+                .copies(&self.derived, &self.membership, self.now)
+                .is_some_and(|copies| copies < possible)
+    }
+}

@@ -1,0 +1,104 @@
+//! Selects the catalogs to export in a bundle.
+
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ExportRequest, Skipped};
+use kreisnetz_identity::{Digest, PublisherId};
+
+use super::QueryView;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::bundle::{Export, ExportPlan, start_export};
+use kreisnetz_replica::derived::KnownPublisher;
+
+/// Skip reason for a known publisher that has never published.
+const NO_CATALOG: &str = "no_catalog";
+
+impl QueryView {
+    /// Selects the named publishers' catalogs, by default all searchable ones, in bundle order.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if a publisher is unknown or there is no catalog to export, `ambiguous`,
+    /// `not_admitted`.
+    pub fn export_plan(&self, request: &ExportRequest) -> Result<ExportPlan, Failure> {
+        let mut chosen: Vec<(PublisherId, &KnownPublisher)> = Vec::new();
+        for name in &request.publisher {
+            let known = self.publisher(name)?;
+            chosen.push((known.identity.publisher(), known));
+        }
+        if request.publisher.is_empty() {
+            chosen.extend(
+                self.derived
+                    .publishers
+                    .iter()
+                    .map(|(id, known)| (*id, known))
+                    .filter(|(id, _)| self.membership.is_searched(id)),
+            );
+        }
+        chosen.sort_by_key(|(id, _)| *id);
+        chosen.dedup_by_key(|(id, _)| *id);
+        let (held, missing): (Vec<_>, Vec<_>) = chosen
+            .into_iter()
+            .partition(|(_, known)| known.head.is_some());
+        if held.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound).detail("catalogs"));
+        }
+        let skip = |(_, known): &(PublisherId, &KnownPublisher)| Skipped {
+            publisher: known.slug(),
+            reason: NO_CATALOG.to_owned(),
+        };
+        let publishers: Vec<_> = held.iter().map(|(id, _)| *id).collect();
+        let day = request.before_erasure.as_deref();
+        Ok(ExportPlan {
+            snapshot: day.map(|day| self.snapshot(request, day)).transpose()?,
+            catalogs: publishers.len() as u64,
+            publishers,
+            skipped: missing.iter().map(skip).collect(),
+        })
+    }
+
+    /// Returns the digest of the publisher's head from just before an erasure. Uses the first
+    /// erasure received on or after `day`.
+    fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
+        let start = day
+            .parse::<Date>()
+            .and_then(|day| day.to_zoned(TimeZone::system()));
+        let ([name], Ok(start)) = (request.publisher.as_slice(), start) else {
+            return Err(Failure::new(ErrorCode::Usage).detail("before_erasure"));
+        };
+        let start = u64::try_from(start.timestamp().as_second()).unwrap_or(0);
+        let known = self.publisher(name)?;
+        let taken = self.reader.snapshots(&known.identity.publisher());
+        let mut taken = taken.map_err(read_failure)?.into_iter();
+        let first = taken.find(|(at, _)| at.as_seconds() >= start);
+        first.map(|(_, head)| head).ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("snapshot")
+                .hint("snapshot")
+                .with("publisher", known.slug())
+                .with("day", day)
+        })
+    }
+
+    /// Starts writing a bundle. The guard `held` is dropped when writing finishes.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::export_plan`].
+    pub fn export(
+        &self,
+        request: &ExportRequest,
+        held: impl Send + 'static,
+    ) -> Result<Export, Failure> {
+        let plan = self.export_plan(request)?;
+        Ok(start_export(
+            self.reader.clone(),
+            self.membership.charter.clone(),
+            plan,
+            self.source,
+            self.as_of,
+            held,
+        ))
+    }
+}

@@ -1,0 +1,265 @@
+//! Health checks on a home's data and its running node.
+
+use kreisnetz_api::health::{CheckId, Checks, Part};
+use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
+use kreisnetz_api::{Check, KeysStatus, Unreached};
+use kreisnetz_identity::Timestamp;
+
+use super::status::Disk;
+use super::stopped::last_written;
+use super::{ChangedSettings, NetworkView, QueryView, StatusContext, Thresholds};
+use kreisnetz_home::config::Share;
+use kreisnetz_home::system::clock::{ClockComparison, moment_of};
+use kreisnetz_home::{Home, Space};
+use kreisnetz_replica::derived::{KnownPublisher, Subject, recalled};
+use kreisnetz_replica::index::IndexState;
+
+/// Names of the `DialFailure` variants caused by the county's own network, in the order they must
+/// be fixed.
+const OWN_CAUSES: [&str; 4] = [
+    "proxy_unreachable",
+    "proxy_password",
+    "proxy_refused",
+    "certificate",
+];
+/// Maximum number of dial failures listed in the message.
+const TRIES_TOLD_MAX: usize = 3;
+
+impl QueryView {
+    /// Runs the health checks. Returns all results for a running node, only failures for a stopped
+    /// one.
+    pub(super) fn checks(
+        &self,
+        own: &KnownPublisher,
+        context: &StatusContext<'_>,
+        disk: Disk,
+        keys: &KeysStatus,
+        home: &Home,
+    ) -> Vec<Check> {
+        let mut checks = Checks::new(context.language);
+        match context.node {
+            Some(node) => {
+                self.check_parts(&mut checks, node);
+                self.check_network(&mut checks, node, &context.thresholds);
+            }
+            None => checks.report(CheckId::Stopped, &Args::default()),
+        }
+        let clock = ClockComparison::new(self.now, context.node.and_then(|node| node.clock));
+        if clock.is_off() {
+            let [own, others] = clock.local_times();
+            checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
+        }
+        check_own_catalog(&mut checks, own, keys, self.now);
+        self.check_membership(&mut checks, own);
+        self.check_charter(&mut checks);
+        self.check_others(&mut checks, own);
+        self.check_copies(&mut checks);
+        self.check_version(&mut checks, context.node);
+        self.check_upkeep(&mut checks, own);
+        check_disk(&mut checks, disk, context.thresholds.disk_free_min);
+        self.check_backup(&mut checks, own, context, home);
+        checks.finish(context.node.is_some())
+    }
+
+    /// Checks that all node components are working and the configured settings are in effect.
+    fn check_parts(&self, checks: &mut Checks, node: &NetworkView) {
+        let index = self.index.state();
+        let failed = node
+            .failed
+            .iter()
+            .chain((index == IndexState::Failed).then_some(&Part::Index));
+        let failed: Vec<String> = failed
+            .map(|part| checks.language().say(&format!("part-{}", part.as_str())))
+            .collect();
+        if !node.lost_files.is_empty() {
+            checks.report(
+                CheckId::FilesLost,
+                &args!["files" => node.lost_files.join(", ")],
+            );
+        }
+        if node.is_erasure_overdue {
+            checks.report(CheckId::ErasureOverdue, &Args::default());
+        }
+        if !failed.is_empty() {
+            checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
+        }
+        if index == IndexState::Filling {
+            checks.report(CheckId::IndexRebuilding, &Args::default());
+        }
+        match node.space {
+            Space::Plenty => {}
+            Space::Scarce => checks.report(CheckId::DiskScarce, &Args::default()),
+            Space::None => checks.report(CheckId::DiskFull, &Args::default()),
+        }
+        match &node.changed_settings {
+            None => checks.report(CheckId::SettingsRefused, &Args::default()),
+            Some(ChangedSettings {
+                to_reload,
+                to_restart,
+            }) => {
+                for (id, keys) in [
+                    (CheckId::RestartNeeded, to_restart),
+                    (CheckId::ReloadNeeded, to_reload),
+                ] {
+                    if !keys.is_empty() {
+                        checks.report(id, &args!["keys" => keys.join(", ")]);
+                    }
+                }
+            }
+        }
+    }
+
+    fn check_network(&self, checks: &mut Checks, node: &NetworkView, thresholds: &Thresholds) {
+        if node.connected_members < thresholds.peers_min
+            && node.lonely_seconds >= thresholds.no_peers_after_seconds
+        {
+            let tries = tries(node, checks.language());
+            checks.report(
+                CheckId::NoPeers,
+                &args![
+                    "connected" => node.connected_members,
+                    "tried" => tries.len(),
+                    "tries" => tries.join(", "),
+                    "proxy" => node.proxy.as_deref().unwrap_or("none"),
+                    "cause" => cause(node),
+                ],
+            );
+        }
+        let lag = node
+            .reconciled_at
+            .map_or(node.uptime_seconds, |at| self.now.since(at));
+        if lag > thresholds.lag_max_seconds {
+            let last = node
+                .reconciled_at
+                .map(|at| ago(checks.language(), moment_of(at), moment_of(self.now)));
+            checks.report(
+                CheckId::Lag,
+                &args!["ago" => last.unwrap_or_else(|| "never".to_owned())],
+            );
+        }
+    }
+
+    /// Warns if the last backup is too old. Skipped without a backup folder or a catalog.
+    fn check_backup(
+        &self,
+        checks: &mut Checks,
+        own: &KnownPublisher,
+        context: &StatusContext<'_>,
+        home: &Home,
+    ) {
+        let Some(folder) = context.backups.filter(|_| own.head.is_some()) else {
+            return;
+        };
+        let (last, now) = (
+            self.last_backup(own, Some(folder)).last_at,
+            moment_of(self.now),
+        );
+        // If there is no backup yet, measure from the creation of the home. The transport key's
+        // modification time gives that date.
+        let since = last.or_else(|| last_written(&home.transport_key()));
+        let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
+        if age > Some(context.thresholds.backup_max_age_seconds) {
+            let day = last.map_or_else(
+                || "never".to_owned(),
+                |last| day_of(checks.language(), last),
+            );
+            checks.report(
+                CheckId::BackupOld,
+                &args!["day" => day, "folder" => folder.display().to_string()],
+            );
+        }
+    }
+
+    fn check_version(&self, checks: &mut Checks, node: Option<&NetworkView>) {
+        let is_searched = |subject: &&Subject| {
+            self.membership.is_searched(&subject.0) && !self.membership.blocks(subject)
+        };
+        let entries = self.derived.left_out.iter().filter(is_searched).count();
+        let statements = node.map_or(0, |node| node.left_out);
+        if entries + statements > 0 {
+            let args = args!["entries" => entries, "statements" => statements];
+            checks.report(CheckId::UpgradeNeeded, &args);
+        }
+    }
+
+    /// Warns of adopted entries that were recalled or have unconfirmed files.
+    fn check_others(&self, checks: &mut Checks, own: &KnownPublisher) {
+        let own = own.identity.publisher();
+        let is_recalled = |subject: &&Subject| {
+            matches!(
+                recalled(&self.reader, &self.derived, own, subject),
+                Ok(Some(_))
+            )
+        };
+        let subjects = self.derived.ledger.by(own).map(|(subject, _)| subject);
+        let recalled: Vec<String> = subjects
+            .filter(is_recalled)
+            .map(|subject| self.name_of(&subject.0, &subject.1))
+            .collect();
+        if let Some(first) = recalled.first() {
+            let args = args!["first" => first, "names" => recalled.join(", ")];
+            checks.report(CheckId::Recalled, &args);
+        }
+        let subjects = self.unconfirmed_in_use().unwrap_or_default();
+        let names: Vec<String> = subjects
+            .iter()
+            .map(|(publisher, slug)| self.name_of(publisher, slug))
+            .collect();
+        if let Some(first) = names.first() {
+            let args = args!["first" => first, "names" => names.join(", ")];
+            checks.report(CheckId::FilesUnconfirmed, &args);
+        }
+    }
+}
+
+/// Formats the recent dial failures, without duplicates.
+fn tries(node: &NetworkView, language: Language) -> Vec<String> {
+    let mut tries = Vec::new();
+    for Unreached { address, reason } in &node.unreached {
+        let reason = language.say(&format!("unreached-{reason}"));
+        let told = address
+            .as_ref()
+            .map_or_else(|| reason.clone(), |address| format!("{address}: {reason}"));
+        if !tries.contains(&told) {
+            tries.push(told);
+        }
+    }
+    tries.truncate(TRIES_TOLD_MAX);
+    tries
+}
+
+/// Returns the local cause of the dial failures, or `unknown`.
+fn cause(node: &NetworkView) -> &'static str {
+    let has = |cause: &&str| node.unreached.iter().any(|peer| peer.reason == **cause);
+    OWN_CAUSES.into_iter().find(has).unwrap_or("unknown")
+}
+
+fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
+    if keys.epoch.is_none() {
+        checks.report(CheckId::KeyMissing, &Args::default());
+    }
+    if let count @ 1.. = keys.foreign_heads.count {
+        checks.report(CheckId::ForeignHead, &args!["count" => count]);
+    }
+    let Some(head) = &own.head else { return };
+    if keys.moved {
+        checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);
+    } else if own.is_silent(now) {
+        let day = day_of(checks.language(), moment_of(head.issued));
+        checks.report(CheckId::Silent, &args!["day" => day]);
+    }
+}
+
+fn check_disk(checks: &mut Checks, disk: Disk, min: Share) {
+    let wanted = match min {
+        Share::Percent(percent) => disk.all_bytes / 100 * u64::from(percent),
+        Share::Bytes(size) => size.bytes(),
+    };
+    if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
+        let told = |bytes| size(checks.language(), bytes);
+        checks.report(
+            CheckId::DiskLow,
+            &args!["free" => told(free), "wanted" => told(wanted)],
+        );
+    }
+}

@@ -1,0 +1,192 @@
+//! Builds the entry summary shown in lists.
+
+use jiff::ToSpan;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{AdoptionCounts, Answer, Document, FileCounts, Foreign, Freshness};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::{Digest, Timestamp};
+
+use super::QueryView;
+use super::finding::Found;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::{day_of, moment_of};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
+use kreisnetz_replica::index::last_day;
+
+/// Default language for titles.
+const LANGUAGE: &str = "en";
+/// Age after which lists flag an entry as unchanged.
+const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
+
+/// Returns the entry's title, or its slug if the title is missing or blank.
+pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
+    entry
+        .title()
+        .and_then(|title| title.best(language))
+        .map(|(_, title)| title)
+        .filter(|title| !kreisnetz_api::terminal::is_blank(title))
+        .unwrap_or(entry.slug().as_str())
+        .into()
+}
+
+/// Maps a language tag to the language used for generated text.
+fn wording(language: &str) -> Language {
+    if language.starts_with("de") {
+        Language::German
+    } else {
+        Language::English
+    }
+}
+
+impl QueryView {
+    /// Returns the display title. For an adoption, it is generated from the adopted entry.
+    pub(super) fn title(&self, found: &Found<'_>, language: &str) -> Foreign {
+        if found.entry.county().is_some() {
+            // Use the publisher's name, since the title of a `county` entry is self-declared and
+            // unverified.
+            return found.known.full_name().into();
+        }
+        self.about_adoption(found, "adoption-title", language)
+            .unwrap_or_else(|| title(&found.entry, language))
+    }
+
+    /// Renders the localised message `key` for an adoption. If the adopted entry is unavailable,
+    /// its reference replaces the title.
+    fn about_adoption(&self, found: &Found<'_>, key: &str, language: &str) -> Option<Foreign> {
+        let adoption = found.entry.adoption()?;
+        let (provider, slug) = self.derived.resolve(adoption.about());
+        let adopted = self.live_of(&(provider, slug.clone())).ok().flatten();
+        let name = adopted.map_or_else(
+            || self.name_of(&provider, &slug).into(),
+            |adopted| title(&adopted.entry, language),
+        );
+        let provider = self
+            .derived
+            .publisher(&provider)
+            .map_or_else(|| provider.to_string(), |known| known.name().to_string());
+        let names = args![
+            "title" => &name,
+            "provider" => provider,
+            "adopter" => found.known.name().to_string(),
+        ];
+        Some(wording(language).text(key, &names).into())
+    }
+
+    pub(super) fn item(&self, found: &Found<'_>, language: Option<&str>) -> kreisnetz_api::Entry {
+        let entry = &found.entry;
+        let language = language.unwrap_or(LANGUAGE);
+        // Titles such as "kuubu" often exist in only one language, so pick the display language
+        // from the summary.
+        let shown = entry
+            .summary()
+            .or(entry.title())
+            .and_then(|text| text.best(language));
+        let generated = entry
+            .adoption()
+            .map_or(LANGUAGE, |_| wording(language).tag());
+        let lang = shown.map_or(generated, |(lang, _)| lang);
+        let summary = entry
+            .summary()
+            .and_then(|summary| summary.best(lang))
+            .map(|(_, summary)| summary);
+        let updated = found.known.updated(found.leaf.rev(), Some(entry));
+        kreisnetz_api::Entry {
+            reference: found.reference(),
+            kind: entry.kind_name().to_owned(),
+            title: self.title(found, lang),
+            summary: summary
+                .map(Foreign::from)
+                .or_else(|| self.about_adoption(found, "adoption-summary", lang)),
+            lang: lang.to_owned(),
+            version: entry.content_version().map(Foreign::from),
+            seq: found.leaf.rev(),
+            digest: entry.digest().to_string(),
+            publisher: self.membership.publisher(found.known),
+            state: entry.state().map(str::to_owned),
+            freshness: self.freshness(found, updated),
+            silent_since: found.known.silent_since(self.now).map(moment_of),
+            recalled: found.is_recalled(),
+            mirror: self.mirror(entry),
+            updated: moment_of(updated),
+            licence: entry
+                .asset()
+                .and_then(|asset| asset.licence())
+                .map(Foreign::from),
+            topics: entry.topics().map(str::to_owned).collect(),
+            adopters: self.adoption_counts(&found.subject()),
+            evaluations: self.evaluation_count(&found.subject()),
+            files: entry.asset().map(|asset| {
+                asset
+                    .manifest()
+                    .map_or_else(FileCounts::default, |manifest| FileCounts {
+                        count: manifest.files(),
+                        bytes: manifest.bytes(),
+                        held_bytes: 0,
+                    })
+            }),
+        }
+    }
+
+    fn freshness(&self, found: &Found<'_>, updated: Timestamp) -> Freshness {
+        if found.is_recalled() {
+            return Freshness::Withdrawn;
+        }
+        if last_day(&found.entry).is_some_and(|last| last < self.today()) {
+            Freshness::Expired
+        } else if found.known.is_silent(self.now) {
+            Freshness::Silent
+        } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
+            && (found.known.last_confirmed())
+                .is_none_or(|day| day.saturating_add(1.year()) < self.today())
+        {
+            Freshness::Unchanged
+        } else {
+            Freshness::Current
+        }
+    }
+
+    /// Warns that this node may have been offline, if the response reports a publisher as silent.
+    pub(super) fn qualify_silence<T: Document>(
+        &self,
+        answer: Answer<T>,
+        is_shown: bool,
+    ) -> Answer<T> {
+        let since = is_shown.then(|| self.derived.out_of_touch_since(&self.membership, self.now));
+        match since.flatten() {
+            Some(since) => answer.warn("out_of_touch", Some(day_of(since).to_string())),
+            None => answer,
+        }
+    }
+
+    pub(super) fn adoption_counts(&self, subject: &Subject) -> AdoptionCounts {
+        let mut counts = AdoptionCounts::default();
+        for (_, _, class) in self
+            .derived
+            .counted(subject, &self.membership, self.today())
+        {
+            *match class {
+                AdoptionClass::Confirmed => &mut counts.confirmed,
+                AdoptionClass::Unconfirmed => &mut counts.unconfirmed,
+                AdoptionClass::OnTheWay => &mut counts.on_the_way,
+                AdoptionClass::Ended => &mut counts.ended,
+            } += 1;
+        }
+        counts
+    }
+
+    /// Returns the version stated in the adoption, falling back to that of the adopted entry if it
+    /// is still stored.
+    pub(super) fn version_in_use(&self, adoption: &Adoption) -> Result<Option<Foreign>, Failure> {
+        match &adoption.version {
+            Some(version) => Ok(Some(version.as_str().into())),
+            None => self.version_of(&adoption.about_digest),
+        }
+    }
+
+    pub(super) fn version_of(&self, digest: &Digest) -> Result<Option<Foreign>, Failure> {
+        let bytes = self.reader.entry(digest).map_err(read_failure)?;
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        Ok(entry.and_then(|entry| entry.content_version().map(Foreign::from)))
+    }
+}

@@ -1,0 +1,187 @@
+//! Read-only queries over the stored catalogs.
+//!
+//! Each request type implements [`Question`] next to its handler. Handlers read from a
+//! [`QueryView`], a snapshot of the store, the index and the derived state. A running node creates
+//! one view per query. For a stopped node, the CLI opens one with [`open_stopped`]. Queries never
+//! write, sign or contact a peer.
+
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
+mod admission;
+mod adopters;
+mod adoptions;
+mod alternative;
+mod asset;
+mod bytes;
+pub mod catalogue;
+pub mod charter;
+mod compare;
+mod contact;
+mod copies;
+mod difference;
+mod events;
+mod experience;
+mod export;
+mod filters;
+mod finding;
+mod health;
+mod hit_reason;
+mod home_view;
+mod inbox;
+mod index;
+mod item;
+mod json;
+mod judging;
+mod matching;
+mod measures;
+mod mirrors;
+mod notices;
+mod overview;
+pub mod page;
+mod paper;
+mod peers;
+mod proof;
+pub mod proof_report;
+mod publiccode;
+mod publisher;
+mod question;
+mod reading;
+mod running_node;
+mod same;
+mod search;
+mod show;
+mod similar;
+mod software;
+mod software_item;
+mod status;
+mod stopped;
+mod stopped_node;
+mod superseded;
+mod supporting;
+#[cfg(test)]
+mod tests;
+mod usage;
+mod web;
+mod witnesses;
+
+pub use admission::vouch_notes;
+pub use bytes::SignedBytes;
+pub use catalogue::Rdf;
+pub use difference::between;
+pub use finding::naming_failure;
+pub use home_view::{HomeView, Thresholds};
+pub use inbox::READ_MEMORY;
+pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
+pub use question::{Answered, Context, Question, Visitor, each};
+pub use reading::Reading;
+pub use running_node::{ChangedSettings, NetworkView, RunningNode};
+pub use software_item::{
+    ADDRESS_MAX, CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, id, publisher_id,
+};
+pub use status::{StatusContext, foreign_heads};
+pub use stopped::open_stopped;
+pub use stopped_node::StoppedNode;
+pub use superseded::mark_superseded;
+
+use std::path::Path;
+use std::sync::Arc;
+
+use jiff::civil::Date;
+use kreisnetz_api::{Answer, Document, Moment, Publisher, Source};
+use kreisnetz_identity::Timestamp;
+use kreisnetz_store::Reader;
+
+use kreisnetz_home::system::clock::{day_of, moment_of};
+use kreisnetz_replica::derived::{Derived, MembershipView, Subject, evidence};
+use kreisnetz_replica::index::IndexView;
+use kreisnetz_replica::storage::StoreView;
+
+/// A snapshot of the state that queries read.
+#[derive(Clone, Debug)]
+pub struct QueryView {
+    reader: Reader,
+    index: IndexView,
+    /// Directory containing the asset files.
+    blobs: Arc<Path>,
+    derived: Arc<Derived>,
+    membership: Arc<MembershipView>,
+    settings: QuerySettings,
+    now: Timestamp,
+    as_of: Moment,
+    source: Source,
+}
+
+/// Settings that affect query results.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct QuerySettings {
+    /// Default number of items per response, 1 to 1000.
+    pub limit: u64,
+}
+
+impl Default for QuerySettings {
+    fn default() -> Self {
+        Self { limit: 20 }
+    }
+}
+
+impl From<&kreisnetz_home::config::Search> for QuerySettings {
+    fn from(settings: &kreisnetz_home::config::Search) -> Self {
+        Self {
+            limit: settings.limit.into(),
+        }
+    }
+}
+
+impl QueryView {
+    /// Takes a snapshot of a running node.
+    #[must_use]
+    pub fn of_node(store_view: &StoreView, settings: QuerySettings, now: Timestamp) -> Self {
+        Self {
+            reader: store_view.reader.clone(),
+            index: store_view.index(),
+            blobs: Arc::clone(&store_view.blobs),
+            derived: store_view.derived(),
+            membership: store_view.membership(),
+            settings,
+            now,
+            as_of: moment_of(now),
+            source: Source::Node,
+        }
+    }
+
+    /// Returns all known publishers, members first, then sorted by slug.
+    #[must_use]
+    pub fn publishers(&self) -> Vec<Publisher> {
+        let mut publishers: Vec<_> = self
+            .derived
+            .publishers
+            .values()
+            .map(|known| self.membership.publisher(known))
+            .collect();
+        publishers
+            .sort_by(|a, b| (a.admission, &a.slug, &a.id).cmp(&(b.admission, &b.slug, &b.id)));
+        publishers
+    }
+
+    /// Returns the time at which the data was current.
+    #[must_use]
+    pub const fn as_of(&self) -> Moment {
+        self.as_of
+    }
+
+    /// Returns the date of the query, in UTC.
+    fn today(&self) -> Date {
+        day_of(self.now)
+    }
+
+    fn answer<T: Document>(&self, data: T) -> Answer<T> {
+        Answer::new(data, self.as_of, self.source)
+    }
+}
+
+/// Returns the evidence for an entry, beyond its publisher's own claims.
+fn evidence_of(catalogs: &QueryView, subject: &Subject) -> Vec<&'static str> {
+    let confirmed = catalogs.adoption_counts(subject).confirmed;
+    evidence(&catalogs.derived, &catalogs.membership, subject, confirmed)
+}

@@ -1,0 +1,272 @@
+//! Notices about adopted entries that lose support or change publisher, and reminders about our own
+//! stale entries. They are computed at query time, so a notice can appear without any catalog
+//! changing.
+
+use jiff::ToSpan;
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Foreign, InboxItem, InboxKind, Moment};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+
+use super::QueryView;
+use super::finding::Found;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::{day_of, midnight, moment_of};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subject};
+
+/// Adopters are warned this many days before maintenance ends.
+const WARNING_DAYS: i32 = 180;
+/// Maximum number of entries listed in a health check.
+const NAMED_MAX: usize = 10;
+
+/// The last day of maintenance, if an asset states one.
+pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
+    entry.asset()?.maintenance()?.1
+}
+
+impl QueryView {
+    /// Returns the notices for one of our adoptions.
+    pub(super) fn notices(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        if adoption.stage == "ended" || subject.0 == self.membership.own {
+            return Ok(Vec::new());
+        }
+        if self.membership.blocks(subject) {
+            return Ok(vec![self.blocked(subject, adoption)?]);
+        }
+        let Some(held) = self.live_of(subject)?.filter(|held| !held.is_recalled()) else {
+            return Ok(self.unavailable(subject, adoption)?.into_iter().collect());
+        };
+        let name = held.reference();
+        let changed = moment_of(held.known.updated(held.leaf.rev(), Some(&held.entry)));
+        let notice = |what, at, reason: Option<String>| {
+            // Include the publisher id so that each identity change produces a new message.
+            let key = format!("{} {}", subject.0, reason.as_deref().unwrap_or_default());
+            InboxItem {
+                about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
+                title: Some(self.title(&held, lang)),
+                reason,
+                ..self.message(what, &name, Some(held.known), at, &key)
+            }
+        };
+        let mut items = Vec::new();
+        let losses = self.losses_of_support(&held, changed);
+        if !losses.is_empty() {
+            let other_users = self.other_users(subject)?;
+            items.extend(losses.into_iter().map(|(what, at, day)| InboxItem {
+                other_users: other_users.clone(),
+                next: format!("kreisnetz adopters {name}"),
+                ..notice(what, at, day.map(|day| day.to_string()))
+            }));
+        }
+        if adoption.named != *subject {
+            let ags = self.derived.publisher(&adoption.named.0);
+            let ags = ags.map_or(adoption.named_ags, |known| known.identity.ags());
+            let item = if ags == held.known.identity.ags() {
+                notice(InboxKind::NewIdentity, changed, None)
+            } else {
+                let former = self.name_of(&adoption.named.0, &adoption.named.1);
+                notice(InboxKind::Continued, changed, Some(former))
+            };
+            // Without `--update`, `adopt` moves the adoption only if the version is unchanged.
+            let next = format!("kreisnetz adopt {name}");
+            items.push(InboxItem { next, ..item });
+        }
+        Ok(items)
+    }
+
+    fn blocked(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {
+        let (publisher, slug) = subject;
+        let charter = &self.membership.charter;
+        let by_charter =
+            charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
+        let source = if by_charter { "charter" } else { "policy" };
+        let (name, known) = (
+            self.name_of(publisher, slug),
+            self.derived.publisher(publisher),
+        );
+        Ok(InboxItem {
+            about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
+            reason: Some(source.to_owned()),
+            other_users: self.other_users(subject)?,
+            next: "kreisnetz help blocked".to_owned(),
+            ..self.message(
+                InboxKind::Blocked,
+                &name,
+                known,
+                midnight(self.today()),
+                source,
+            )
+        })
+    }
+
+    /// Returns a notice if the entry disappeared because its publisher lost membership or was
+    /// replaced.
+    fn unavailable(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(known) = self.derived.publisher(&subject.0) else {
+            return Ok(None);
+        };
+        let leaf = self
+            .reader
+            .leaf(&subject.0, &subject.1)
+            .map_err(read_failure)?;
+        let is_gone = if self.membership.is_searched(&subject.0) {
+            adoption.named != *subject && known.head.is_some() && leaf.is_none()
+        } else {
+            // Withdrawals get a separate message.
+            leaf.is_none_or(|leaf| leaf.entry().is_some())
+        };
+        if !is_gone {
+            return Ok(None);
+        }
+        let name = self.name_of(&subject.0, &subject.1);
+        // Membership changes are undated, so use the time the old publisher last signed.
+        let signed = self
+            .derived
+            .publisher(&adoption.named.0)
+            .and_then(KnownPublisher::last_signed);
+        let at = signed.map(moment_of).or(adoption.modified.map(midnight));
+        let (at, key) = (at.unwrap_or(self.as_of), adoption.about_digest.to_string());
+        let about = self.name_of(&adoption.adopter, &adoption.slug);
+        Ok(Some(InboxItem {
+            next: format!("kreisnetz show {about}"),
+            about: Some(about),
+            other_users: self.other_users(subject)?,
+            ..self.message(InboxKind::Unavailable, &name, Some(known), at, &key)
+        }))
+    }
+
+    /// Lists the reasons why an entry is losing support, as `(kind, notice time, relevant date)`.
+    fn losses_of_support(
+        &self,
+        held: &Found<'_>,
+        changed: Moment,
+    ) -> Vec<(InboxKind, Moment, Option<Date>)> {
+        if held.entry.is_discontinued() {
+            return vec![(InboxKind::Discontinued, changed, None)];
+        }
+        let today = self.today();
+        let maintenance = maintained_until(&held.entry).and_then(|until| {
+            let (what, from) = if until < today {
+                (InboxKind::MaintenanceEnded, until.saturating_add(1.day()))
+            } else {
+                let from = until.saturating_sub(WARNING_DAYS.days());
+                (InboxKind::MaintenanceEnding, from)
+            };
+            (from <= today).then(|| (what, midnight(from).max(changed), Some(until)))
+        });
+        let is_in_touch = || {
+            let since = self.derived.out_of_touch_since(&self.membership, self.now);
+            since.is_none()
+        };
+        let silence = held.known.silent_since(self.now).filter(|_| is_in_touch());
+        let silence = silence.map(|since| {
+            let at = moment_of(since.plus(kreisnetz_replica::derived::SILENT_AFTER_SECONDS));
+            (InboxKind::PublisherSilent, at, Some(day_of(since)))
+        });
+        maintenance.into_iter().chain(silence).collect()
+    }
+
+    /// Returns the email addresses of the other adopters, confirmed ones first.
+    fn other_users(&self, subject: &Subject) -> Result<Vec<Foreign>, Failure> {
+        let mut counted = self
+            .derived
+            .counted(subject, &self.membership, self.today());
+        counted.retain(|(_, adoption, class)| {
+            *class != AdoptionClass::Ended
+                && adoption.adopter != self.membership.own
+                && self.derived.successors(adoption.adopter).next().is_none()
+        });
+        counted.sort_by_key(|(_, _, class)| *class);
+        let mut mailboxes = Vec::new();
+        for (_, adoption, _) in counted {
+            if let Some(found) = self.live_of(&(adoption.adopter, adoption.slug.clone()))?
+                && let Some(contact) = self.contact(&found, "de")?
+                && !mailboxes.contains(&contact.email)
+            {
+                mailboxes.push(contact.email);
+            }
+        }
+        Ok(mailboxes)
+    }
+
+    /// Returns the unread notices for all our adoptions, each paired with the adopted entry.
+    pub(super) fn unread_notices(&self, lang: &str) -> Result<Vec<(Subject, InboxItem)>, Failure> {
+        let (read, mut unread) = (self.read_already()?, Vec::new());
+        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+            let mut items = self.notices(subject, adoption, lang)?;
+            items.retain(|item| !read.contains(&item.id));
+            unread.extend(items.into_iter().map(|item| (subject.clone(), item)));
+        }
+        Ok(unread)
+    }
+
+    /// Returns the slugs of our entries that have not been changed or confirmed for a year.
+    fn old_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
+        let (id, limit) = (self.membership.own, self.today().saturating_sub(1.year()));
+        let mut slugs = Vec::new();
+        if own.last_confirmed() >= Some(limit) {
+            return Ok(slugs);
+        }
+        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
+            // Reports describe the past, and adoptions and mirrors have their own renewal process.
+            let is_exempt = matches!(
+                leaf.kind().parse(),
+                Ok(Kind::Node
+                    | Kind::Vouch
+                    | Kind::Adoption
+                    | Kind::Evaluation
+                    | Kind::Pilot
+                    | Kind::Feedback)
+            );
+            if !is_exempt
+                && let Some(held) = self.live_of(&(id, leaf.slug().clone()))?
+                && held.entry.mirror().is_none()
+                && !held.entry.is_discontinued()
+                && day_of(own.updated(leaf.rev(), Some(&held.entry))) < limit
+            {
+                slugs.push(leaf.slug().to_string());
+            }
+        }
+        Ok(slugs)
+    }
+
+    /// Runs the checks `support_ending` and `entries_old`.
+    pub(super) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
+        let language = checks.language();
+        let notices = self.unread_notices("en").unwrap_or_default();
+        let losses = notices
+            .iter()
+            .filter(|(_, item)| item.what.is_loss_of_support());
+        let losses = losses.map(|(_, item)| {
+            let what = language.say(&format!("inbox-what-{}", item.what.name()));
+            format!("{} ({what})", item.reference)
+        });
+        for (id, mut names) in [
+            (CheckId::SupportEnding, losses.collect()),
+            (
+                CheckId::EntriesOld,
+                self.old_entries(own).unwrap_or_default(),
+            ),
+        ] {
+            if names.len() > NAMED_MAX {
+                names.truncate(NAMED_MAX);
+                names.push("…".to_owned());
+            }
+            if !names.is_empty() {
+                checks.report(id, &args!["names" => names.join(", ")]);
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! The `overview` query: members, data freshness and news.
+
+use kreisnetz_api::{OverviewData, OverviewRequest};
+
+use super::{Answered, Context, Question, RunningNode};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+
+/// How long a message that needs no action stays in the news.
+const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
+
+/// After this much uptime, a missing catalog is taken to mean that its member is offline, not that
+/// the initial sync is still running.
+const STARTING_SECONDS: u64 = 10 * 60;
+
+impl Question for OverviewRequest {
+    const PATH: &'static str = "/v1/overview";
+    type Data = OverviewData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<OverviewData> {
+        let view = context.catalogs;
+        let (own, node) = (
+            view.own()?,
+            context.node.map(RunningNode::status).transpose()?,
+        );
+        let mut members: Vec<_> = view
+            .searched()
+            .map(|(_, known)| view.membership.publisher(known))
+            .collect();
+        members.sort_by(|a, b| a.slug.cmp(&b.slug));
+        let catalogs = view
+            .searched()
+            .filter(|(_, known)| known.head.is_some())
+            .count() as u64;
+        let expected_catalogs = members
+            .len()
+            .max(view.membership.admission.members().count())
+            as u64;
+        let compared_at = node
+            .as_ref()
+            .and_then(|node| node.reconciled_at)
+            .or_else(|| {
+                let others = view
+                    .searched()
+                    .filter(|(id, _)| **id != view.membership.own);
+                let dates = others.filter_map(|(_, known)| Some(known.head.as_ref()?.issued));
+                dates.filter(|issued| *issued <= view.now).max()
+            });
+        let is_young = compared_at.is_none()
+            || node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+        let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
+        news.retain(|item| {
+            item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
+        });
+        Ok(view.answer(OverviewData {
+            own: view.membership.publisher(own),
+            members,
+            catalogs,
+            expected_catalogs,
+            is_starting: is_young && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
+            entries: view.reader.entry_count().map_err(read_failure)?,
+            compared_at: compared_at.map(moment_of),
+            news,
+        }))
+    }
+}

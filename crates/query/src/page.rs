@@ -1,0 +1,312 @@
+//! Cursor-based pagination, compatible with the Developers Italia API.
+
+use std::borrow::Cow;
+
+use form_urlencoded::byte_serialize;
+use kreisnetz_api::Moment;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use serde::Serialize;
+
+use super::software_item::ADDRESS_MAX;
+
+/// Maximum page size.
+pub const PAGE_ITEMS_MAX: usize = 100;
+/// Default page size.
+const PAGE_ITEMS: usize = 25;
+/// Accepted query parameters, for error messages.
+const PARAMETERS: &str = "all, from, page[after], page[before], page[size], to, url";
+
+/// Cursor, page size and filters of a list request.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct PageRequest {
+    /// Maximum number of items on the page.
+    pub size: usize,
+    /// Start after the item with this id.
+    pub after: Option<String>,
+    /// End before the item with this id.
+    pub before: Option<String>,
+    /// Whether to include inactive items.
+    pub all: bool,
+    /// Only return items with this URL.
+    pub url: Option<String>,
+    /// Only return items created after this time.
+    pub from: Option<Moment>,
+    /// Only return items created before this time.
+    pub to: Option<Moment>,
+}
+
+/// A page of items with links to the previous and next page.
+#[derive(Debug, Serialize)]
+pub struct Page<T> {
+    data: Vec<T>,
+    links: Links,
+}
+
+#[derive(Debug, Serialize)]
+struct Links {
+    prev: Option<String>,
+    next: Option<String>,
+}
+
+impl PageRequest {
+    /// Parses a query string.
+    ///
+    /// # Errors
+    ///
+    /// `unknown_field` for an unknown parameter, `usage` for an invalid value.
+    pub fn of(query: Option<&str>) -> Result<Self, Failure> {
+        let mut request = Self {
+            size: PAGE_ITEMS,
+            after: None,
+            before: None,
+            all: false,
+            url: None,
+            from: None,
+            to: None,
+        };
+        for (name, value) in parameters(query) {
+            match &*name {
+                "page[size]" => request.size = size(&value)?,
+                "page[after]" => {
+                    request.after = Some(value.into_owned()).filter(|after| !after.is_empty())
+                }
+                "page[before]" => {
+                    request.before = Some(value.into_owned()).filter(|before| !before.is_empty())
+                }
+                "all" => {
+                    request.all = value
+                        .parse()
+                        .map_err(|_| wrong(&name, &value, "true, false"))?
+                }
+                "url" if (1..=ADDRESS_MAX).contains(&value.len()) => {
+                    request.url = Some(value.into_owned())
+                }
+                "url" => return Err(wrong(&name, &value, "https://…")),
+                "from" => request.from = Some(moment(&name, &value)?),
+                "to" => request.to = Some(moment(&name, &value)?),
+                other => return Err(unknown(other, PARAMETERS)),
+            }
+        }
+        Ok(request)
+    }
+
+    /// Whether `created` is within the requested time range.
+    #[must_use]
+    pub fn covers(&self, created: Moment) -> bool {
+        self.from.is_none_or(|from| created.unix() > from.unix())
+            && self.to.is_none_or(|to| created.unix() < to.unix())
+    }
+
+    /// Extracts this page from `all`, which must be sorted by id. Skips items for which `shown`
+    /// returns `None`.
+    ///
+    /// A cursor remains valid even if its item has since been removed.
+    pub fn of_list<'a, T, U>(
+        &self,
+        all: &'a [T],
+        id: impl Fn(&T) -> &str,
+        shown: impl Fn(&T) -> Option<U>,
+    ) -> Page<U> {
+        let behind = |last: &str| all.partition_point(|item| id(item) <= last);
+        let until = |first: &str| all.partition_point(|item| id(item) < first);
+        let begin = self.after.as_deref().map_or(0, behind);
+        let between = &all[begin..self.before.as_deref().map_or(all.len(), until).max(begin)];
+        let item = |item: &'a T| Some((id(item), shown(item)?));
+        let mut page: Vec<(&str, U)> = if self.before.is_some() && self.after.is_none() {
+            between
+                .iter()
+                .rev()
+                .filter_map(item)
+                .take(self.size)
+                .collect()
+        } else {
+            between.iter().filter_map(item).take(self.size).collect()
+        };
+        page.sort_by_key(|(id, _)| *id);
+        let is_shown = |item: &T| shown(item).is_some();
+        let prev = page
+            .first()
+            .filter(|(first, _)| all[..until(first)].iter().rev().any(is_shown));
+        let next = page
+            .last()
+            .filter(|(last, _)| all[behind(last)..].iter().any(is_shown));
+        let links = Links {
+            prev: prev.map(|(id, _)| self.link("before", id)),
+            next: next.map(|(id, _)| self.link("after", id)),
+        };
+        Page {
+            data: page.into_iter().map(|(_, item)| item).collect(),
+            links,
+        }
+    }
+
+    /// Builds the query string for an adjacent page, preserving the filters.
+    fn link(&self, place: &str, id: &str) -> String {
+        let mut link = format!("?page[size]={}&page[{place}]={id}", self.size);
+        if self.all {
+            link.push_str("&all=true");
+        }
+        let moment = |moment: Option<Moment>| moment.map(|moment| moment.to_string());
+        for (name, value) in [
+            ("url", self.url.clone()),
+            ("from", moment(self.from)),
+            ("to", moment(self.to)),
+        ] {
+            if let Some(value) = value {
+                link.push_str(&format!("&{name}="));
+                link.extend(byte_serialize(value.as_bytes()));
+            }
+        }
+        link
+    }
+}
+
+/// Decodes the parameters of a query string.
+pub fn parameters(query: Option<&str>) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, str>)> {
+    form_urlencoded::parse(query.unwrap_or_default().as_bytes())
+}
+
+/// Rejects any query parameter. For endpoints that take none.
+pub fn none(query: Option<&str>) -> Result<(), Failure> {
+    parameters(query)
+        .next()
+        .map_or(Ok(()), |(name, _)| Err(unknown(&name, "–")))
+}
+
+/// Builds the error for an unknown parameter. Ignoring it would silently answer a different query.
+pub fn unknown(name: &str, known: &str) -> Failure {
+    Failure::new(ErrorCode::UnknownField)
+        .with("field", name)
+        .with("known", known)
+}
+
+/// Builds the error for an invalid parameter value.
+pub fn wrong(name: &str, value: &str, allowed: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("values")
+        .with("flag", name)
+        .with("value", value)
+        .with("allowed", allowed)
+}
+
+fn size(value: &str) -> Result<usize, Failure> {
+    let size = value
+        .parse()
+        .ok()
+        .filter(|size| (1..=PAGE_ITEMS_MAX).contains(size));
+    size.ok_or_else(|| wrong("page[size]", value, &format!("1..{PAGE_ITEMS_MAX}")))
+}
+
+fn moment(name: &str, value: &str) -> Result<Moment, Failure> {
+    value
+        .parse()
+        .map_err(|_| wrong(name, value, "2026-03-01T10:00:00Z"))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    /// Paginates the letters `a` to `e`, with `d` hidden.
+    fn letters(query: &str) -> (String, Option<String>, Option<String>) {
+        let shown = |letter: &&'static str| (*letter != "d").then_some(*letter);
+        let page = PageRequest::of(Some(query)).unwrap().of_list(
+            &["a", "b", "c", "d", "e"],
+            |letter| letter,
+            shown,
+        );
+        (page.data.concat(), page.links.prev, page.links.next)
+    }
+
+    fn linked(
+        data: &str,
+        prev: Option<&str>,
+        next: Option<&str>,
+    ) -> (String, Option<String>, Option<String>) {
+        (
+            data.to_owned(),
+            prev.map(str::to_owned),
+            next.map(str::to_owned),
+        )
+    }
+
+    #[test]
+    fn pages_forward_and_backward() {
+        assert_eq!(
+            letters("page[size]=2"),
+            linked("ab", None, Some("?page[size]=2&page[after]=b"))
+        );
+        let last = linked("ce", Some("?page[size]=2&page[before]=c"), None);
+        assert_eq!(letters("page%5Bsize%5D=2&page%5Bafter%5D=b"), last);
+        assert_eq!(
+            letters("page[size]=2&page[before]=c"),
+            letters("page[size]=2")
+        );
+        assert_eq!(
+            letters("page[size]=1&page[before]=c").0,
+            "b",
+            "the nearest ones"
+        );
+        assert_eq!(letters("page[after]=a&page[before]=e").0, "bc");
+        assert_eq!(
+            letters("page[after]=&page[before]="),
+            letters(""),
+            "no place is named"
+        );
+        assert_eq!(letters("page[after]=nobody"), linked("", None, None));
+        assert_eq!(
+            letters("page[after]=c&page[before]=b"),
+            linked("", None, None)
+        );
+    }
+
+    #[test]
+    fn cursor_survives_removed_item() {
+        assert_eq!(letters("page[size]=1&page[after]=bb").0, "c");
+    }
+
+    #[test]
+    fn links_preserve_filters() {
+        let query = "page[size]=1&all=true&url=https%3A%2F%2Fgit.example%2F%3Fa%26b&from=2026-01-01T00:00:00Z";
+        let next = letters(query).2.unwrap();
+        let followed = PageRequest::of(next.strip_prefix('?')).unwrap();
+        assert_eq!(
+            followed,
+            PageRequest {
+                after: Some("a".to_owned()),
+                ..PageRequest::of(Some(query)).unwrap()
+            }
+        );
+    }
+
+    #[test]
+    fn rejects_unknown_and_invalid_parameters() {
+        assert_eq!(
+            PageRequest::of(Some("seite=2")).unwrap_err().slug(),
+            ErrorCode::UnknownField
+        );
+        for wrong in [
+            "page[size]=0",
+            "page[size]=101",
+            "page[size]=-1",
+            "page[size]=",
+            "all=ja",
+            "url=",
+            "from=2026",
+            "to=01.03.2026",
+        ] {
+            assert_eq!(
+                PageRequest::of(Some(wrong)).unwrap_err().slug(),
+                ErrorCode::Usage,
+                "{wrong}"
+            );
+        }
+        assert_eq!(
+            none(Some("lang=de")).unwrap_err().slug(),
+            ErrorCode::UnknownField
+        );
+        assert!(none(None).is_ok() && none(Some("")).is_ok());
+        assert_eq!(PageRequest::of(None).unwrap().size, PAGE_ITEMS);
+    }
+}

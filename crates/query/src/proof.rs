@@ -1,0 +1,72 @@
+//! Builds proof files, which show that a slug is live, withdrawn or absent in a catalog.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::PublisherId;
+
+use super::QueryView;
+use kreisnetz_home::store::read_failure;
+
+impl QueryView {
+    /// Resolves a reference to its publisher, so that the caller can collect witness statements.
+    ///
+    /// # Errors
+    ///
+    /// `usage`, `not_found`, `ambiguous`, `not_admitted`.
+    pub fn subject_of(&self, text: &str) -> Result<PublisherId, Failure> {
+        Ok(self.subject(text)?.0)
+    }
+
+    /// Builds the proof file for a reference. Also works for absent and withdrawn entries, unless
+    /// the reference pins a version.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if the catalog or the pinned version is not stored locally, `usage`,
+    /// `ambiguous`, `not_admitted`, `store_damaged`.
+    pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
+        let (publisher, slug) = self.subject(text)?;
+        let (known, reference) = self.catalog_of(text)?;
+        self.membership
+            .require_unblocked(&(publisher, slug.clone()), &self.name_of(&publisher, &slug))?;
+        if reference.pin().is_some() {
+            self.find(text)?;
+        }
+        let missing = || Failure::new(ErrorCode::NotFound).with("county", known.slug());
+        // Read head and leaves from one snapshot, in case of a concurrent publication.
+        let serving = self
+            .reader
+            .delta(&publisher, Since::Nothing)
+            .map_err(read_failure)?
+            .ok_or_else(missing)?;
+        let entry = self.bytes_of(serving.leaves(), &slug)?;
+        let witnesses = self
+            .witnesses(serving.head())?
+            .into_iter()
+            .map(|(witness, identity)| (witness, identity.clone()));
+        let proof = Proof::of(Evidence {
+            head: serving.head(),
+            identity: &known.identity,
+            leaves: serving.leaves(),
+            slug: &slug,
+            entry: entry.as_deref(),
+            witnesses: witnesses.collect(),
+        });
+        proof
+            .map(Proof::into_bytes)
+            .map_err(|error| Failure::internal(format!("the proof: {error}")))
+    }
+
+    fn bytes_of(&self, leaves: &[Leaf], slug: &Slug) -> Result<Option<Vec<u8>>, Failure> {
+        let leaf = leaves.iter().find(|leaf| leaf.slug() == slug);
+        let Some((digest, _)) = leaf.and_then(|leaf| leaf.entry()) else {
+            return Ok(None);
+        };
+        // If the entry is replaced between the two reads, it briefly appears to be missing.
+        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        bytes
+            .map(Some)
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", slug))
+    }
+}

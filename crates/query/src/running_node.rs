@@ -1,0 +1,76 @@
+//! Data that only a running node has: its connections, its peers and its downloads.
+
+use std::fmt;
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::Part;
+use kreisnetz_api::{File, PeerItem, TrafficStatus, Unreached};
+use kreisnetz_catalog::Position;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_protocol::ClockDifference;
+
+use kreisnetz_home::Space;
+use kreisnetz_replica::files::NamedAsset;
+
+/// Data that only a running node has.
+///
+/// All methods block until the network layer responds, and fail during shutdown.
+#[allow(clippy::missing_errors_doc)]
+pub trait RunningNode: fmt::Debug + Sync {
+    /// Returns the state of the node and its connections.
+    fn status(&self) -> Result<NetworkView, Failure>;
+    /// Returns the known peers.
+    fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
+    /// Returns the publisher's heads received since startup, with their arrival times.
+    fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
+    /// Returns an asset's files and how much of each is stored locally.
+    fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
+}
+
+/// The state of a running node and its connections.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct NetworkView {
+    pub uptime_seconds: u64,
+    /// Number of connected nodes.
+    pub connected: u64,
+    /// Number of connected nodes that belong to other members.
+    pub connected_members: u64,
+    /// Number of nodes in the address book.
+    pub known: u64,
+    /// How long `connected_members` has been below the configured minimum, or 0 if it is not.
+    pub lonely_seconds: u64,
+    /// Recent dial failures, newest first.
+    pub unreached: Vec<Unreached>,
+    /// Host and port of the outbound proxy, if any.
+    pub proxy: Option<String>,
+    /// Number of catalogs and charters skipped because they need a newer program version.
+    pub left_out: usize,
+    /// Number of connected member nodes that have our latest head, if they were asked.
+    pub held_by: Option<u64>,
+    /// Last time the frontier was compared with a peer.
+    pub reconciled_at: Option<Timestamp>,
+    /// Offset of the local clock from other members' clocks.
+    pub clock: Option<ClockDifference>,
+    /// Network traffic counters.
+    pub traffic: TrafficStatus,
+    /// Components that are currently failing, excluding the index.
+    pub failed: Vec<Part>,
+    /// Missing files that are required for the next start.
+    pub lost_files: Vec<String>,
+    /// Whether the store file still contains data that should have been erased.
+    pub is_erasure_overdue: bool,
+    /// Free disk space level.
+    pub space: Space,
+    /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
+    pub changed_settings: Option<ChangedSettings>,
+}
+
+/// Settings whose value on disk differs from the one in use.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct ChangedSettings {
+    /// Settings that take effect on reload.
+    pub to_reload: Vec<&'static str>,
+    /// Settings that require a restart.
+    pub to_restart: Vec<&'static str>,
+}

@@ -1,0 +1,214 @@
+//! The `search` query: full-text search over our own and all members' catalogs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Instant;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{Answer, FacetValue, Foreign, SearchData, SearchHit, SearchRequest};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
+use kreisnetz_search::{Answer as Found, Hit, PublisherKey, Query, as_written};
+
+use super::filters::{SIMILAR, not_among, sort};
+use super::{Answered, Context, QueryView, Question};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
+use kreisnetz_replica::index::{IndexState, hidden};
+
+impl QueryView {
+    /// Searches the index. An empty result is not an error.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for an invalid value, `not_found` or `ambiguous` for a bad publisher name,
+    /// `store_damaged`.
+    pub fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure> {
+        let begun = Instant::now();
+        let filters = self.filters(request)?;
+        let silent = self
+            .searched()
+            .filter(|(_, known)| known.is_silent(self.now));
+        let silent = silent.map(|(id, _)| *id.as_bytes()).collect();
+        let query = Query {
+            text: request.q.clone(),
+            filters: filters.facets,
+            updated_since: filters.updated_since,
+            allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
+            excluded: Vec::new(),
+            sort: sort(request.sort.as_deref())?,
+            weights: match request.sort.as_deref() {
+                Some(SIMILAR) => self.use_by_similar_counties()?,
+                _ => Vec::new(),
+            },
+            limit: bounded(
+                "--limit",
+                request.limit.unwrap_or(self.settings.limit),
+                HITS_MAX,
+            )?,
+            offset: bounded("--offset", request.offset, OFFSET_MAX)?,
+            still_used: self.still_used(&silent),
+            silent_publishers: silent,
+            hide_expired: !request.all,
+            // An empty query lists all entries, so do not collapse hits.
+            fold: !request.q.trim().is_empty(),
+            now: i64::try_from(self.now.as_seconds()).ok(),
+            lang: request.lang.clone(),
+        };
+        let found = self.search_index(&query)?;
+        let items = self.hits(&found, request)?;
+        let guesses = found
+            .guesses
+            .iter()
+            .map(|word| written(word, &items).to_owned());
+        let words = found
+            .words
+            .into_iter()
+            .chain(guesses)
+            .map(Foreign::from)
+            .collect();
+        let data = SearchData {
+            query: request.q.clone(),
+            terms: found.terms,
+            words,
+            not_found: found.unknown,
+            suggestions: self.suggestions(&found.suggestions, &query)?,
+            filters: filters.given,
+            total: found.total,
+            hidden_expired: found.hidden_expired,
+            catalogs: self
+                .searched()
+                .filter(|(_, known)| known.head.is_some())
+                .count() as u64,
+            took_ms: u64::try_from(begun.elapsed().as_millis()).unwrap_or(u64::MAX),
+            facets: shown(found.facets),
+            items,
+        };
+        let is_silent = data
+            .items
+            .iter()
+            .any(|hit| hit.entry.silent_since.is_some());
+        let answer = self.qualify_silence(self.answer(data), is_silent);
+        Ok(if self.index.state() == IndexState::Complete {
+            answer
+        } else {
+            answer.warn("index_rebuilding", None)
+        })
+    }
+
+    /// Returns the entries of silent publishers that an active member has confirmed using.
+    fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
+        let (ledger, today) = (&self.derived.ledger, self.today());
+        let confirms = |adoption: &Adoption| {
+            adoption.class(today) == AdoptionClass::Confirmed
+                && self.membership.is_searched(&adoption.adopter)
+                && !silent.contains(adoption.adopter.as_bytes())
+        };
+        ledger
+            .subjects()
+            .filter(|subject| silent.contains(subject.0.as_bytes()))
+            .filter(|subject| ledger.of(subject).into_iter().any(confirms))
+            .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
+            .collect()
+    }
+
+    /// Scores each adopted entry by its confirmed adopters, weighted by their similarity to this
+    /// county. Scores are in millionths. They depend on the querying county, so they are not
+    /// indexed.
+    fn use_by_similar_counties(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
+        let weights = self.weights()?;
+        let adopted = self.derived.ledger.subjects().map(|subject| {
+            let weight = (self.weighed(subject, &weights) * 1e6) as u32;
+            (*subject.0.as_bytes(), subject.1.to_string(), weight)
+        });
+        Ok(adopted.filter(|(.., weight)| *weight > 0).collect())
+    }
+
+    /// Publishers whose catalogs are searched.
+    pub(super) fn searched(&self) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
+        self.derived
+            .publishers
+            .iter()
+            .filter(|(id, _)| self.membership.is_searched(id))
+    }
+
+    fn hits(&self, found: &Found, request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
+        let mut items = Vec::with_capacity(found.hits.len());
+        let population = self.population()?;
+        for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
+            let Ok(slug) = hit.slug.parse() else { continue };
+            // The index may still contain an entry that was just withdrawn.
+            let held = self.live_of(&(PublisherId::from_bytes(hit.publisher), slug))?;
+            if let Some(entry) = held {
+                let (stated, same_list) = (
+                    self.stated(&entry.subject()),
+                    self.published_elsewhere(&entry)?,
+                );
+                let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
+                let usage = self.usage(&entry, population, request.lang.as_deref())?;
+                let entry = self.item(&entry, request.lang.as_deref());
+                items.push(SearchHit {
+                    entry,
+                    rank,
+                    score: hit.score,
+                    snippet: snippet(hit),
+                    why,
+                    stated,
+                    usage,
+                    same_list,
+                });
+            }
+        }
+        Ok(items)
+    }
+}
+
+impl Question for SearchRequest {
+    const PATH: &'static str = "/v1/search";
+    type Data = SearchData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<SearchData> {
+        context.catalogs.search(self)
+    }
+}
+
+/// Restores the spelling of a normalised word from the hits' titles and summaries.
+fn written<'a>(word: &'a str, items: &'a [SearchHit]) -> &'a str {
+    let mut texts = items
+        .iter()
+        .flat_map(|hit| std::iter::once(&hit.entry.title).chain(&hit.entry.summary));
+    texts
+        .find_map(|text| as_written(word, text.as_untrusted()))
+        .unwrap_or(word)
+}
+
+fn snippet(hit: &Hit) -> Option<Foreign> {
+    if hit.snippet.text.is_empty() {
+        None
+    } else {
+        Some(hit.snippet.text.as_str().into())
+    }
+}
+
+/// Drops the internal facets that exist only for filtering.
+fn shown(facets: BTreeMap<String, Vec<(String, u64)>>) -> BTreeMap<String, Vec<FacetValue>> {
+    let facets = facets
+        .into_iter()
+        .filter(|(name, _)| !hidden::contains(name));
+    facets
+        .map(|(name, values)| {
+            (
+                name,
+                values
+                    .into_iter()
+                    .map(|(value, count)| FacetValue { value, count })
+                    .collect(),
+            )
+        })
+        .collect()
+}
+
+fn bounded(flag: &str, number: u64, most: usize) -> Result<usize, Failure> {
+    let fitting = usize::try_from(number)
+        .ok()
+        .filter(|number| *number <= most);
+    fitting.ok_or_else(|| not_among(flag, &number.to_string(), &format!("0..{most}")))
+}

@@ -1,0 +1,237 @@
+//! The `status` query: node statistics and the checks from [`super::health`].
+
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::state_of;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    Answer, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus, Network,
+    PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
+};
+use kreisnetz_catalog::{Content, Leaf};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::FIRST_EPOCH;
+use kreisnetz_store::Reader;
+
+use super::{Answered, Context, NetworkView, QueryView, Question, RunningNode, Thresholds};
+use kreisnetz_home::Home;
+use kreisnetz_home::backup_files::newest;
+use kreisnetz_home::proposals::ProposalFolder;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{KnownPublisher, RECALL};
+
+/// Inputs to `status` other than the stored catalogs.
+#[derive(Clone, Copy, Debug)]
+pub struct StatusContext<'a> {
+    pub store: &'a Path,
+    /// Backup folder, if configured.
+    pub backups: Option<&'a Path>,
+    pub drafts: &'a Path,
+    pub thresholds: Thresholds,
+    /// `None` if the node is stopped.
+    pub node: Option<&'a NetworkView>,
+    /// Language of the health check messages.
+    pub language: Language,
+}
+
+impl QueryView {
+    /// Returns the node's statistics and health checks.
+    ///
+    /// # Errors
+    ///
+    /// `not_initialised`, `store_damaged`.
+    pub fn status(&self, context: &StatusContext<'_>) -> Result<Answer<StatusData>, Failure> {
+        let known = self.own()?;
+        let disk = Disk::of(context.store);
+        let home = Home::new(context.store.parent().unwrap_or(context.store));
+        let keys = self.keys(known, &home)?;
+        let checks = self.checks(known, context, disk, &keys, &home);
+        let node = context.node;
+        let data = StatusData {
+            state: state_of(&checks),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            revision: option_env!("KREISNETZ_REVISION").map(str::to_owned),
+            uptime_s: node.map(|node| node.uptime_seconds),
+            publisher: self.membership.publisher(known),
+            network: Network {
+                id: self.membership.charter.network().to_string(),
+                name: self.membership.charter.name.clone(),
+                charter: self.charter_status(),
+            },
+            peers: node.map(peer_counts).unwrap_or_default(),
+            traffic: node.map(|node| node.traffic),
+            catalog: self.own_catalog(known, node)?,
+            replica: self.replica(node)?,
+            members: self.members(known),
+            inbox: Inbox {
+                unread: Some(self.unread()?),
+            },
+            proposals: ProposalFolder::among(context.drafts)
+                .slugs()
+                .ok()
+                .map(|slugs| slugs.len() as u64),
+            keys,
+            store: StoreStatus {
+                format: kreisnetz_store::FORMAT,
+                bytes: disk.store_bytes,
+                free_bytes: disk.free_bytes,
+            },
+            backup: self.last_backup(known, context.backups),
+            checks,
+        };
+        Ok(self.answer(data))
+    }
+
+    fn keys(&self, own: &KnownPublisher, home: &Home) -> Result<KeysStatus, Failure> {
+        let delegation = home.read_delegation()?;
+        let signed = own.head.as_ref().zip(delegation.as_ref());
+        Ok(KeysStatus {
+            check_digits: self.membership.own.check_digits().to_string(),
+            epoch: delegation.as_ref().map(|signed| signed.claims().epoch),
+            moved: signed.is_some_and(|(head, delegation)| !head.is_under(delegation)),
+            foreign_heads: foreign_heads(&self.reader)?,
+        })
+    }
+
+    pub(super) fn last_backup(
+        &self,
+        known: &KnownPublisher,
+        folder: Option<&Path>,
+    ) -> BackupStatus {
+        let now = moment_of(self.now);
+        let last_at = folder.and_then(|folder| newest(folder, &known.stable_slug(), now));
+        let age_s = last_at.map(|made| u64::try_from(now.unix() - made.unix()).unwrap_or_default());
+        BackupStatus { last_at, age_s }
+    }
+
+    fn own_catalog(
+        &self,
+        known: &KnownPublisher,
+        node: Option<&NetworkView>,
+    ) -> Result<CatalogStatus, Failure> {
+        let leaves = self
+            .reader
+            .leaves(&known.identity.publisher())
+            .map_err(read_failure)?;
+        let head = known.head.as_ref();
+        Ok(CatalogStatus {
+            epoch: known.epoch().unwrap_or(FIRST_EPOCH),
+            seq: head.map_or(0, |head| head.seq),
+            entries: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
+            issued: head.map(|head| moment_of(head.issued)),
+            held_by: node.and_then(|node| node.held_by),
+        })
+    }
+
+    fn replica(&self, node: Option<&NetworkView>) -> Result<Replica, Failure> {
+        let figures = self.reader.figures().map_err(read_failure)?;
+        let reconciled = node.and_then(|node| node.reconciled_at);
+        Ok(Replica {
+            publishers: figures.catalogs,
+            entries: figures.entries,
+            bytes: figures.entry_bytes,
+            reconciled_at: reconciled.map(moment_of),
+            lag_s: reconciled.map(|at| self.now.since(at)),
+        })
+    }
+}
+
+impl Question for StatusRequest {
+    const PATH: &'static str = "/v1/status";
+    type Data = StatusData;
+
+    fn answer(&self, context: &Context<'_>) -> Answered<StatusData> {
+        let node = context.node.map(RunningNode::status).transpose()?;
+        context.catalogs.status(&StatusContext {
+            store: &context.home.store,
+            backups: context.home.backups.as_deref(),
+            drafts: &context.home.drafts,
+            thresholds: context.home.thresholds,
+            node: node.as_ref(),
+            language: self.language(),
+        })
+    }
+}
+
+/// The size of the store and the free space on its disk.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Disk {
+    store_bytes: u64,
+    pub(super) free_bytes: Option<u64>,
+    pub(super) all_bytes: u64,
+}
+
+impl Disk {
+    fn of(store: &Path) -> Self {
+        let store_bytes = std::fs::metadata(store)
+            .map(|file| file.len())
+            .unwrap_or_default();
+        match rustix::fs::statvfs(store) {
+            Ok(disk) => Self {
+                store_bytes,
+                free_bytes: Some(disk.f_bavail.saturating_mul(disk.f_frsize)),
+                all_bytes: disk.f_blocks.saturating_mul(disk.f_frsize),
+            },
+            Err(_) => Self {
+                store_bytes,
+                ..Self::default()
+            },
+        }
+    }
+}
+
+const fn peer_counts(node: &NetworkView) -> PeerCounts {
+    PeerCounts {
+        connected: node.connected,
+        known: node.known,
+    }
+}
+
+/// Returns the unacknowledged heads of our catalog that were not signed on this machine.
+///
+/// # Errors
+///
+/// `store_damaged`.
+pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
+    let foreign = reader.foreign_heads().map_err(read_failure)?;
+    let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
+    let own = reader.own().map_err(read_failure)?;
+    let mut listed = Vec::new();
+    for head in &foreign.listed {
+        let (mut withdrawn, mut recalled) = (Vec::new(), Vec::new());
+        for slug in &head.changed {
+            let leaf = own
+                .map_or(Ok(None), |own| reader.leaf(&own, slug))
+                .map_err(read_failure)?;
+            match leaf.as_ref().map(Leaf::content) {
+                Some(Content::Withdrawn { reason }) if reason == RECALL => {
+                    recalled.push(slug.to_string())
+                }
+                Some(Content::Withdrawn { .. }) => withdrawn.push(slug.to_string()),
+                _ => {}
+            }
+        }
+        listed.push(ForeignHead {
+            epoch: head.rank.epoch,
+            seq: head.rank.seq,
+            digest: head.rank.digest.to_string(),
+            issued: moment_of(head.issued),
+            seen: moment_of(head.seen),
+            merged: head.is_merged,
+            skipped: head.skipped,
+            changed: names(&head.changed),
+            changed_count: head.changed_count,
+            withdrawn,
+            recalled,
+            lost: names(&head.lost),
+            lost_count: head.lost_count,
+        });
+    }
+    Ok(ForeignHeads {
+        count: foreign.count,
+        listed,
+        unsaved: reader.lost_entries().map_err(read_failure)?.len() as u64,
+    })
+}

@@ -1,0 +1,104 @@
+//! Read-only access to the catalogs of a stopped node.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::UNIX_EPOCH;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Moment, Source};
+use kreisnetz_catalog::Chain;
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_identity::Timestamp;
+use kreisnetz_search::{Index, Searcher};
+use kreisnetz_store::Reader;
+
+use crate::{QuerySettings, QueryView};
+use kreisnetz_home::store::{open_reader, own_identity_of, read_failure};
+use kreisnetz_home::system::clock::{day_of, moment_of};
+use kreisnetz_home::{Home, HomeLock, charter_file};
+use kreisnetz_replica::derived::derive;
+use kreisnetz_replica::index::{IndexView, index_in_memory, synonyms};
+use kreisnetz_replica::storage::membership_of;
+
+/// Opens a stopped node's store for reading, repairing it first after a crash.
+///
+/// The index is opened on first use. If it is stale, a new one is built in memory. That build is
+/// aborted with `node_starting` if a starting node needs the store.
+///
+/// # Errors
+///
+/// `not_initialised`, `network_mismatch`, `home_in_use` if a node starts concurrently,
+/// `store_damaged`, `store_newer`, `migration_needed`, `permission_denied`.
+pub fn open_stopped(
+    home: &Home,
+    charter: Arc<Chain>,
+    policy: Policy,
+    settings: QuerySettings,
+    now: Timestamp,
+) -> Result<QueryView, Failure> {
+    HomeLock::require_no_writer(home)?;
+    let reader = open_reader(home)?;
+    charter_file::require_network(&charter, reader.network())?;
+    let own = own_identity_of(&reader)?.publisher();
+    let is_blocked = |id: &_| *id != own && (charter.blocked.contains(id) || policy.blocks(id));
+    let reader = reader.hiding(charter.blocked_entries.clone(), is_blocked);
+    let reader = reader.map_err(read_failure)?;
+    let mut derived = derive(&reader)?;
+    let membership = membership_of(own, charter, policy, &mut derived);
+    // Replaced identities are known only once admission has been computed.
+    let is_blocked = |id: &_| membership.blocks_catalog(id);
+    let reader = reader.hiding(membership.blocked_entries(&derived), is_blocked);
+    let reader = reader.map_err(read_failure)?;
+    let (derived, membership) = (Arc::new(derived), Arc::new(membership));
+    let index = {
+        let (home, reader) = (home.clone(), reader.clone());
+        let (derived, membership) = (Arc::clone(&derived), Arc::clone(&membership));
+        IndexView::on_demand(move || {
+            if let Some(searcher) = held_index(&home.index(), &reader)? {
+                return Ok(searcher);
+            }
+            let give_way = || {
+                HomeLock::require_no_writer(&home)
+                    .map_err(|_| Failure::new(ErrorCode::NodeStarting))
+            };
+            let searcher = index_in_memory(&reader, &derived, &membership, day_of(now), give_way)?;
+            Ok(searcher.with_synonyms(synonyms(&home.index())))
+        })
+    };
+    // Every commit updates the file's mtime, including the final one at shutdown.
+    let as_of = last_written(&home.store()).unwrap_or(moment_of(now));
+    Ok(QueryView {
+        reader,
+        index,
+        blobs: home.blobs().into(),
+        derived,
+        membership,
+        settings,
+        now,
+        as_of,
+        source: Source::Store,
+    })
+}
+
+/// Opens the on-disk index if it is up to date with the store.
+fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failure> {
+    let sequence = reader.sequence().map_err(read_failure)?;
+    let Ok(index) = Index::open_read_only(folder) else {
+        return Ok(None);
+    };
+    Ok(index
+        .watermark()
+        .is_ok_and(|watermark| watermark == sequence)
+        .then(|| index.searcher().with_synonyms(synonyms(folder))))
+}
+
+/// Returns a file's modification time.
+pub(super) fn last_written(file: &Path) -> Option<Moment> {
+    let written = std::fs::metadata(file)
+        .ok()?
+        .modified()
+        .ok()?
+        .duration_since(UNIX_EPOCH)
+        .ok()?;
+    Moment::from_unix(written.as_secs()).ok()
+}

@@ -1,0 +1,596 @@
+//! RDF export: stable identifiers, filters and SHACL conformance.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::county::{self, County, CountyType};
+use serde_json::json;
+
+use super::entries::{asset, kuubu, put, table, training};
+use super::world::{COESFELD, LUECHOW, UELZEN, World};
+use crate::QueryView;
+
+/// Coesfeld's node. Uelzen has an `export_url`; Lüchow-Dannenberg does not.
+fn world() -> World {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    let county = json!({
+        "kind": "county", "title": { "de": "Landkreis Uelzen" }, "summary": { "de": "Ländlicher Landkreis in Niedersachsen." },
+        "contact": { "role": { "de": "Stabsstelle Digitalisierung" }, "email": "digitalisierung@lk-uelzen.example", "phone": "+49581820" },
+        "body": {
+            "level": "county", "ags": "03360", "short_name": "uelzen", "nuts3": { "code": "DE93A", "version": 2024 },
+            "population": { "value": 92_572, "date": "2018-12-31", "source": "Destatis" }, "area_km2": "1462.59",
+        },
+    });
+    let description = "Menschen bieten an, was sie können, und finden, wer ihnen hilft; der Landkreis vermittelt. ".repeat(3);
+    let service = json!({
+        "kind": "service", "title": { "de": "kuubu in Uelzen", "en": "kuubu in Uelzen" }, "state": "operation",
+        "summary": { "de": "Wissen und Fähigkeiten im Landkreis vermitteln." }, "description": { "de": description.trim() },
+        "topics": ["community", "mobility"], "keywords": ["Ehrenamt"],
+        "body": {
+            "since": "2022-03-01", "audience": ["citizens"], "channels": [{ "type": "online", "url": "https://kuubu.example/" }, { "type": "phone" }],
+            "operating_model": "saas", "leika": ["99012003011001"], "processing_days": 3, "area": ["03360025", "03354"],
+            "fees": [{ "what": { "de": "Beitrag" }, "basis": "per-year", "eur": 1250, "year": 2026, "confidence": "actual" }],
+        },
+    });
+    let survey = json!({
+        "kind": "participation", "title": { "de": "Wohin soll der Bürgerbus fahren?" }, "topics": ["mobility"], "state": "open",
+        "summary": { "de": "Umfrage im Netz und auf Papier zu Haltestellen." },
+        "body": { "question": { "de": "Welche Wege fehlen?" }, "methods": ["paper-survey"], "period": { "from": "2026-01-01" } },
+    });
+    world.publish(
+        UELZEN,
+        vec![
+            put("county", &county),
+            node(),
+            kuubu("2.1.0"),
+            put("kuubu-uelzen", &service),
+            put("umfrage", &survey),
+            table("haushalt"),
+        ],
+    );
+    world.publish(
+        LUECHOW,
+        vec![
+            asset("rufbus", "Rufbus für alle Dörfer", "1"),
+            table("haushalt"),
+        ],
+    );
+    world
+}
+
+/// A `node` entry with an `export_url`.
+pub(super) fn node() -> Change {
+    let node = json!({
+        "kind": "node", "title": { "de": "Knoten" },
+        "body": {
+            "export_url": "https://daten.lk-uelzen.example/kreisnetz/",
+            "nodes": [{ "peer_id": "12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN" }],
+        },
+    });
+    put("node", &node)
+}
+
+fn export(world: &World, request: CatalogueRequest) -> String {
+    String::from_utf8(world.catalogs(3).catalogue(&request).unwrap().bytes).unwrap()
+}
+
+fn of(profile: &str) -> CatalogueRequest {
+    CatalogueRequest {
+        profile: Some(profile.to_owned()),
+        ..CatalogueRequest::default()
+    }
+}
+
+#[test]
+fn identifiers_derive_from_publisher() {
+    let world = world();
+    let turtle = export(&world, CatalogueRequest::default());
+    let id = world.id(UELZEN);
+    assert!(
+        turtle.contains(&format!("dct:identifier \"kreisnetz:{id}/kuubu\"")),
+        "{turtle}"
+    );
+    assert!(
+        turtle.contains("<https://daten.lk-uelzen.example/kreisnetz/dcat/entry/kuubu>"),
+        "{turtle}"
+    );
+    assert!(
+        turtle.contains(&format!("<urn:x-kreisnetz:{}:rufbus>", world.id(LUECHOW))),
+        "without an address, by a name"
+    );
+    assert!(
+        !turtle.contains("PublicService") && !turtle.contains("umfrage"),
+        "a data portal meets data only"
+    );
+    assert!(export(&world, of("cpsv")).contains("cpsv:PublicService"));
+    assert!(export(&world, of("full")).contains("umfrage"));
+    let assets = export(&world, of("adms"));
+    let status = "http://publications.europa.eu/resource/authority/dataset-status/COMPLETED";
+    assert!(
+        assets.contains("adms:Asset") && assets.contains(&format!("adms:status <{status}>")),
+        "a concept, not a word: {assets}"
+    );
+}
+
+#[test]
+fn files_without_url_are_omitted_and_counted() {
+    let world = world();
+    let of_luechow = |profile: &str| {
+        let request = CatalogueRequest {
+            publisher: vec!["luechow-dannenberg".to_owned()],
+            ..of(profile)
+        };
+        let rdf = world.catalogs(3).catalogue(&request).unwrap();
+        (String::from_utf8(rdf.bytes).unwrap(), rdf.left_out)
+    };
+    let (turtle, left_out) = of_luechow("de3");
+    assert!(
+        turtle.contains("rufbus")
+            && !turtle.contains("haushalt")
+            && !turtle.contains("accessURL <urn:"),
+        "{turtle}"
+    );
+    assert_eq!(left_out, 1);
+    assert!(
+        of_luechow("full").0.contains("/haushalt\""),
+        "whoever asks for everything is told of it"
+    );
+    assert!(export(&world, of("de3")).contains(
+        "dcat:accessURL <https://daten.lk-uelzen.example/kreisnetz/dcat/entry/haushalt>"
+    ));
+}
+
+#[test]
+fn incomplete_catalog_is_marked() {
+    let catalogs = world().catalogs(3);
+    let incomplete = page(&catalogs, "luechow-dannenberg", "");
+    assert!(
+        incomplete.contains("without a public address (1)"),
+        "{incomplete}"
+    );
+    assert!(!page(&catalogs, "uelzen", "").contains("Incomplete"));
+}
+
+#[test]
+fn services_have_a_status() {
+    for (state, code) in [
+        ("planned", "DEVELOP"),
+        ("operation", "COMPLETED"),
+        ("discontinued", "WITHDRAWN"),
+    ] {
+        let mut service = json!({
+            "kind": "service", "title": { "de": "Rufbus" }, "state": state, "topics": ["mobility"],
+            "summary": { "de": "Ein Bus, der auf Anruf durch die Dörfer fährt." },
+            "description": { "de": "Der Bus fährt auf Anruf. ".repeat(8).trim() },
+            "body": {
+                "since": "2022-03-01", "audience": ["citizens"], "channels": [{ "type": "phone" }], "operating_model": "saas",
+            },
+        });
+        if state == "discontinued" {
+            service["body"]["until"] = json!("2024-03-01");
+        }
+        let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
+        world.publish(UELZEN, vec![put("rufbus", &service)]);
+        let turtle = export(&world, of("cpsv"));
+        let status = format!(
+            "adms:status <http://publications.europa.eu/resource/authority/dataset-status/{code}>"
+        );
+        assert!(turtle.contains(&status), "{state}: {turtle}");
+    }
+}
+
+#[test]
+fn training_material_links_to_its_asset() {
+    let mut world = world();
+    world.publish(UELZEN, vec![table("folien")]);
+    let (slides, whole) = (
+        world
+            .pin(UELZEN, "folien")
+            .with_part(Some("haushalt.csv".to_owned())),
+        world.pin(UELZEN, "kuubu"),
+    );
+    world.publish(LUECHOW, vec![training("ehrenamt", &[slides, whole])]);
+    let request = CatalogueRequest {
+        publisher: vec!["luechow-dannenberg".to_owned()],
+        slug: Some("ehrenamt".to_owned()),
+        ..of("de3")
+    };
+    let turtle = export(&world, request);
+    assert_eq!(
+        turtle.matches("a dcat:Distribution").count(),
+        1,
+        "an asset as a whole is no file: {turtle}"
+    );
+    assert!(
+        turtle.contains(
+            "dcat:accessURL <https://daten.lk-uelzen.example/kreisnetz/dcat/entry/folien>"
+        ),
+        "{turtle}"
+    );
+    assert!(turtle.contains("licenses/cc-by/4.0"), "{turtle}");
+}
+
+#[test]
+fn training_without_material_is_omitted() {
+    let mut world = world();
+    let slides = world
+        .pin(UELZEN, "haushalt")
+        .with_part(Some("haushalt.csv".to_owned()));
+    world.publish(LUECHOW, vec![training("ehrenamt", &[slides])]);
+    assert!(export(&world, of("de3")).contains(":ehrenamt>"));
+    world.withdraw(UELZEN, "haushalt", "mistake");
+    assert!(!export(&world, of("de3")).contains(":ehrenamt>"));
+}
+
+#[test]
+fn service_has_area_and_contact_page() {
+    let turtle = export(&world(), of("cpsv"));
+    let keys = "http://dcat-ap.de/def/politicalGeocoding";
+    let (of_service, _) = turtle.split_once("#channel-1> a cv:Channel").unwrap();
+    let (_, of_service) = of_service.split_once("a cpsv:PublicService").unwrap();
+    assert!(
+        of_service.contains(&format!("{keys}/municipalityKey/03360025")),
+        "{turtle}"
+    );
+    assert!(
+        of_service.contains(&format!("{keys}/districtKey/03354"))
+            && !of_service.contains("districtKey/03360"),
+        "{turtle}"
+    );
+    assert!(
+        turtle.contains("cv:contactPage <https://kuubu.example/>"),
+        "{turtle}"
+    );
+}
+
+#[test]
+fn filters_by_publisher_kind_and_programme() {
+    let world = world();
+    let request = CatalogueRequest {
+        publisher: vec!["luechow-dannenberg".to_owned()],
+        ..of("full")
+    };
+    let turtle = export(&world, request);
+    assert!(
+        turtle.contains("rufbus") && !turtle.contains("entry/kuubu"),
+        "{turtle}"
+    );
+    let turtle = export(
+        &world,
+        CatalogueRequest {
+            kind: vec!["participation".to_owned()],
+            ..of("full")
+        },
+    );
+    assert!(
+        turtle.contains("umfrage")
+            && !turtle.contains("entry/kuubu>")
+            && !turtle.contains("rufbus"),
+        "{turtle}"
+    );
+    let funded = CatalogueRequest {
+        programme: Some("uelzen/slr".to_owned()),
+        ..CatalogueRequest::default()
+    };
+    assert_eq!(
+        export(&world, funded).trim(),
+        prefixes().trim(),
+        "nobody names this programme"
+    );
+    let wrong =
+        |request: CatalogueRequest| world.catalogs(3).catalogue(&request).unwrap_err().slug();
+    assert_eq!(wrong(of("dcat")), ErrorCode::Usage);
+    assert_eq!(
+        wrong(CatalogueRequest {
+            format: Some("n3".to_owned()),
+            ..Default::default()
+        }),
+        ErrorCode::Usage
+    );
+    assert_eq!(
+        wrong(CatalogueRequest {
+            kind: vec!["karte".to_owned()],
+            ..Default::default()
+        }),
+        ErrorCode::Usage
+    );
+    assert_eq!(
+        wrong(CatalogueRequest {
+            publisher: vec!["nirgendwo".to_owned()],
+            ..Default::default()
+        }),
+        ErrorCode::NotFound
+    );
+}
+
+fn prefixes() -> String {
+    let written =
+        kreisnetz_interop::dcat::export(&[], Default::default(), Default::default()).unwrap();
+    String::from_utf8(written).unwrap()
+}
+
+#[test]
+fn export_is_deterministic_in_every_format() {
+    let world = world();
+    for (format, has) in [
+        ("ttl", "dcat:Dataset"),
+        ("jsonld", "\"@context\""),
+        ("rdfxml", "<rdf:RDF"),
+    ] {
+        let request = CatalogueRequest {
+            format: Some(format.to_owned()),
+            ..of("full")
+        };
+        let text = export(&world, request.clone());
+        assert!(
+            text.contains(has) && text.contains("kuubu"),
+            "{format}: {text}"
+        );
+        assert_eq!(text, export(&world, request));
+    }
+}
+
+/// Returns a Python interpreter with pyshacl and the validation script. Panics if either is
+/// missing.
+fn shapes() -> (PathBuf, PathBuf) {
+    let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
+        || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data"),
+        PathBuf::from,
+    );
+    let script = data.join("dcat/shacl_check.py");
+    let named = std::env::var_os("KREISNETZ_PYTHON").map(PathBuf::from);
+    let python = named
+        .unwrap_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.venv/bin/python"));
+    let has_pyshacl = Command::new(&python)
+        .args(["-c", "import pyshacl"])
+        .output()
+        .is_ok_and(|output| output.status.success());
+    assert!(
+        script.exists(),
+        "{} is missing; set TEST_DATA_DIR",
+        script.display()
+    );
+    assert!(has_pyshacl, "{} needs pyshacl", python.display());
+    (python, script)
+}
+
+/// Validates `(name, content)` files against a profile's SHACL shapes. Returns whether they passed,
+/// and the validator's output.
+fn check(profile: &str, files: &[(String, String)]) -> (bool, String) {
+    let (python, script) = shapes();
+    let folder = tempfile::tempdir().unwrap();
+    for (name, text) in files {
+        std::fs::write(folder.path().join(name), text).unwrap();
+    }
+    let names = files.iter().map(|(name, _)| folder.path().join(name));
+    let output = Command::new(python)
+        .arg(script)
+        .arg(profile)
+        .args(names)
+        .output()
+        .unwrap();
+    let printed = String::from_utf8_lossy(&output.stdout).into_owned()
+        + &String::from_utf8_lossy(&output.stderr);
+    (output.status.success(), printed)
+}
+
+#[test]
+#[ignore = "needs Python and test data"]
+fn the_shapes_of_dcat_ap_de_dcat_ap_and_cpsv_ap_accept_every_format() {
+    let world = world();
+    let written = |profile: &str, format: &str, end: &str| {
+        (
+            format!("{profile}.{end}"),
+            export(
+                &world,
+                CatalogueRequest {
+                    format: Some(format.to_owned()),
+                    ..of(profile)
+                },
+            ),
+        )
+    };
+    let turtle = |profile: &str| written(profile, "ttl", "ttl");
+    let all = |profile: &str| {
+        [
+            turtle(profile),
+            written(profile, "jsonld", "jsonld"),
+            written(profile, "rdfxml", "rdf"),
+        ]
+    };
+    let of_data: Vec<_> = all("de3")
+        .into_iter()
+        .chain([turtle("adms"), turtle("full")])
+        .collect();
+    let of_services: Vec<_> = all("cpsv").into_iter().chain([turtle("full")]).collect();
+    for (shape, files) in [
+        ("de3", of_data),
+        ("eubase", vec![turtle("de3")]),
+        ("cpsv", of_services),
+    ] {
+        let (ok, printed) = check(shape, &files);
+        assert!(ok, "{shape}: {printed}");
+        for (name, text) in files {
+            let clean = |line: &str| {
+                line.starts_with(&format!("{name}: ")) && line.contains(" 0 violations, 0 warnings")
+            };
+            assert!(
+                printed.lines().any(clean),
+                "{shape} {name}: {printed}\n{text}"
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs Python and test data"]
+fn shapes_accept_pages() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
+    let assets =
+        (0..101).map(|number| asset(&format!("baustein-{number:03}"), "Ein Baustein", "1"));
+    world.publish(UELZEN, std::iter::once(node()).chain(assets).collect());
+    let catalogs = world.catalogs(3);
+    let pages = [("first.ttl", ""), ("last.ttl", "baustein-099")]
+        .map(|(name, after)| (name.to_owned(), page(&catalogs, "uelzen", after)));
+    let (ok, printed) = check("de3", &pages);
+    assert!(ok, "{printed}");
+}
+
+#[test]
+fn paginates_long_catalogues() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    let many = || {
+        (0..250).map(|number| {
+            asset(
+                &format!("baustein-{number:03}"),
+                "Ein Baustein von vielen",
+                "1",
+            )
+        })
+    };
+    world.publish(UELZEN, std::iter::once(node()).chain(many()).collect());
+    world.publish(LUECHOW, many().collect());
+    let catalogs = world.catalogs(3);
+    let document = "https://daten.lk-uelzen.example/kreisnetz/dcat/catalog.ttl";
+    for (after, datasets, next) in [
+        ("", 100, Some("baustein-099")),
+        ("baustein-099", 100, Some("baustein-199")),
+        ("baustein-199", 50, None),
+    ] {
+        let text = page(&catalogs, "uelzen", after);
+        assert_eq!(
+            text.matches("a dcat:Dataset").count(),
+            datasets,
+            "behind {after}"
+        );
+        // Older versions of ckanext-dcat follow `hydra:nextPage`.
+        for word in ["hydra:next", "hydra:nextPage"] {
+            let named = next.map(|next| format!("{word} <{document}?after={next}>"));
+            assert!(
+                named.as_ref().is_none_or(|next| text.contains(next))
+                    && text.contains(word) == next.is_some(),
+                "{text}"
+            );
+        }
+        assert_eq!(text.contains("hydra:PagedCollection"), next.is_some());
+        assert!(
+            text.contains(&format!("hydra:last <{document}?after=baustein-199>")),
+            "{text}"
+        );
+        assert!(text.contains("hydra:totalItems 250"), "{text}");
+    }
+    let whole = page(&catalogs, "luechow-dannenberg", "");
+    assert_eq!(
+        whole.matches("a dcat:Dataset").count(),
+        250,
+        "whoever cannot name a next page leaves nothing out"
+    );
+
+    world.withdraw(UELZEN, "baustein-099", "mistake");
+    let second = page(&world.catalogs(3), "uelzen", "baustein-099");
+    let has = |slug: &str| second.contains(&format!("entry/{slug}>"));
+    assert!(
+        has("baustein-100") && !has("baustein-098"),
+        "a withdrawal between two pages skips nothing and repeats nothing: {second}"
+    );
+}
+
+fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
+    let request = CatalogueRequest {
+        publisher: vec![publisher.to_owned()],
+        after: Some(after.to_owned()),
+        ..CatalogueRequest::default()
+    };
+    String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
+}
+
+/// Default number of counties. For the full run: `TEST_COUNTIES=400 cargo test -p kreisnetz-node
+/// --lib whole_country -- --ignored`.
+const COUNTIES: usize = 12;
+
+/// A profile, a service and an asset for a county from the official list.
+fn of_county(county: &County) -> Vec<Change> {
+    let level = if county.county_type() == CountyType::City {
+        "city"
+    } else {
+        "county"
+    };
+    let (name, ags, slug) = (county.name(), county.ags().to_string(), county.slug());
+    let profile = json!({
+        "kind": "county", "title": { "de": county.full_name() }, "summary": { "de": format!("{} in {}.", county.full_name(), county.land()) },
+        "contact": { "role": { "de": "Stabsstelle Digitalisierung" }, "email": format!("digital@{slug}.example") },
+        "body": {
+            "level": level, "ags": ags, "short_name": slug, "nuts3": { "code": county.nuts3(), "version": 2024 },
+            "population": { "value": county.population(), "date": county.population_date(), "source": "Destatis" }, "area_km2": county.area_km2(),
+        },
+    });
+    let text =
+        format!("Wer in {name} etwas beantragen will, findet hier den Weg: welches Amt, welche Unterlagen, welche Frist. ").repeat(2);
+    let service = json!({
+        "kind": "service", "title": { "de": format!("Wegweiser {name}"), "en": format!("Guide {name}") }, "state": "operation",
+        "summary": { "de": "Welches Amt hilft, und was mitzubringen ist." }, "description": { "de": text.trim() }, "topics": ["administration"],
+        "body": {
+            "since": "2024-01-01", "audience": ["citizens"], "operating_model": "saas",
+            "channels": [{ "type": "online", "url": format!("https://{slug}.example/") }],
+        },
+    });
+    vec![
+        put("county", &profile),
+        put("wegweiser", &service),
+        asset("wegweiser-software", &format!("Wegweiser aus {name}"), "1"),
+    ]
+}
+
+#[test]
+#[ignore = "needs Python and test data"]
+fn the_shapes_accept_the_catalogs_of_a_whole_country() {
+    let wanted = std::env::var("TEST_COUNTIES")
+        .ok()
+        .and_then(|count| count.parse().ok())
+        .unwrap_or(COUNTIES);
+    let counties: Vec<(&'static str, &County)> = county::all()
+        .iter()
+        .take(wanted)
+        .map(|county| {
+            (
+                &*Box::leak(county.ags().to_string().into_boxed_str()),
+                county,
+            )
+        })
+        .collect();
+    let founders: Vec<&'static str> = counties.iter().map(|(ags, _)| *ags).collect();
+    let mut world = World::new(founders[0], &founders);
+    for (ags, county) in &counties {
+        world.publish(ags, of_county(county));
+    }
+    for (profile, shape, class) in [
+        ("de3", "de3", "a dcat:Dataset"),
+        ("de3", "eubase", "a dcat:Dataset"),
+        ("cpsv", "cpsv", "a cpsv:PublicService"),
+    ] {
+        let text = export(&world, of(profile));
+        assert_eq!(text.matches(class).count(), counties.len(), "{profile}");
+        let (ok, printed) = check(shape, &[(format!("{profile}.ttl"), text)]);
+        assert!(
+            ok && printed.contains(" 0 violations, 0 warnings"),
+            "{shape}: {printed}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs Python and test data"]
+fn an_export_without_its_titles_is_refused_by_the_shapes() {
+    let text = export(&world(), of("de3"));
+    let broken: String = text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with("dct:title"))
+        .map(|line| format!("{line}\n"))
+        .collect();
+    assert!(broken.len() < text.len(), "{text}");
+    let (ok, printed) = check("de3", &[("broken.ttl".to_owned(), broken)]);
+    assert!(!ok, "{printed}");
+}

@@ -1,0 +1,268 @@
+//! Members publishing hostile content, about themselves and about others' entries.
+
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::county;
+use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_identity::Class;
+use serde_json::json;
+
+use super::attack::{Attack, Attacker, MARKUP};
+use super::site::{LANGUAGES, Site, local_links};
+use crate::tests::demo;
+use crate::tests::entries::{adoption, asset, feedback, put};
+use crate::tests::world::{LUECHOW, SUDERBURG, UELZEN, World};
+
+pub(super) const LOERRACH: &str = "08336";
+const KUUBU: &str = "/entries/uelzen/kuubu";
+
+/// Publishes a hostile `evil-KIND` entry of every kind as the demo county `ags`. Our county adopts
+/// the asset before it turns hostile. Returns the URLs that show these entries.
+pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
+    let name = county::find(ags).unwrap().slug();
+    let kuubu = world.pin(UELZEN, "kuubu");
+    world.publish(
+        ags,
+        vec![
+            asset("evil-asset", "Noch harmlos", "1"),
+            feedback("lob", &kuubu, "citizens", 5),
+        ],
+    );
+    let adopted = world.pin(ags, "evil-asset");
+    world.publish(
+        LUECHOW,
+        vec![adoption(&format!("evil-{name}"), &adopted, "operation")],
+    );
+
+    let mut models = entries(world);
+    // Use the largest entry of each kind as the model. For the `county` kind, use the attacker's
+    // own profile, since a county cannot publish another county's profile.
+    models.sort_by_key(|(owner, entry, _)| {
+        (
+            entry.county().is_some() && *owner != name,
+            usize::MAX - entry.bytes().len(),
+        )
+    });
+    let mut targets = vec![("asset", kuubu)];
+    targets.extend(
+        models
+            .iter()
+            .map(|(_, entry, pin)| (entry.kind_name(), pin.clone())),
+    );
+    let attacker = Attacker {
+        attack,
+        writer: Writer::new(world.id(ags), Class::County, ags.parse().ok()),
+        targets: &targets,
+    };
+    let mut changes = vec![put(
+        "evil-unknown",
+        &json!({ "kind": "unknown", "body": { MARKUP: [[MARKUP]], "\u{202e}": 1 } }),
+    )];
+    let mut addresses = vec![
+        format!("/entries/{name}/evil-unknown"),
+        format!("/publishers/{name}"),
+    ];
+    for kind in Kind::ALL {
+        let slug = kind
+            .fixed_slug()
+            .map_or(format!("evil-{kind}"), str::to_owned);
+        let entry = match models
+            .iter()
+            .find(|(_, entry, _)| entry.kind() == Some(*kind))
+        {
+            Some((owner, model, _)) => {
+                let owner = if *kind == Kind::County {
+                    "uelzen"
+                } else {
+                    owner
+                };
+                for path in ["/compare", "/compare.csv"] {
+                    addresses.push(format!(
+                        "{path}?ref={name}/{slug}&ref={owner}/{}",
+                        model.slug()
+                    ));
+                }
+                attacker.spoil(model, &slug)
+            }
+            // The demo has no `node` or `vouch` drafts, and lists do not show these kinds.
+            None if attack.keeps_rules() => continue,
+            None => {
+                let Change::Put { entry, .. } = put(&slug, &json!({ "kind": kind.name() })) else {
+                    unreachable!()
+                };
+                attacker.spoil(&Entry::parse(&entry).unwrap(), &slug)
+            }
+        };
+        addresses.push(format!("/entries/{name}/{slug}"));
+        changes.push(Change::Put {
+            slug: slug.parse().unwrap(),
+            kind: kind.to_string(),
+            entry,
+        });
+    }
+    world.publish(ags, changes);
+    addresses.extend(
+        ["/paper", "/paper.doc", "/map"].map(|path| format!("{path}?ref={name}/evil-asset")),
+    );
+    addresses
+}
+
+/// Publishes an asset, an adoption of kuubu and feedback as the municipality with the hostile name.
+pub(super) fn publish_as_suderburg(world: &mut World) {
+    let kuubu = world.pin(UELZEN, "kuubu");
+    world.publish(
+        SUDERBURG,
+        vec![
+            asset("hilfe", "Hilfe im Ort", "1"),
+            adoption("nachnutzung", &kuubu, "operation"),
+            feedback("lob", &kuubu, "citizens", 1),
+        ],
+    );
+}
+
+/// Returns the benign demo entries, each with its county's slug.
+fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
+    let (reader, mut entries) = (world.store.reader(), Vec::new());
+    for ags in demo::COUNTIES {
+        for leaf in reader.leaves(&world.id(ags)).unwrap() {
+            let bytes = reader.entry(&leaf.entry().unwrap().0).unwrap().unwrap();
+            entries.push((
+                county::find(ags).unwrap().slug(),
+                Entry::parse(&bytes).unwrap(),
+                world.pin(ags, leaf.slug().as_str()),
+            ));
+        }
+    }
+    entries.retain(|(_, entry, _)| !entry.slug().as_str().starts_with("evil"));
+    entries
+}
+
+/// Visits every page on which an attack can appear, and asserts that an unrelated one is unchanged.
+fn withstand(world: &mut World, attack: Attack) -> Site {
+    let unrelated = |site: &Site| site.page("/entries/coesfeld/digital-fit-lernmaterial", "de");
+    let before = unrelated(&Site::new(world, demo::DAYS));
+    let mut addresses = publish(world, LOERRACH, attack);
+    addresses.extend(
+        [
+            "/",
+            "/new",
+            "/new.atom",
+            "/entries?q=evil&all=yes",
+            "/entries.csv?all=yes",
+            "/publishers/uelzen",
+            KUUBU,
+            "/paper?ref=uelzen/kuubu",
+            super::routes::COMPARISON,
+        ]
+        .map(str::to_owned),
+    );
+    let site = Site::new(world, demo::DAYS);
+    for language in LANGUAGES {
+        site.crawl(&addresses, language, |link| {
+            language == "de" && link.contains("evil-")
+        });
+    }
+    assert_eq!(before.one("main"), unrelated(&site).one("main"));
+    // Hostile entries appear in lists and on other entries' pages only if they are valid.
+    for (address, least) in [("/entries?all=yes&publisher=loerrach", 10), (KUUBU, 1)] {
+        let page = site.page(address, "de");
+        let count = local_links(&page)
+            .filter(|link| link.contains("/evil-"))
+            .count();
+        assert!(
+            if attack.keeps_rules() {
+                count >= least
+            } else {
+                count == 0
+            },
+            "{address}: {count}"
+        );
+    }
+    site
+}
+
+#[test]
+fn escapes_markup_and_shows_link_hosts() {
+    let mut world = demo::world();
+    let page = withstand(&mut world, Attack::Markup).page("/entries/loerrach/evil-asset", "de");
+    assert_eq!(page.one("h1").text, MARKUP);
+    let description = page.all(".prose .prose")[0];
+    assert!(description.text.contains("evil &lt;script&gt;"));
+    let links: Vec<_> = description.all("a").iter().map(|link| &link.text).collect();
+    assert_eq!(
+        links,
+        ["https://evil.example", "https://evil.example/\"onclick=\"x"]
+    );
+}
+
+#[test]
+fn renders_longest_words_and_largest_numbers() {
+    let mut world = demo::world();
+    let page = withstand(&mut world, Attack::Overlong).page("/entries/loerrach/evil-asset", "en");
+    assert!(page.text.contains(&"W".repeat(10_000)));
+    assert!(page.one(".costs").text.contains("€10,000,000,000"));
+}
+
+#[test]
+fn blank_texts_leave_no_empty_labels() {
+    withstand(&mut demo::world(), Attack::Blank);
+}
+
+#[test]
+fn survives_control_characters_and_huge_numbers() {
+    withstand(&mut demo::world(), Attack::Forbidden);
+}
+
+#[test]
+fn survives_garbage_in_every_field() {
+    withstand(&mut demo::world(), Attack::Garbage);
+}
+
+#[test]
+fn escapes_member_names() {
+    let mut world = World::new(UELZEN, &[UELZEN, SUDERBURG]);
+    world.publish(UELZEN, vec![asset("kuubu", "kuubu", "1")]);
+    publish_as_suderburg(&mut world);
+    let pages = Site::new(&world, 0).crawl(&["/"], "de", |link| !link.contains('&'));
+    for address in ["/map", "/new", "/entries", KUUBU] {
+        assert!(
+            pages[address].text.contains("Gemeinde „=evil'><script>"),
+            "{address}"
+        );
+    }
+}
+
+#[test]
+fn escapes_form_input() {
+    let world = World::with_kuubu();
+    let site = Site::new(&world, 0).with_forms();
+    for language in LANGUAGES {
+        let mut pages = site.crawl(
+            &["/contribute/asset", "/contribute/thanks"],
+            language,
+            |link| link.starts_with("/contribute"),
+        );
+        pages.retain(|_, page| {
+            page.all("form")
+                .iter()
+                .any(|form| form.attribute("method") == Some("post"))
+        });
+        assert!(pages.len() >= 3);
+        for (address, page) in pages {
+            let fields = [page.all("input"), page.all("textarea")].concat();
+            let typed = fields
+                .iter()
+                .filter_map(|field| Some((field.attribute("name")?, MARKUP)));
+            let form = form_urlencoded::Serializer::new(String::new())
+                .extend_pairs(typed)
+                .finish();
+            let page = super::rules::check(&site.send(&address, language, Some(form.into())));
+            assert!(
+                page.all("input")
+                    .iter()
+                    .any(|field| field.attribute("value") == Some(MARKUP)),
+                "{address}"
+            );
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! Pages for missing, stale, recalled or conflicting data.
+
+use kreisnetz_identity::Timestamp;
+use serde_json::json;
+
+use super::site::{LANGUAGES, Site, local_links};
+use crate::tests::entries::{adoption, asset, kuubu, tree, with_field};
+use crate::tests::world::{COESFELD, LUECHOW, START, UELZEN, World};
+
+const KUUBU: &str = "/entries/uelzen/kuubu";
+
+/// Asserts that the German and the English page each contain their expected text.
+#[track_caller]
+fn assert_says(site: &Site, address: &str, texts: [&str; 2]) {
+    for (language, expected) in LANGUAGES.into_iter().zip(texts) {
+        let page = site.page(address, language);
+        let text = page
+            .one("main")
+            .text
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ");
+        assert!(
+            text.contains(expected),
+            "{address} lacks {expected:?}: {text}"
+        );
+    }
+}
+
+fn assert_no_dead_link(site: &Site, start: &str) {
+    site.crawl(&[start], "de", |link| !link.contains('&'));
+}
+
+fn adopted() -> World {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(
+        COESFELD,
+        vec![adoption("nachnutzung-kuubu", &about, "operation")],
+    );
+    world
+}
+
+#[test]
+fn starting_node_shows_sync_progress() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    assert_no_dead_link(&Site::new(&world, 0), "/");
+    world.publish(COESFELD, vec![kuubu("1")]);
+    assert_says(
+        &Site::new(&world, 0),
+        "/",
+        [
+            "gerade erst kennen. Bisher ist 1 von 3",
+            "getting to know the network. 1 of 3",
+        ],
+    );
+}
+
+#[test]
+fn warns_of_stale_data() {
+    let world = World::with_kuubu();
+    assert!(
+        Site::new(&world, 0)
+            .page("/", "de")
+            .all(".notice")
+            .is_empty()
+    );
+    let site = Site::new(&world, 3);
+    assert_says(
+        &site,
+        "/",
+        ["Seit 3 Tagen kein Abgleich", "other counties for 3 days"],
+    );
+    assert_says(&site, KUUBU, ["Stand vom 20.11.2026", "20 Nov 2026"]);
+}
+
+#[test]
+fn silent_publishers_are_listed_and_marked() {
+    let world = adopted();
+    let site = Site::new(&world, 800);
+    for address in ["/entries?q=kuubu", KUUBU] {
+        assert_says(&site, address, ["verstummt seit", "silent since"]);
+    }
+    assert!(local_links(&site.page("/entries?q=kuubu", "de")).any(|link| link == KUUBU));
+    assert_no_dead_link(&site, KUUBU);
+}
+
+#[test]
+fn empty_search_links_to_request_form() {
+    let world = World::with_kuubu();
+    let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
+    assert_says(
+        &site,
+        address,
+        [
+            "Zu „wohngeldantrag“ hat noch kein Kreis",
+            "published anything on “wohngeldantrag”",
+        ],
+    );
+    assert!(
+        local_links(&site.page(address, "de")).any(|link| link.starts_with("/contribute/request"))
+    );
+}
+
+#[test]
+fn recalled_entry_warns_and_hides_adoption() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    Site::new(&world, 1)
+        .page("/entries/uelzen/hilfe", "de")
+        .one(".steps");
+    world.withdraw(UELZEN, "kuubu", "recall");
+    let site = Site::new(&world, 2);
+    for address in [KUUBU, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe"] {
+        assert_says(
+            &site,
+            address,
+            ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
+        );
+    }
+    for address in ["/", "/new", "/entries?q=kuubu"] {
+        assert_says(&site, address, ["zurückgerufen", "recalled"]);
+    }
+    assert!(site.page(KUUBU, "de").all(".steps").is_empty());
+    assert_no_dead_link(&site, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe");
+}
+
+#[test]
+fn announces_newer_version() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    let site = Site::new(&world, 1);
+    assert_eq!(
+        site.page(KUUBU, "de").one(".notice a").attribute("href"),
+        Some("/new")
+    );
+    assert_says(&site, "/new", ["2.2.0"; 2]);
+    assert_eq!(
+        site.page("/new.atom", "en")
+            .one("entry link")
+            .attribute("href"),
+        Some(KUUBU)
+    );
+}
+
+#[test]
+fn conflict_shown_only_on_publisher_page() {
+    let mut world = World::with_kuubu();
+    let conflict = world.fork(UELZEN);
+    let site = Site::new(&world, 1);
+    let page = "/publishers/uelzen";
+    assert_says(
+        &site,
+        page,
+        ["Uelzen hat zwei Kataloge", "Uelzen signed two catalogs"],
+    );
+    for head in conflict.heads() {
+        assert_says(&site, page, [head.digest().to_string().as_str(); 2]);
+    }
+    assert!(
+        !site
+            .page(KUUBU, "en")
+            .one("main")
+            .text
+            .contains("two catalogs")
+    );
+}
+
+#[test]
+fn status_page_lists_foreign_heads() {
+    let mut world = adopted();
+    world.steal(vec![asset("falle", "Falle", "1")], START);
+    let site = Site::new(&world, 1);
+    assert_says(
+        &site,
+        "/status",
+        ["jetzt veröffentlicht: falle", "now published: falle"],
+    );
+    assert_says(&site, "/status", ["kreisnetz recover"; 2]);
+}
+
+#[test]
+fn pages_survive_extreme_head_dates() {
+    for seconds in [0, u64::MAX] {
+        let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
+        world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
+        world.steal(vec![asset("falle", "Falle", "1")], issued);
+        assert_no_dead_link(&Site::new(&world, 1), "/");
+    }
+}
+
+#[test]
+fn missing_costs_are_not_zero() {
+    let mut world = World::with_kuubu();
+    let site = Site::new(&world, 0);
+    assert_says(&site, KUUBU, ["keine Angabe", "not stated"]);
+    assert_says(&site, KUUBU, ["Noch kein Kreis", "No county yet"]);
+    let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
+    world.publish(
+        UELZEN,
+        vec![with_field(kuubu("2.1.0"), "costs", tree(&yearly))],
+    );
+    assert_says(
+        &Site::new(&world, 1),
+        KUUBU,
+        ["mindestens 25 500 €", "at least €25,500"],
+    );
+}
+
+#[test]
+fn error_pages_offer_search_and_suggestions() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    world.withdraw(UELZEN, "hilfe", "replaced");
+    let site = Site::new(&world, 2);
+    for language in LANGUAGES {
+        site.expect(410, "/entries/uelzen/hilfe", language)
+            .one("#q");
+        for address in ["/entries/uelzen/kubu", "/entries/coesfeld/kuubu"] {
+            let page = site.expect(404, address, language);
+            page.one("#q");
+            assert!(local_links(&page).any(|link| link == KUUBU), "{address}");
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! Proof files and witness statements.
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::{DigitsState, FileState, ShowRequest};
+use kreisnetz_catalog::{Change, Proof, ProvenClaim, Sight};
+use kreisnetz_store::WitnessKept;
+
+use super::world::{COESFELD, DAY, DUELMEN, LUECHOW, START, UELZEN, World};
+use crate::StoppedNode;
+use crate::proof_report;
+use kreisnetz_home::config::Config;
+use kreisnetz_replica::storage::{WitnessTaken, keep_witness};
+
+/// Coesfeld's node in a network of three, with Uelzen's kuubu stored.
+fn world() -> World {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
+    world
+}
+
+fn brought(world: &mut World, bytes: &[u8]) -> WitnessTaken {
+    let catalogs = world.catalogs(9);
+    keep_witness(
+        &mut world.store,
+        &catalogs.derived,
+        &catalogs.membership,
+        bytes,
+    )
+    .unwrap()
+}
+
+fn witnesses(world: &World) -> Option<u64> {
+    let request = ShowRequest {
+        reference: "uelzen/kuubu".to_owned(),
+        ..Default::default()
+    };
+    world
+        .catalogs(9)
+        .show(&request)
+        .unwrap()
+        .data
+        .signed
+        .witnesses
+}
+
+#[test]
+fn member_witness_is_counted_and_included() {
+    let mut world = world();
+    assert_eq!(witnesses(&world), Some(0));
+    let word = world.word(LUECHOW, UELZEN, 2);
+    assert_eq!(
+        brought(&mut world, &word.encode()),
+        WitnessTaken::Kept(WitnessKept::New)
+    );
+    assert_eq!(
+        brought(&mut world, &word.encode()),
+        WitnessTaken::Kept(WitnessKept::Held)
+    );
+    assert_eq!(witnesses(&world), Some(1));
+    let report = Proof::verify(
+        &world.catalogs(9).proof("uelzen/kuubu").unwrap(),
+        Some(world.charter.network()),
+    )
+    .unwrap();
+    assert!(matches!(report.claim, ProvenClaim::Entry { .. }));
+    assert_eq!(report.witnessed_since(), Some(START.plus(2 * DAY)));
+    assert_eq!(report.witnesses[0].sight, Sight::This);
+}
+
+#[test]
+fn ignores_irrelevant_witnesses() {
+    let mut world = world();
+    for ags in [DUELMEN, COESFELD] {
+        let word = world.word(ags, UELZEN, 2);
+        assert_eq!(
+            brought(&mut world, &word.encode()),
+            WitnessTaken::Irrelevant,
+            "{ags}"
+        );
+    }
+    let mut elsewhere = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    elsewhere.publish(UELZEN, Vec::new());
+    let word = elsewhere.word(LUECHOW, UELZEN, 2);
+    let mut empty = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    assert_eq!(
+        brought(&mut empty, &word.encode()),
+        WitnessTaken::Irrelevant,
+        "a catalog that is not held"
+    );
+    assert_eq!(witnesses(&world), Some(0));
+}
+
+#[test]
+fn rejects_invalid_and_ignores_unknown_witness() {
+    let mut world = world();
+    let mut elsewhere = super::proofs::world();
+    let good = elsewhere.word(LUECHOW, UELZEN, 2).encode();
+    let unknown = brought(&mut world, &good);
+    assert_eq!(unknown, WitnessTaken::Irrelevant);
+    world.word(LUECHOW, UELZEN, 2);
+    let mut bad = good.clone();
+    *bad.last_mut().unwrap() ^= 1;
+    assert!(matches!(brought(&mut world, &bad), WitnessTaken::Bad(_)));
+    assert_eq!(
+        brought(&mut world, &good),
+        WitnessTaken::Kept(WitnessKept::New)
+    );
+}
+
+#[test]
+fn ignores_witness_of_earlier_head() {
+    let mut world = world();
+    let word = world.word(LUECHOW, UELZEN, 0);
+    brought(&mut world, &word.encode());
+    world.publish(UELZEN, Vec::new());
+    assert_eq!(witnesses(&world), Some(0));
+    let report = Proof::verify(&world.catalogs(9).proof("uelzen/kuubu").unwrap(), None).unwrap();
+    assert_eq!(report.witnesses, []);
+}
+
+#[test]
+fn proves_withdrawal_and_absence() {
+    let mut world = world();
+    world.publish(
+        UELZEN,
+        vec![Change::Withdraw {
+            slug: "kuubu".parse().unwrap(),
+            reason: "recall".into(),
+        }],
+    );
+    let catalogs = world.catalogs(9);
+    let claim = |reference: &str| {
+        Proof::verify(&catalogs.proof(reference).unwrap(), None)
+            .unwrap()
+            .claim
+    };
+    assert!(matches!(
+        claim("uelzen/kuubu"),
+        ProvenClaim::Withdrawn { .. }
+    ));
+    assert_eq!(claim("03360/nichts"), ProvenClaim::Absent);
+    assert_eq!(
+        catalogs.proof("uelzen/kuubu@2.1.0").unwrap_err().slug(),
+        ErrorCode::Withdrawn
+    );
+    assert_eq!(
+        catalogs
+            .proof("luechow-dannenberg/kuubu")
+            .unwrap_err()
+            .slug(),
+        ErrorCode::NotFound
+    );
+    assert_eq!(
+        catalogs.proof("uelzen/KUUBU").unwrap_err().slug(),
+        ErrorCode::Usage
+    );
+}
+
+#[test]
+fn wrong_check_digits_invalidate_proof() {
+    let world = world();
+    let catalogs = world.catalogs(9);
+    let bytes = catalogs.proof("uelzen/kuubu").unwrap();
+    let digits = |ags| world.id(ags).check_digits().to_string().replace(' ', "");
+    let verify = |digits: Option<&str>| proof_report::verify("kuubu.proof", &bytes, digits, "de");
+    let compared = |digits: Option<&str>| {
+        let file = verify(digits);
+        (file.state, file.digits)
+    };
+    assert_eq!(compared(None), (FileState::Valid, DigitsState::Unchecked));
+    let [own, others] = [UELZEN, LUECHOW].map(digits);
+    assert_eq!(
+        compared(Some(own.as_str())),
+        (FileState::Valid, DigitsState::Same)
+    );
+    assert_eq!(
+        compared(Some(others.as_str())),
+        (FileState::Invalid, DigitsState::Different)
+    );
+    assert_eq!(verify(None).shown.unwrap().reference, "uelzen/kuubu");
+}
+
+#[tokio::test]
+async fn replaced_keys_are_marked_and_uncounted() {
+    let mut world = world();
+    let word = world.word(LUECHOW, UELZEN, 2);
+    brought(&mut world, &word.encode());
+    let bytes = world.catalogs(9).proof("uelzen/kuubu").unwrap();
+    let superseded = async |world: &World| {
+        let (_kept, home) = world.killed();
+        let node = StoppedNode::open(&home, &Config::default(), START);
+        let mut shown = proof_report::verify("x", &bytes, None, "en").shown.unwrap();
+        crate::mark_superseded(&mut shown, &node.unwrap())
+            .await
+            .unwrap();
+        (shown.signed.superseded, shown.witnesses[0].superseded)
+    };
+    assert_eq!(superseded(&world).await, (false, false));
+    world.recover(LUECHOW, 3);
+    assert_eq!(superseded(&world).await, (false, true));
+    assert_eq!(witnesses(&world), Some(0));
+    world.recover(UELZEN, 3);
+    assert_eq!(superseded(&world).await, (true, true));
+}

@@ -1,0 +1,711 @@
+//! Search, show, adopters, adoptions and the signed bytes.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    Admission, AdoptersRequest, AdoptionsRequest, Foreign, Freshness, SearchRequest, ShowRequest,
+    Source,
+};
+use kreisnetz_catalog::{Change, Leaf, merkle_root, parse_head};
+use serde_json::json;
+
+use super::entries::{adoption, asset, kuubu, put};
+use super::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, at, references, search};
+use crate::QueryView;
+
+fn show(
+    catalogs: &QueryView,
+    reference: &str,
+) -> Result<kreisnetz_api::Answer<kreisnetz_api::ShowData>, Failure> {
+    catalogs.show(&ShowRequest {
+        reference: reference.to_owned(),
+        lang: Some("de".to_owned()),
+        diff: false,
+    })
+}
+
+fn adopters(catalogs: &QueryView, all: bool) -> kreisnetz_api::AdoptersData {
+    catalogs
+        .adopters(&AdoptersRequest {
+            reference: "uelzen/kuubu".to_owned(),
+            all,
+            lang: None,
+        })
+        .unwrap()
+        .data
+}
+
+fn confirmed(catalogs: &QueryView) -> u64 {
+    adopters(catalogs, false).counts.confirmed
+}
+
+#[test]
+fn search_matches_word_forms() {
+    let world = World::with_kuubu();
+    let answer = search(&world.catalogs(3), "Ehrenamt");
+    assert_eq!(
+        (references(&answer), answer.data.total, answer.data.catalogs),
+        (vec!["uelzen/kuubu"], 1, 1)
+    );
+    let hit = &answer.data.items[0];
+    assert_eq!(
+        (hit.rank, hit.entry.updated, hit.entry.freshness),
+        (1, at(0), Freshness::Current)
+    );
+    assert_eq!(hit.entry.publisher.admission, Admission::Founding);
+    assert_eq!(answer.data.facets["topic"][0].value, "community");
+    assert!(references(&search(&world.catalogs(3), "Wohngeld")).is_empty());
+}
+
+#[test]
+fn finds_actor_with_former_ags() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
+    let actor = json!({
+        "kind": "actor", "title": { "de": "Fahrverein Wartburg" }, "summary": { "de": "Ehrenamtliche, die den Rufbus lenken." },
+        "state": "active", "body": { "type": "association", "seat": "16056" },
+    });
+    world.publish(UELZEN, vec![put("fahrverein", &actor)]);
+    assert_eq!(
+        references(&search(&world.catalogs(3), "Fahrverein")),
+        ["uelzen/fahrverein"]
+    );
+}
+
+#[test]
+fn filters_narrow_results_and_are_echoed() {
+    let mut world = World::with_kuubu();
+    world.publish(
+        COESFELD,
+        vec![asset("hilfe", "Hilfe für Nachbarn im Alltag", "1")],
+    );
+    let catalogs = world.catalogs(3);
+    let ask = |request: SearchRequest| {
+        catalogs
+            .search(&request)
+            .map(|answer| references(&answer).join(" "))
+    };
+    let list = |text: &str| vec![text.to_owned()];
+    assert_eq!(
+        ask(SearchRequest {
+            publisher: list("Uelzen"),
+            ..Default::default()
+        })
+        .unwrap(),
+        "uelzen/kuubu"
+    );
+    assert_eq!(
+        ask(SearchRequest {
+            land: list("NW"),
+            ..Default::default()
+        })
+        .unwrap(),
+        "coesfeld/hilfe"
+    );
+    assert_eq!(
+        ask(SearchRequest {
+            licence: list("permissive"),
+            ..Default::default()
+        })
+        .unwrap(),
+        ""
+    );
+    assert_eq!(
+        ask(SearchRequest {
+            licence: list("copyleft"),
+            limit: Some(1),
+            offset: 1,
+            ..Default::default()
+        })
+        .unwrap(),
+        "uelzen/kuubu"
+    );
+    assert_eq!(
+        ask(SearchRequest {
+            kind: list("service"),
+            ..Default::default()
+        })
+        .unwrap(),
+        ""
+    );
+    let wrong = [
+        SearchRequest {
+            kind: list("aset"),
+            ..Default::default()
+        },
+        SearchRequest {
+            limit: Some(1001),
+            ..Default::default()
+        },
+        SearchRequest {
+            min_adopters: Some(101),
+            ..Default::default()
+        },
+        SearchRequest {
+            q: "x".repeat(600),
+            ..Default::default()
+        },
+    ];
+    for request in wrong {
+        assert_eq!(ask(request).unwrap_err().slug(), ErrorCode::Usage);
+    }
+    let answer = catalogs
+        .search(&SearchRequest {
+            publisher: list("03360"),
+            ..Default::default()
+        })
+        .unwrap();
+    assert_eq!(answer.data.filters["publisher"], json!(["uelzen"]));
+}
+
+#[test]
+fn show_returns_fields_and_head() {
+    let world = World::with_kuubu();
+    let answer = show(&world.catalogs(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
+    let data = &answer.data;
+    assert_eq!((answer.source, answer.warnings.len()), (Source::Node, 0));
+    assert_eq!(data.entry.reference, "uelzen/kuubu");
+    assert_eq!(
+        data.entry.title.as_untrusted(),
+        "kuubu: Portal für ehrenamtliche Hilfe"
+    );
+    assert_eq!(data.body["software"]["platforms"], json!(["web"]));
+    assert_eq!(data.links[0].url.as_untrusted(), "https://kuubu.example");
+    assert_eq!(
+        (data.signed.epoch, data.signed.seq, data.signed.issued),
+        (1, 1, at(0))
+    );
+    assert_eq!(data.versions[0].version, Some(Foreign::from("2.1.0")));
+    for reference in [
+        "uelzen/kuubu@1",
+        "03360/kuubu",
+        "uel/kuubu",
+        &format!("{}/kuubu", world.id(UELZEN)),
+    ] {
+        assert!(show(&world.catalogs(3), reference).is_ok(), "{reference}");
+    }
+}
+
+#[test]
+fn bad_references_give_specific_errors() {
+    let mut world = World::with_kuubu();
+    let slug =
+        |catalogs: &QueryView, reference: &str| show(catalogs, reference).unwrap_err().slug();
+    let catalogs = world.catalogs(3);
+    assert_eq!(slug(&catalogs, "uelzen/kubu"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "uelzen/kuubu@3.0"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "uelzen/kuubu@2"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "Coesfeld/kuubu"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "lüchow/kuubu"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "München/kuubu"), ErrorCode::Ambiguous);
+    assert_eq!(slug(&catalogs, "neu/kuubu"), ErrorCode::Ambiguous);
+    assert_eq!(slug(&catalogs, "a/b/c"), ErrorCode::Usage);
+    let nearest = show(&catalogs, "uelsen/kuubu").unwrap_err();
+    assert_eq!(
+        (nearest.slug(), nearest.context()["nearest"].as_str()),
+        (ErrorCode::NotFound, "uelzen")
+    );
+
+    world.publish(
+        UELZEN,
+        vec![Change::Withdraw {
+            slug: "kuubu".parse().unwrap(),
+            reason: "replaced".to_owned(),
+        }],
+    );
+    let withdrawn = show(&world.catalogs(3), "uelzen/kuubu").unwrap_err();
+    assert_eq!(
+        (withdrawn.slug(), withdrawn.context()["reason"].as_str()),
+        (ErrorCode::Withdrawn, "replaced")
+    );
+    assert!(references(&search(&world.catalogs(3), "Ehrenamt")).is_empty());
+}
+
+#[test]
+fn non_member_resolves_only_by_id() {
+    let mut world = World::with_kuubu();
+    world.publish(
+        LUECHOW,
+        vec![asset("eigenes", "Ehrenamt in Lüchow-Dannenberg", "1")],
+    );
+    let catalogs = world.catalogs(3);
+    assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
+    assert_eq!(
+        show(&catalogs, "luechow-dannenberg/eigenes")
+            .unwrap_err()
+            .slug(),
+        ErrorCode::NotAdmitted
+    );
+    let shown = show(&catalogs, &format!("{}/eigenes", world.id(LUECHOW))).unwrap();
+    assert_eq!(shown.data.entry.publisher.admission, Admission::Pending);
+}
+
+#[test]
+fn county_and_municipality_count_once() {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
+    world.publish(UELZEN, vec![kuubu("2.1.0")]);
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("a", &about, "rollout")]);
+    world.publish(DUELMEN, vec![adoption("b", &about, "operation")]);
+    let data = adopters(&world.catalogs(3), false);
+    assert_eq!(
+        (
+            data.counts.confirmed,
+            data.counts.on_the_way,
+            data.items.len()
+        ),
+        (1, 0, 1)
+    );
+    assert_eq!(
+        (data.items[0].stage.as_str(), data.items[0].version.clone()),
+        ("operation", Some("2.1.0".into()))
+    );
+
+    world.publish(DUELMEN, vec![adoption("b", &about, "ended")]);
+    let data = adopters(&world.catalogs(3), false);
+    assert_eq!(
+        (data.counts.confirmed, data.counts.on_the_way),
+        (0, 1),
+        "an end lowers the count at once"
+    );
+}
+
+#[test]
+fn confirmation_lasts_twelve_months() {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
+    // Confirmed on 2026-11-01, 19 days before the first head.
+    assert_eq!(confirmed(&world.catalogs(365 - 19)), 1);
+    assert_eq!(
+        (
+            confirmed(&world.catalogs(365 - 18)),
+            adopters(&world.catalogs(365 - 18), false)
+                .counts
+                .unconfirmed
+        ),
+        (0, 1)
+    );
+}
+
+#[test]
+fn ignores_own_unadmitted_and_invalid_adoptions() {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
+    world.publish(LUECHOW, vec![adoption("fremd", &about, "operation")]);
+    assert_eq!(
+        adopters(&world.catalogs(3), true).counts,
+        Default::default()
+    );
+    let broken = put(
+        "kaputt",
+        &json!({ "kind": "adoption", "title": { "de": "ohne alles" }, "body": { "stage": "operation" } }),
+    );
+    world.publish(COESFELD, vec![broken]);
+    assert_eq!(confirmed(&world.catalogs(3)), 0);
+    world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
+    assert_eq!(
+        confirmed(&world.catalogs(3)),
+        1,
+        "the same adoption by a member counts"
+    );
+}
+
+#[test]
+fn search_matches_county_name_ags_and_reference() {
+    let mut world = World::with_kuubu();
+    world.publish(
+        COESFELD,
+        vec![asset("hilfe", "Hilfe für Nachbarn im Alltag", "1")],
+    );
+    for words in [
+        "Portal Uelzen",
+        "Hilfe Landkreis Uelzen",
+        "03360",
+        "uelzen/kuubu",
+    ] {
+        assert_eq!(
+            references(&search(&world.catalogs(3), words)),
+            ["uelzen/kuubu"],
+            "{words}"
+        );
+    }
+}
+
+#[test]
+fn facets_accept_labels_and_reject_unknown_values() {
+    let mut world = World::with_kuubu();
+    world.publish(
+        COESFELD,
+        vec![asset("hilfe", "Hilfe für Nachbarn im Alltag", "1")],
+    );
+    let catalogs = world.catalogs(3);
+    let ask = |facets: &[&str]| {
+        let facet = facets.iter().map(|text| (*text).to_owned()).collect();
+        catalogs
+            .search(&SearchRequest {
+                facet,
+                ..Default::default()
+            })
+            .map(|answer| references(&answer).join(" "))
+    };
+    let both = "coesfeld/hilfe uelzen/kuubu";
+    assert_eq!(ask(&["topic=mobility,community"]).unwrap(), both);
+    assert_eq!(ask(&["land=NI"]).unwrap(), "uelzen/kuubu");
+    assert_eq!(ask(&["land=NI", "land=Nordrhein-Westfalen"]).unwrap(), both);
+    assert_eq!(
+        ask(&[
+            "kind=Baustein",
+            "topic=Gemeinschaft und Ehrenamt",
+            "publisher=Kreis Coesfeld"
+        ])
+        .unwrap(),
+        "coesfeld/hilfe"
+    );
+    assert_eq!(
+        (
+            ask(&["licence=copyleft"]).unwrap().as_str(),
+            ask(&["licence-family=copyleft"]).unwrap().as_str()
+        ),
+        (both, both)
+    );
+    let wrong = ask(&["topic=mobilty"]).unwrap_err();
+    assert_eq!(
+        (wrong.slug(), wrong.context()["nearest"].as_str()),
+        (ErrorCode::Usage, "mobility")
+    );
+    for wrong in [
+        "land=XX",
+        "topic=",
+        "nothing=1",
+        "licence=no licence",
+        "publisher=nowhere",
+    ] {
+        assert!(ask(&[wrong]).is_err(), "{wrong}");
+    }
+    let typed = SearchRequest {
+        kind: vec!["Baustein".into()],
+        topic: vec!["Kinder".into(), " Jugend und Familie".into()],
+        ..Default::default()
+    };
+    let answer = catalogs.search(&typed).unwrap();
+    assert_eq!(
+        answer.data.filters["kind"],
+        json!(["asset"]),
+        "JSON keeps its words"
+    );
+    assert_eq!(answer.data.total, 0);
+}
+
+#[test]
+fn search_reports_corrections_and_unknown_words() {
+    let catalogs = World::with_kuubu().catalogs(3);
+    let told = |words: &str| {
+        let data = search(&catalogs, words).data;
+        let searched: Vec<_> = data
+            .words
+            .iter()
+            .map(|word| word.as_untrusted().to_owned())
+            .collect();
+        (data.total, searched.join(" "), data.not_found.join(" "))
+    };
+    assert_eq!(
+        told("Fähigketen"),
+        (1, "Fähigkeiten".to_owned(), String::new())
+    );
+    assert_eq!(
+        told("Portal Hilfe Quxolibrax"),
+        (1, "Portal Hilfe".to_owned(), "Quxolibrax".to_owned())
+    );
+}
+
+#[test]
+fn filters_by_adopters() {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
+    let catalogs = world.catalogs(3);
+    let used = SearchRequest {
+        adopted_by: Some("05558".to_owned()),
+        min_adopters: Some(1),
+        ..Default::default()
+    };
+    let answer = catalogs.search(&used).unwrap();
+    assert_eq!(references(&answer), ["uelzen/kuubu"]);
+    assert_eq!(answer.data.items[0].entry.adopters.confirmed, 1);
+    assert!(!answer.data.facets.contains_key("adopted_by"));
+    let more = SearchRequest {
+        min_adopters: Some(2),
+        ..Default::default()
+    };
+    assert_eq!(catalogs.search(&more).unwrap().data.total, 0);
+    let counts = &catalogs
+        .search(&SearchRequest::default())
+        .unwrap()
+        .data
+        .facets["min_adopters"];
+    assert_eq!(
+        counts
+            .iter()
+            .map(|of| (of.value.as_str(), of.count))
+            .collect::<Vec<_>>(),
+        [("1", 1)],
+        "as many as the flag finds"
+    );
+}
+
+#[test]
+fn ended_adoptions_listed_only_with_all() {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("a", &about, "ended")]);
+    let catalogs = world.catalogs(3);
+    assert_eq!(
+        (
+            adopters(&catalogs, false).items.len(),
+            adopters(&catalogs, true).items.len()
+        ),
+        (0, 1)
+    );
+    assert_eq!(adopters(&catalogs, false).counts.ended, 1);
+    let filter = |q: SearchRequest| references(&catalogs.search(&q).unwrap()).join(" ");
+    assert_eq!(
+        filter(SearchRequest {
+            adopted_by: Some("coesfeld".to_owned()),
+            ..Default::default()
+        }),
+        ""
+    );
+}
+
+#[test]
+fn adoptions_report_costs_and_updates() {
+    let mut world = World::with_kuubu();
+    let about = world.pin(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
+    let list = |world: &World, newer| {
+        let request = AdoptionsRequest {
+            newer,
+            ..Default::default()
+        };
+        world.catalogs(3).adoptions(&request).unwrap().data.items
+    };
+    let item = &list(&world, false)[0];
+    assert_eq!(
+        (item.reference.as_str(), item.adoption_ref.as_str()),
+        ("uelzen/kuubu", "coesfeld/nutzung")
+    );
+    assert_eq!(
+        (
+            item.cost.year_cents,
+            item.cost.once_cents,
+            item.cost.effort_days
+        ),
+        (Some(390_000), None, Some(15))
+    );
+    assert_eq!(
+        (item.confirm_by.unwrap().to_string().as_str(), item.newer),
+        ("2027-11-01", false)
+    );
+    assert_eq!(item.provider_state.as_deref(), Some("operation"));
+    assert!(list(&world, true).is_empty());
+
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    let item = &list(&world, true)[0];
+    assert_eq!(
+        (item.newer, item.latest_version.clone()),
+        (true, Some("2.2.0".into()))
+    );
+
+    world.publish(
+        UELZEN,
+        vec![Change::Withdraw {
+            slug: "kuubu".parse().unwrap(),
+            reason: "recall".to_owned(),
+        }],
+    );
+    assert_eq!(
+        list(&world, false)[0].provider_state.as_deref(),
+        Some("recalled")
+    );
+    let stage = AdoptionsRequest {
+        stage: Some("fertig".to_owned()),
+        ..Default::default()
+    };
+    assert_eq!(
+        world.catalogs(3).adoptions(&stage).unwrap_err().slug(),
+        ErrorCode::Usage
+    );
+}
+
+#[test]
+fn silent_publishers_are_found_and_marked() {
+    let world = World::with_kuubu();
+    let first = |days| {
+        search(&world.catalogs(days), "Ehrenamt")
+            .data
+            .items
+            .remove(0)
+    };
+    let (before, after) = (first(30), first(31));
+    assert_eq!(before.entry.silent_since, None);
+    assert_eq!(after.entry.silent_since, Some(at(0)));
+    assert!(after.score < before.score * 0.9);
+    assert_eq!(first(3_650).entry.freshness, Freshness::Silent);
+}
+
+#[test]
+fn warns_that_node_may_be_offline() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
+    let is_qualified = |world: &World| {
+        let warnings = search(&world.catalogs(40), "Ehrenamt").warnings;
+        warnings
+            .iter()
+            .any(|warning| warning.slug == "out_of_touch")
+    };
+    assert!(is_qualified(&world));
+    let recently = super::world::START.plus(38 * super::world::DAY);
+    world.publish_at(LUECHOW, Vec::new(), recently);
+    assert!(!is_qualified(&world));
+}
+
+#[test]
+fn flags_long_unchanged_entries() {
+    let mut world = World::with_kuubu();
+    let recently = super::world::START.plus(399 * super::world::DAY);
+    world.publish_at(UELZEN, Vec::new(), recently);
+    let entry = search(&world.catalogs(400), "Ehrenamt")
+        .data
+        .items
+        .remove(0)
+        .entry;
+    assert_eq!(
+        (entry.freshness, entry.updated),
+        (Freshness::Unchanged, at(0))
+    );
+}
+
+#[test]
+fn errors_are_localised() {
+    let mut world = World::with_kuubu();
+    let q = (0..17)
+        .map(|number| format!("wort{number}"))
+        .collect::<Vec<_>>()
+        .join(" ");
+    let refused = world
+        .catalogs(3)
+        .search(&SearchRequest {
+            q,
+            ..Default::default()
+        })
+        .unwrap_err();
+    assert_eq!(
+        refused.message(Language::German),
+        "Die Anfrage hat 17 Wörter; gesucht wird mit höchstens 16"
+    );
+    world.withdraw(UELZEN, "kuubu", "replaced");
+    let withdrawn = show(&world.catalogs(3), "uelzen/kuubu").unwrap_err();
+    assert_eq!(
+        withdrawn.message(Language::German),
+        "uelzen/kuubu wurde vom Anbieter zurückgezogen: ersetzt"
+    );
+    assert_eq!(
+        withdrawn.context()["reason"],
+        "replaced",
+        "programs get the code"
+    );
+}
+
+#[test]
+fn invalid_entry_is_shown_but_not_searched() {
+    let mut world = World::with_kuubu();
+    let broken = put(
+        "halb",
+        &json!({ "kind": "asset", "title": { "de": "Ehrenamt ohne Beschreibung" }, "body": { "type": "software" } }),
+    );
+    let later = put(
+        "plan",
+        &json!({ "kind": "something-new", "title": { "de": "Ehrenamt mit Plan" } }),
+    );
+    world.publish(UELZEN, vec![broken, later]);
+    let catalogs = world.catalogs(3);
+    let found = search(&catalogs, "Ehrenamt");
+    let mut found = references(&found);
+    found.sort_unstable();
+    assert_eq!(found, ["uelzen/kuubu", "uelzen/plan"]);
+    let slugs = |reference: &str| {
+        show(&catalogs, reference)
+            .unwrap()
+            .warnings
+            .iter()
+            .map(|warning| warning.slug.clone())
+            .collect::<Vec<_>>()
+    };
+    assert!(
+        slugs("uelzen/halb")
+            .iter()
+            .any(|slug| slug == "entry_broken")
+    );
+    let german: Vec<_> = show(&catalogs, "uelzen/halb")
+        .unwrap()
+        .warnings
+        .iter()
+        .map(|warning| warning.text(Language::German))
+        .collect();
+    let summary = "uelzen/halb verletzt eine Regel für Einträge dieser Art, summary: Diese Pflichtangabe fehlt";
+    assert!(german.iter().any(|text| text == summary), "{german:?}");
+    assert_eq!(slugs("uelzen/plan"), ["unknown_kind"]);
+}
+
+#[test]
+fn raw_leaves_reproduce_head_root() {
+    let mut world = World::with_kuubu();
+    world.publish(
+        UELZEN,
+        vec![Change::Withdraw {
+            slug: "kuubu".parse().unwrap(),
+            reason: "mistake".to_owned(),
+        }],
+    );
+    world.publish(UELZEN, vec![asset("anderes", "Ein anderer Baustein", "1")]);
+    let catalogs = world.catalogs(3);
+    let head = parse_head(&catalogs.head_bytes("uelzen").unwrap()).unwrap();
+    let leaves: Vec<Leaf> =
+        kreisnetz_canonical::decode(&catalogs.leaves_cbor("uelzen").unwrap(), 4096).unwrap();
+    assert_eq!(
+        merkle_root(leaves.iter().map(Leaf::encode)),
+        head.claims().root
+    );
+    let inception = catalogs.signed_bytes("uelzen", crate::SignedBytes::Inception);
+    let identity =
+        kreisnetz_identity::Identity::verify(&inception.unwrap(), world.charter.network());
+    assert_eq!(identity.unwrap().publisher(), world.id(UELZEN));
+    let entry = leaves.iter().find_map(Leaf::entry).unwrap().0;
+    assert_eq!(
+        kreisnetz_identity::Digest::of(&catalogs.entry_bytes(&entry).unwrap()),
+        entry
+    );
+    assert_eq!(
+        catalogs.head_bytes("coesfeld").unwrap_err().slug(),
+        ErrorCode::NotFound,
+        "it has published nothing"
+    );
+}
+
+#[test]
+fn publishers_are_listed_by_standing() {
+    let mut world = World::with_kuubu();
+    world.publish(LUECHOW, vec![kuubu("1")]);
+    let publishers = world.catalogs(0).publishers();
+    let slugs: Vec<_> = publishers
+        .iter()
+        .map(|publisher| publisher.slug.as_str())
+        .collect();
+    assert_eq!(slugs, ["coesfeld", "uelzen", "luechow-dannenberg"]);
+    assert_eq!(
+        publishers[1].name.as_untrusted(),
+        "Uelzen",
+        "the name is that of the official list"
+    );
+}

@@ -1,0 +1,184 @@
+//! Query results after a fork, a key theft and a recovery.
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::{
+    Admission, AdmissionRule, EventKind, EventsRequest, HeadLink, InboxItem, InboxKind,
+    InboxRequest, NodeState, PublisherData, PublisherRequest, ShowRequest,
+};
+use kreisnetz_identity::Timestamp;
+
+use super::entries::{adoption, asset, kuubu};
+use super::standing::{VIEW, status, warnings};
+use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World, at, references, search};
+use crate::SignedBytes;
+use kreisnetz_home::system::clock::midnight;
+
+fn publisher(world: &World, county: &str) -> PublisherData {
+    let county = county.to_owned();
+    let answer = world
+        .catalogs(3)
+        .publisher_shown(&PublisherRequest { county });
+    answer.unwrap().data
+}
+
+fn inbox(world: &World) -> Vec<InboxItem> {
+    let answer = world.catalogs(20).inbox(&InboxRequest::default());
+    answer.unwrap().data.items
+}
+
+#[test]
+fn conflict_is_reported_without_hiding_entries() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
+    let conflict = world.fork(UELZEN);
+    let shown = publisher(&world, "03360");
+    let links: Vec<_> = shown
+        .heads
+        .iter()
+        .map(|head| (head.seq, head.link))
+        .collect();
+    assert_eq!(links, [(2, HeadLink::Linked), (1, HeadLink::First)]);
+    let note = shown.conflict.unwrap();
+    assert_eq!((note.epoch, note.seq), (1, 2));
+    assert!(note.heads[0].digest < note.heads[1].digest);
+
+    let catalogs = world.catalogs(1);
+    assert_eq!(references(&search(&catalogs, "Ehrenamt")).len(), 2);
+    assert!(warnings(&status(&world, &catalogs, Some(&VIEW))).is_empty());
+    let bytes = |county| catalogs.signed_bytes(county, SignedBytes::Conflict);
+    assert_eq!(bytes("uelzen").unwrap(), conflict.encode());
+    assert_eq!(bytes("coesfeld").unwrap_err().slug(), ErrorCode::NotFound);
+}
+
+#[test]
+fn new_epoch_clears_conflict_and_dates() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, Vec::new());
+    let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
+    let mut running = world.catalogs(3).derived.publishers[&id].clone();
+    world.recover(UELZEN, 3);
+    let restarted = world.catalogs(3).derived.publishers[&id].clone();
+    running.set_head(restarted.head.clone().unwrap(), 0);
+    running.set_conflict(conflict);
+    for known in [running, restarted] {
+        assert_eq!(known.conflict, None);
+        assert_eq!(*known.issued, [(1, START.plus(3 * DAY))].into());
+    }
+}
+
+#[test]
+fn recovery_preserves_entry_age() {
+    let mut world = World::with_kuubu();
+    let updated = |world: &World| {
+        let request = ShowRequest {
+            reference: "uelzen/kuubu".to_owned(),
+            ..ShowRequest::default()
+        };
+        world
+            .catalogs(20)
+            .show(&request)
+            .unwrap()
+            .data
+            .entry
+            .updated
+    };
+    world.recover(UELZEN, 10);
+    assert_eq!(updated(&world), midnight(at(0).day().date()));
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    assert_eq!(updated(&world), at(11));
+}
+
+#[test]
+fn recovery_preserves_message_ids() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("alt", "Alter Baustein", "1")]);
+    let (about, old) = (world.pin(UELZEN, "kuubu"), world.pin(UELZEN, "alt"));
+    world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    let own = world.pin(COESFELD, "hilfe");
+    let adopted = |slug, about| adoption(slug, about, "operation");
+    world.publish(COESFELD, vec![adopted("a", &about), adopted("b", &old)]);
+    world.publish(UELZEN, vec![kuubu("2.2.0"), adopted("c", &own)]);
+    world.withdraw(UELZEN, "alt", "replaced");
+    let before = inbox(&world);
+    let kinds: Vec<_> = before.iter().map(|item| item.what).collect();
+    assert_eq!(
+        kinds,
+        [
+            InboxKind::Withdrawn,
+            InboxKind::NewVersion,
+            InboxKind::Adoption
+        ]
+    );
+
+    world.recover(UELZEN, 10);
+    let ids = |items: Vec<InboxItem>| Vec::from_iter(items.into_iter().map(|item| item.id));
+    assert_eq!(ids(inbox(&world)), ids(before));
+}
+
+#[test]
+fn watch_reports_only_real_changes() {
+    let mut world = World::with_kuubu();
+    let request = EventsRequest {
+        after: Some(world.store.reader().sequence().unwrap()),
+        ..EventsRequest::default()
+    };
+    world.recover(UELZEN, 10);
+    world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
+    let events = world.catalogs(20).events(&request).unwrap().data.items;
+    let events: Vec<_> = events
+        .iter()
+        .map(|item| (item.event, &*item.reference))
+        .collect();
+    assert_eq!(events, [(EventKind::EntryAdded, "uelzen/neues")]);
+}
+
+#[test]
+fn foreign_head_warns_until_acknowledged() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    world.steal(
+        vec![asset("falle", "Falle", "1")],
+        Timestamp::from_seconds(u64::MAX),
+    );
+    let alarmed = status(&world, &world.catalogs(0), Some(&VIEW));
+    assert_eq!(
+        (alarmed.state, warnings(&alarmed)),
+        (NodeState::Degraded, vec!["foreign_head"])
+    );
+    let head = &alarmed.keys.foreign_heads.listed[0];
+    assert_eq!((head.seq, head.seen, head.merged), (2, at(0), true));
+    assert_eq!(head.changed, ["falle"]);
+    let stopped = status(&world, &world.catalogs(0), None);
+    assert_eq!(warnings(&stopped), ["stopped", "foreign_head"]);
+
+    assert!(world.store.acknowledge(1).unwrap());
+    assert!(warnings(&status(&world, &world.catalogs(0), Some(&VIEW))).is_empty());
+}
+
+#[test]
+fn higher_own_epoch_means_moved() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, Vec::new());
+    world.recover(COESFELD, 0);
+    let moved = status(&world, &world.catalogs(0), Some(&VIEW));
+    assert_eq!(
+        (moved.state, warnings(&moved)),
+        (NodeState::NotReady, vec!["moved"])
+    );
+    assert_eq!((moved.keys.moved, moved.keys.epoch), (true, Some(1)));
+    assert_eq!(
+        moved.keys.check_digits,
+        publisher(&world, "self").check_digits
+    );
+}
+
+#[test]
+fn shows_pending_publisher() {
+    let mut world = World::with_kuubu();
+    world.publish(LUECHOW, vec![asset("hilfe", "Hilfe im Wendland", "1")]);
+    let shown = publisher(&world, "luechow-dannenberg");
+    assert_eq!(
+        (shown.path.rule, shown.publisher.admission),
+        (AdmissionRule::None, Admission::Pending)
+    );
+}

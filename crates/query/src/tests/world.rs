@@ -1,0 +1,344 @@
+//! Test fixture: a few publishers with their keys, and one node's store.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kreisnetz_api::{Answer, Moment, SearchData, SearchRequest, Source};
+use kreisnetz_catalog::{
+    Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
+    VerifiedWitness, parse_head, seen_root, verify_head,
+};
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_identity::{
+    Ags, Class, Digest, FIRST_EPOCH, Identity, PublisherId, SecretKey, Signer, Timestamp, Verified,
+    cose, next_epoch,
+};
+use kreisnetz_store::{Publication, Store};
+use tempfile::TempDir;
+
+use crate::{QuerySettings, QueryView};
+use kreisnetz_home::Home;
+use kreisnetz_home::system::clock::{day_of, moment_of};
+use kreisnetz_replica::derived::derive;
+use kreisnetz_replica::index::{IndexView, index_in_memory};
+
+/// Creation date of all test entries.
+pub(super) const CREATED: &str = "2026-11-20";
+/// Noon on `CREATED`.
+pub(super) const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
+/// One day, in seconds.
+pub(super) const DAY: u64 = 24 * 60 * 60;
+
+pub(super) const UELZEN: &str = "03360";
+pub(super) const COESFELD: &str = "05558";
+pub(super) const LUECHOW: &str = "03354";
+/// A second identity claiming Uelzen's AGS, with a different key.
+pub(super) const UELZEN_AGAIN: &str = "03360b";
+/// A municipality of Uelzen.
+pub(super) const BEVENSEN: &str = "03360025";
+/// A municipality of Coesfeld.
+pub(super) const DUELMEN: &str = "05558016";
+/// A municipality of Uelzen with a hostile name.
+pub(super) const SUDERBURG: &str = "03360023";
+
+/// A county's node, with its store in a temporary folder.
+pub(super) struct World {
+    folder: TempDir,
+    pub(super) store: Store,
+    pub(super) charter: Arc<Chain>,
+    own: &'static str,
+    publishers: BTreeMap<&'static str, Signer>,
+}
+
+impl World {
+    /// Creates the node of `own` in a network whose only members are `founders`.
+    pub(super) fn new(own: &'static str, founders: &[&'static str]) -> Self {
+        let mut publishers = BTreeMap::new();
+        for ags in [UELZEN, UELZEN_AGAIN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
+            .iter()
+            .chain(founders)
+            .copied()
+        {
+            publishers.insert(ags, signer(ags));
+        }
+        let founders = founders
+            .iter()
+            .map(|ags| Arc::clone(publishers[ags].identity()));
+        let charter = founded_by(&founders.collect::<Vec<_>>());
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let mut store = Store::create(&home.store(), network()).unwrap();
+        store.put_identity(publishers[own].identity()).unwrap();
+        store.set_own(&publishers[own].publisher()).unwrap();
+        std::fs::create_dir_all(home.keys()).unwrap();
+        home.write_signer(&publishers[own]).unwrap();
+        std::fs::write(home.charter(), charter.encode()).unwrap();
+        Self {
+            folder,
+            store,
+            charter,
+            own,
+            publishers,
+        }
+    }
+
+    /// Coesfeld's node in a network with Uelzen, which offers kuubu.
+    pub(super) fn with_kuubu() -> Self {
+        let mut world = Self::new(COESFELD, &[UELZEN, COESFELD]);
+        world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
+        world
+    }
+
+    pub(super) fn home(&self) -> Home {
+        Home::new(self.folder.path())
+    }
+
+    pub(super) fn id(&self, ags: &str) -> PublisherId {
+        self.publishers[ags].publisher()
+    }
+
+    /// Signs and stores the next head with `changes`, dated one day after the previous head.
+    pub(super) fn publish(&mut self, ags: &str, changes: Vec<Change>) {
+        let issued = self.head(ags).map_or(START, |head| head.issued.plus(DAY));
+        self.publish_at(ags, changes, issued);
+    }
+
+    pub(super) fn publish_at(&mut self, ags: &str, changes: Vec<Change>, issued: Timestamp) {
+        let signer = &self.publishers[ags];
+        if ags == self.own {
+            let seen = Vec::new();
+            let publication = Publication {
+                changes,
+                issued,
+                seen,
+            };
+            kreisnetz_store::publish(&mut self.store, signer, publication).unwrap();
+            self.keep_adopted();
+        } else {
+            self.store.put_identity(signer.identity()).unwrap();
+            let update = self.sign_next(ags, changes, issued);
+            self.store.put(&update).unwrap();
+        }
+    }
+
+    fn head(&self, ags: &str) -> Option<Verified<Head>> {
+        self.store.reader().head(&self.id(ags)).unwrap()
+    }
+
+    fn leaves(&self, ags: &str) -> LeafTree {
+        LeafTree::new(&self.store.reader().leaves(&self.id(ags)).unwrap())
+    }
+
+    fn sign_next(&self, ags: &str, changes: Vec<Change>, issued: Timestamp) -> VerifiedUpdate {
+        let revision = Revision::after(self.head(ags).as_ref(), &self.leaves(ags), changes, 0);
+        self.sign(ags, revision.unwrap(), issued)
+    }
+
+    fn sign(&self, ags: &str, revision: Revision, issued: Timestamp) -> VerifiedUpdate {
+        let entry = |digest: &Digest| self.store.reader().entry(digest).unwrap();
+        let (signer, held) = (&self.publishers[ags], self.leaves(ags));
+        revision
+            .sign(signer, issued, seen_root(&[]), &held, entry)
+            .unwrap()
+    }
+
+    /// Simulates key theft: receives a head of our own catalog that was signed elsewhere with the
+    /// current key.
+    pub(super) fn steal(&mut self, changes: Vec<Change>, issued: Timestamp) {
+        let update = self.sign_next(self.own, changes, issued);
+        let delta = Delta {
+            head: update.head().clone(),
+            since: Since::Nothing,
+            leaves: update.leaves().to_vec(),
+            entries: update.entries().values().cloned().collect(),
+        };
+        let signer = &self.publishers[self.own];
+        kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
+    }
+
+    /// Republishes the unchanged catalog under a new epoch. The home keeps the old key.
+    pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
+        let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
+        let epoch = next_epoch(now, Some(old.epoch()));
+        let identity = Arc::clone(old.identity());
+        let signer = Signer::delegate(identity, &[&key_of(ags, 1)], key_of(ags, 3), epoch);
+        self.publishers.insert(ags, signer.unwrap());
+        let revision = Revision::first_of_epoch(self.leaves(ags).leaves(), Vec::new());
+        let update = self.sign(ags, revision.unwrap(), now);
+        self.store.put(&update).unwrap();
+    }
+
+    /// Pins the adopted versions in the store, as the storage thread does.
+    fn keep_adopted(&mut self) {
+        let derived = derive(self.store.reader()).unwrap();
+        let adopted = derived
+            .ledger
+            .by(self.id(self.own))
+            .map(|(_, it)| (it.named.0, it.named.1.clone(), it.about_digest))
+            .collect();
+        self.store.keep_entries(&adopted).unwrap();
+    }
+
+    pub(super) fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
+        self.publish(
+            ags,
+            vec![Change::Withdraw {
+                slug: slug.parse().unwrap(),
+                reason: reason.to_owned(),
+            }],
+        );
+    }
+
+    /// Marks inbox messages as read, as the running node would.
+    pub(super) fn read(&mut self, ids: &[String]) {
+        self.store
+            .remember(crate::READ_MEMORY, &serde_json::to_vec(ids).unwrap())
+            .unwrap();
+    }
+
+    /// Signs a second head with the latest sequence number, and stores the conflict.
+    pub(super) fn fork(&mut self, ags: &str) -> Conflict {
+        let newest = self.head(ags).unwrap();
+        let mut rival = Head::clone(&newest);
+        rival.seen_root = Digest::of(b"elsewhere");
+        let conflict = Conflict::of(&newest, &signed(&rival, &self.publishers[ags])).unwrap();
+        assert!(self.store.put_conflict(&conflict).unwrap());
+        conflict
+    }
+
+    /// Creates a witness statement by `ags` for the latest head of `about`. Stores only the
+    /// identity of `ags`.
+    pub(super) fn word(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
+        let signer = &self.publishers[ags];
+        self.store.put_identity(signer.identity()).unwrap();
+        let item = FrontierItem::of(&self.head(about).unwrap());
+        let mut head = Head::first(signer, START.plus(days * DAY));
+        head.seen_root = seen_root(&[item]);
+        VerifiedWitness::of(signed(&head, signer), &[item], &item.publisher).unwrap()
+    }
+
+    /// Returns a reference to the entry's current version.
+    pub(super) fn pin(&self, ags: &str, slug: &str) -> EntryRef {
+        let leaf = self
+            .store
+            .reader()
+            .leaf(&self.id(ags), &slug.parse().unwrap())
+            .unwrap()
+            .unwrap();
+        EntryRef::new(
+            self.id(ags),
+            leaf.slug().clone(),
+            leaf.rev(),
+            leaf.entry().unwrap().0,
+        )
+        .with_ags(self.publishers[ags].identity().ags())
+    }
+
+    /// Returns the running node's query view, `days` after the first head.
+    pub(super) fn catalogs(&self, days: u64) -> QueryView {
+        let now = START.plus(days * DAY);
+        let reader = self.store.reader().clone();
+        let mut derived = derive(&reader).unwrap();
+        let (own, charter) = (self.id(self.own), Arc::clone(&self.charter));
+        let membership = kreisnetz_replica::storage::membership_of(
+            own,
+            charter,
+            Default::default(),
+            &mut derived,
+        );
+        let settings = QuerySettings::default();
+        let searcher =
+            index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
+        QueryView {
+            reader,
+            index: IndexView::of_stopped(searcher),
+            blobs: self.home().blobs().into(),
+            derived: Arc::new(derived),
+            membership: Arc::new(membership),
+            settings,
+            now,
+            as_of: moment_of(now),
+            source: Source::Node,
+        }
+    }
+
+    /// Returns a copy of the home as it would be left by killing the process now.
+    pub(super) fn killed(&self) -> (TempDir, Home) {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        std::fs::create_dir_all(home.keys()).unwrap();
+        std::fs::copy(self.home().store(), home.store()).unwrap();
+        home.write_signer(&self.publishers[self.own]).unwrap();
+        std::fs::write(home.charter(), self.charter.encode()).unwrap();
+        (folder, home)
+    }
+}
+
+/// Searches for `words` without filters.
+pub(super) fn search(catalogs: &QueryView, words: &str) -> Answer<SearchData> {
+    catalogs
+        .search(&SearchRequest {
+            q: words.to_owned(),
+            ..SearchRequest::default()
+        })
+        .unwrap()
+}
+
+pub(super) fn references(answer: &Answer<SearchData>) -> Vec<&str> {
+    answer
+        .data
+        .items
+        .iter()
+        .map(|item| item.entry.reference.as_str())
+        .collect()
+}
+
+pub(super) fn at(days: u64) -> Moment {
+    moment_of(START.plus(days * DAY))
+}
+
+pub(super) fn network() -> kreisnetz_identity::NetworkId {
+    let salt = 0x0011_2233_4455_6677_8899_aabb_ccdd_eeff_u128.to_be_bytes();
+    kreisnetz_identity::NetworkId::derive("probe", &salt)
+}
+
+fn key_of(ags: &str, purpose: u8) -> SecretKey {
+    let mut seed = [purpose; 32];
+    seed[..ags.len()].copy_from_slice(ags.as_bytes());
+    SecretKey::from_seed(&seed)
+}
+
+fn signed(head: &Head, signer: &Signer) -> Verified<Head> {
+    let head = parse_head(&cose::sign1(head, signer.key())).unwrap();
+    verify_head(head, signer.identity()).unwrap()
+}
+
+fn signer(ags: &str) -> Signer {
+    let (root, key) = (key_of(ags, 1), key_of(ags, 2));
+    let name = match ags {
+        SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
+        _ => format!("Probe {}", ags.trim_end_matches('b')),
+    };
+    let ags: Ags = ags.trim_end_matches('b').parse().unwrap();
+    let class = if ags.is_municipality() {
+        Class::Municipality
+    } else {
+        Class::County
+    };
+    let identity = Identity::create(network(), class, Some(ags), &name, &[&root], 1).unwrap();
+    Signer::delegate(Arc::new(identity), &[&root], key, FIRST_EPOCH).unwrap()
+}
+
+/// Founds a test network. The first founder is its trustee; the others become former trustees.
+fn founded_by(founders: &[Arc<kreisnetz_identity::Identity>]) -> Arc<kreisnetz_catalog::Chain> {
+    let mut terms = kreisnetz_catalog::Terms {
+        name: "testnet".to_owned(),
+        former_trustees: founders[1..].iter().map(|it| it.publisher()).collect(),
+        ..Default::default()
+    };
+    terms.add_trustee(kreisnetz_catalog::Trustee {
+        identity: Arc::clone(&founders[0]),
+        addresses: Vec::new(),
+    });
+    Arc::new(kreisnetz_catalog::Chain::found(founders[0].network(), terms).unwrap())
+}

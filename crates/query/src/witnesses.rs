@@ -1,0 +1,87 @@
+//! Witness statements about a head, from this node and other members.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::{Head, Sight, VerifiedWitness, Witness};
+use kreisnetz_identity::{Identity, Verified};
+
+use super::QueryView;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::KnownPublisher;
+
+impl QueryView {
+    /// Returns members' witness statements about `head`, verifying each again. Skips statements
+    /// about earlier heads and those signed with a since-replaced key.
+    pub(super) fn witnesses(
+        &self,
+        head: &Verified<Head>,
+    ) -> Result<Vec<(VerifiedWitness, &Identity)>, Failure> {
+        let collected = self
+            .reader
+            .witnesses(&head.publisher)
+            .map_err(read_failure)?;
+        let own = self.own_word(head)?.into_iter();
+        let others = collected.iter().filter_map(|bytes| self.word(bytes));
+        let is_current = |witness: &VerifiedWitness| {
+            let newest = self.derived.head(&witness.witness());
+            newest.is_none_or(|newest| newest.epoch <= witness.head().epoch)
+        };
+        Ok(own
+            .chain(others)
+            .filter(|(witness, _)| witness.sight(head).is_some() && is_current(witness))
+            .collect())
+    }
+
+    /// Counts the other counties that witnessed `head` or a later head of the same epoch.
+    pub(super) fn witness_count(
+        &self,
+        known: &KnownPublisher,
+        head: &Verified<Head>,
+    ) -> Result<u64, Failure> {
+        let provider = known.identity.ags().map(|ags| ags.county());
+        let saw = |witness: &VerifiedWitness| {
+            matches!(witness.sight(head), Some(Sight::This | Sight::Later))
+        };
+        let witnesses = self.witnesses(head)?;
+        let counties: BTreeSet<_> = witnesses
+            .iter()
+            .filter(|(witness, _)| saw(witness))
+            .filter_map(|(_, identity)| identity.ags().map(|ags| ags.county()))
+            .filter(|county| Some(*county) != provider)
+            .collect();
+        Ok(counties.len() as u64)
+    }
+
+    fn own_word(
+        &self,
+        head: &Verified<Head>,
+    ) -> Result<Option<(VerifiedWitness, &Identity)>, Failure> {
+        let word = self
+            .reader
+            .witness_since(&head.publisher, head.position())
+            .map_err(read_failure)?;
+        Ok(word.zip(
+            self.derived
+                .publisher(&self.membership.own)
+                .map(|own| own.identity.as_ref()),
+        ))
+    }
+
+    /// Verifies a stored witness statement. Returns `None` if it is invalid or not from another
+    /// member.
+    fn word(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
+        let speaker = Witness::parse(bytes).ok()?.witness();
+        if speaker == self.membership.own || !self.membership.is_searched(&speaker) {
+            return None;
+        }
+        let identity = self.derived.publisher(&speaker)?.identity.as_ref();
+        match Witness::verify(bytes, identity) {
+            Ok(witness) => Some((witness, identity)),
+            Err(error) => {
+                tracing::warn!(event = "witness_refused", %speaker, %error, "a kept witness does not verify");
+                None
+            }
+        }
+    }
+}

@@ -1,0 +1,356 @@
+//! Addresses of members' nodes, taken from their published `node` entries.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
+use kreisnetz_entries::ThisNode;
+use kreisnetz_entries::entry::{Entry, OnePeer};
+use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
+use kreisnetz_net::addresses::AddressSource;
+use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_protocol::NodeOwners;
+use kreisnetz_store::ReadError;
+use libp2p::PeerId;
+use tokio_util::sync::CancellationToken;
+
+use crate::derived::{MembershipView, in_use};
+use crate::storage::{StoreView, throttle};
+use kreisnetz_home::system::clock::Clock;
+
+/// Slug of the entry that names a publisher's nodes.
+pub const NODE: &str = "node";
+/// Window for batching updates, since every incoming catalog can trigger one.
+const GATHERED: Duration = Duration::from_millis(250);
+/// Interval for updating which nodes belong to silent publishers.
+const SILENT_EVERY: Duration = Duration::from_secs(60);
+
+/// A member's node, as listed in its `node` entry.
+#[derive(Clone, Debug)]
+pub struct PledgingNode {
+    pub contact: Contact,
+    /// Storage pledged for other publishers' files, in GiB.
+    pub storage_gib: Option<u64>,
+}
+
+/// Cache of all members' node addresses. Clones share the cache.
+#[derive(Clone, Debug)]
+pub struct AddressBook {
+    store_view: StoreView,
+    pages: Arc<Mutex<BTreeMap<PublisherId, Page>>>,
+}
+
+/// Cached nodes of one publisher, as of the head with rank `at`.
+#[derive(Debug)]
+struct Page {
+    at: Rank,
+    /// Digest of the charter used. Nodes listed in the charter need no proof.
+    charter: Digest,
+    /// Digest of the publisher's `node` entry.
+    entry: Option<Digest>,
+    nodes: Vec<PledgingNode>,
+}
+
+impl AddressBook {
+    /// Creates an empty address book. Entries are read lazily.
+    pub fn new(store_view: StoreView) -> Self {
+        Self {
+            store_view,
+            pages: Arc::default(),
+        }
+    }
+
+    /// Returns the trustees' nodes listed in the charter.
+    ///
+    /// Trustees that have run `recover` are skipped: the charter may list a stolen transport key,
+    /// and their `node` entry has the new one.
+    pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
+        let derived = self.store_view.derived();
+        let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
+        let trustees = membership.charter.trustees.iter();
+        trustees
+            .filter(|it| membership.is_searched(&it.publisher()) && !has_recovered(it.publisher()))
+            .flat_map(|it| {
+                contacts_of(it)
+                    .into_iter()
+                    .map(|node| (it.publisher(), node))
+            })
+            .collect()
+    }
+
+    /// Returns all addresses in the charter, for dialling.
+    ///
+    /// This includes recovered trustees, whose addresses may still be valid. A peer using the
+    /// stolen key is only treated as a guest.
+    pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
+        charter.trustees.iter().flat_map(contacts_of).collect()
+    }
+
+    /// Returns each member's nodes with their storage pledges.
+    pub fn pledging(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
+        self.up_to_date(&self.store_view.membership())
+            .iter()
+            .map(|(id, page)| (*id, page.nodes.clone()))
+            .collect()
+    }
+
+    /// Returns the contacts from all members' `node` entries.
+    pub fn contacts(&self) -> Vec<Contact> {
+        self.up_to_date(&self.store_view.membership())
+            .values()
+            .flat_map(Page::contacts)
+            .cloned()
+            .collect()
+    }
+
+    /// Maps peers to members, based on the charter and the `node` entries. All other peers are
+    /// guests.
+    pub fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
+        let pages = self.up_to_date(membership);
+        let named = pages
+            .iter()
+            .flat_map(|(id, page)| page.contacts().map(|contact| (contact.peer(), *id)));
+        let trustees = self.trustee_nodes(membership).into_iter();
+        let trustees = trustees.map(|(id, contact)| (contact.peer(), id));
+        trustees.chain(named).collect()
+    }
+
+    /// Returns the owning member of each peer, skipping guests and our own nodes.
+    pub fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
+        let membership = self.store_view.membership();
+        let owners = self.owners(&membership);
+        peers
+            .iter()
+            .filter_map(|peer| owners.of(peer).find(|id| **id != membership.own).copied())
+            .collect()
+    }
+
+    /// Returns the publishers of the entries that this county uses, and each publisher's nodes.
+    ///
+    /// These nodes are always queried directly, so that peer selection cannot suppress a recall.
+    pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
+        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let used = derived
+            .ledger
+            .by(membership.own)
+            .map(|(subject, _)| subject);
+        let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
+        let providers: BTreeSet<PublisherId> = used.map(|(publisher, _)| *publisher).collect();
+        if providers.is_empty() {
+            return BTreeMap::new();
+        }
+        let pages = self.up_to_date(&membership);
+        let nodes_of =
+            |id: PublisherId| Some((id, pages.get(&id)?.contacts().map(Contact::peer).collect()));
+        providers.into_iter().filter_map(nodes_of).collect()
+    }
+
+    /// Returns the nodes of silent publishers.
+    fn silent(&self, now: Timestamp) -> BTreeSet<PeerId> {
+        let derived = self.store_view.derived();
+        let is_silent =
+            |id: &PublisherId| derived.publisher(id).is_some_and(|it| it.is_silent(now));
+        let pages = self.up_to_date(&self.store_view.membership());
+        let silent = pages.iter().filter(|(id, _)| is_silent(id));
+        silent
+            .flat_map(|(_, page)| page.contacts().map(Contact::peer))
+            .collect()
+    }
+
+    /// Returns the digest of each member's `node` entry.
+    fn entries(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
+        self.up_to_date(membership)
+            .iter()
+            .map(|(id, page)| (*id, page.entry))
+            .collect()
+    }
+
+    fn up_to_date(
+        &self,
+        membership: &MembershipView,
+    ) -> MutexGuard<'_, BTreeMap<PublisherId, Page>> {
+        let derived = self.store_view.derived();
+        // Poisoning is harmless, since pages are replaced in one step.
+        let mut pages = self.pages.lock().unwrap_or_else(PoisonError::into_inner);
+        let charter = &membership.charter;
+        let digest = charter.digest();
+        pages.retain(|id, page| membership.is_searched(id) && page.charter == digest);
+        for (id, known) in derived
+            .publishers
+            .iter()
+            .filter(|(id, _)| membership.is_searched(id))
+        {
+            let Some(at) = known.head.as_ref().map(Ranked::rank) else {
+                continue;
+            };
+            if pages.get(id).is_none_or(|page| page.at != at) {
+                match self.read(id, at, charter, pages.get(id)) {
+                    Ok(page) => drop(pages.insert(*id, page)),
+                    // Keep the previous page and retry on the next call.
+                    Err(error) => {
+                        tracing::warn!(publisher = %id, %error, "where a node is reached could not be read")
+                    }
+                }
+            }
+        }
+        pages
+    }
+
+    /// Returns the nodes in `entry` that provably belong to `publisher`, by the node's signature or
+    /// by the charter.
+    ///
+    /// Without this check, a member could list another member's peer id and misdirect connections
+    /// to it.
+    pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<PledgingNode> {
+        let Some(view) = entry.node() else {
+            return Vec::new();
+        };
+        let confirmed = charter
+            .trustee(publisher)
+            .map(contacts_of)
+            .unwrap_or_default();
+        let node = |node: OnePeer<'_>| {
+            let contact = Contact::of(node.peer_id()?, node.addresses()).ok()?;
+            let is_its_own = confirmed.iter().any(|it| it.peer() == contact.peer())
+                || node.proof().is_some_and(|proof| {
+                    contact.has_signed(&ThisNode::statement(publisher), &proof)
+                });
+            is_its_own.then(|| PledgingNode {
+                contact,
+                storage_gib: node.storage_gib(),
+            })
+        };
+        view.nodes().filter_map(node).collect()
+    }
+
+    fn read(
+        &self,
+        id: &PublisherId,
+        at: Rank,
+        charter: &Chain,
+        before: Option<&Page>,
+    ) -> Result<Page, ReadError> {
+        let reader = &self.store_view.reader;
+        let leaf = NODE
+            .parse()
+            .map_or(Ok(None), |slug| reader.leaf(id, &slug))?;
+        let entry = leaf
+            .as_ref()
+            .and_then(Leaf::entry)
+            .map(|(digest, _)| digest);
+        let nodes = match (before, entry) {
+            (Some(before), _) if before.entry == entry => before.nodes.clone(),
+            (_, Some(digest)) => reader
+                .entry(&digest)?
+                .and_then(|bytes| Entry::parse(&bytes).ok())
+                .map(|entry| Self::nodes(id, &entry, charter))
+                .unwrap_or_default(),
+            (_, None) => Vec::new(),
+        };
+        Ok(Page {
+            at,
+            charter: charter.digest(),
+            entry,
+            nodes,
+        })
+    }
+}
+
+/// Skips addresses that this version cannot parse.
+fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
+    let addresses = trustee.addresses.iter();
+    Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
+}
+
+impl Page {
+    fn contacts(&self) -> impl Iterator<Item = &Contact> {
+        self.nodes.iter().map(|node| &node.contact)
+    }
+}
+
+/// Forwards changes to the network task: the charter, addresses, peer owners and peers to follow.
+///
+/// `charter` is the version that the network was started with.
+pub async fn follow(
+    book: AddressBook,
+    network: NetworkHandle,
+    mut charter: Arc<Chain>,
+    stop: CancellationToken,
+) {
+    let (mut changes, mut memberships) = (book.store_view.changes(), book.store_view.memberships());
+    let reading = book.clone();
+    let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
+        return;
+    };
+    // Immediately follow the providers of existing adoptions.
+    if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
+        return;
+    }
+    let mut before = None;
+    let mut seen = book.store_view.membership();
+    loop {
+        tokio::select! {
+            () = stop.cancelled() => return,
+            changed = changes.changed() => if changed.is_err() { return },
+            changed = memberships.changed() => if changed.is_err() { return },
+        }
+        let (reading, began) = (book.clone(), Instant::now());
+        let admitted = Arc::clone(&seen);
+        let read = tokio::task::spawn_blocking(move || {
+            let membership = reading.store_view.membership();
+            let entries = Some(reading.entries(&membership));
+            // Most changes do not affect `node` entries.
+            let is_new = entries != before
+                || membership.admission != admitted.admission
+                || !Arc::ptr_eq(&membership.charter, &admitted.charter);
+            let news = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
+            (entries, news, reading.providers(), membership)
+        });
+        let Ok((entries, news, providers, membership)) = read.await else {
+            return;
+        };
+        let rest = throttle::rest_after(began.elapsed(), GATHERED);
+        let told = async {
+            if !Arc::ptr_eq(&charter, &membership.charter) {
+                charter = Arc::clone(&membership.charter);
+                network.set_charter(Arc::clone(&charter)).await?;
+                let contacts = AddressBook::charter_contacts(&charter);
+                network.learn(AddressSource::Charter, contacts).await?;
+            }
+            if let Some((contacts, owners)) = news {
+                network.learn(AddressSource::Entry, contacts).await?;
+                network
+                    .set_admission(Arc::new(membership.admission.clone()), owners)
+                    .await?;
+            }
+            // Must come after the contacts, since following a peer requires its address.
+            if providers != followed {
+                network.follow(providers.clone()).await?;
+            }
+            Ok::<_, NetworkStopped>(())
+        };
+        if told.await.is_err() {
+            return;
+        }
+        (before, followed, seen) = (entries, providers, membership);
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = tokio::time::sleep(rest) => {}
+        }
+    }
+}
+
+/// Periodically passes the nodes of silent publishers to the dialler, until the network stops.
+pub async fn follow_silence(book: AddressBook, network: NetworkHandle, clock: Clock) {
+    loop {
+        let reading = book.clone();
+        let silent = tokio::task::spawn_blocking(move || reading.silent(clock.now()));
+        let Ok(silent) = silent.await else { return };
+        if network.set_silent(silent).await.is_err() {
+            return;
+        }
+        tokio::time::sleep(SILENT_EVERY).await;
+    }
+}

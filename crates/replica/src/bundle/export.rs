@@ -1,0 +1,125 @@
+//! Writes catalogs from the store to a bundle.
+
+use std::io::Write;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Moment, Skipped, Source};
+use kreisnetz_bundle::{Totals, WriteError, Writer};
+use kreisnetz_catalog::{Chain, Since};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_store::{ReadError, Reader};
+use serde::{Deserialize, Serialize};
+use tokio::sync::mpsc;
+
+use crate::bundle::chunks::{self, Chunk, ChunkWriter};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::panics::catching;
+
+/// The contents of a bundle, known before it is written.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+pub struct ExportPlan {
+    /// Publishers of the catalogs, sorted by id.
+    #[serde(skip)]
+    pub publishers: Vec<PublisherId>,
+    /// Head of a snapshot to export instead of the current catalog. Only valid with a single
+    /// publisher.
+    #[serde(skip)]
+    pub snapshot: Option<Digest>,
+    /// Number of catalogs.
+    pub catalogs: u64,
+    /// Requested publishers for which this node has no catalog.
+    pub skipped: Vec<Skipped>,
+}
+
+/// An export in progress.
+#[derive(Debug)]
+pub struct Export {
+    pub plan: ExportPlan,
+    /// The bytes of the bundle.
+    pub chunks: mpsc::Receiver<Chunk>,
+    /// Source of the data.
+    pub source: Source,
+    /// Time at which the data was current.
+    pub as_of: Moment,
+}
+
+/// Starts an export on a blocking thread. `held` is dropped when the export ends.
+pub fn start_export(
+    reader: Reader,
+    charter: Arc<Chain>,
+    plan: ExportPlan,
+    source: Source,
+    as_of: Moment,
+    held: impl Send + 'static,
+) -> Export {
+    let (sender, chunks) = chunks::queue();
+    let mut writer = ChunkWriter::new(sender);
+    let (publishers, snapshot) = (plan.publishers.clone(), plan.snapshot);
+    tokio::task::spawn_blocking(move || {
+        let written =
+            catching(|| write_bundle(&reader, &charter, &publishers, snapshot, &mut writer));
+        match written.unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged))) {
+            Ok(totals) => tracing::info!(
+                event = "exported",
+                catalogs = totals.catalogs,
+                bytes = totals.bytes,
+                "a bundle was written"
+            ),
+            Err(failure) => {
+                tracing::warn!(event = "export_failed", %failure, "a bundle was not finished");
+                writer.fail(failure);
+            }
+        }
+        drop(held);
+    });
+    Export {
+        plan,
+        chunks,
+        source,
+        as_of,
+    }
+}
+
+/// Writes the stored catalogs to `target`. Each catalog is read from a consistent view of the
+/// store.
+///
+/// # Errors
+///
+/// `store_damaged` if stored data fails verification, or a write error from `target`.
+pub fn write_bundle(
+    reader: &Reader,
+    charter: &Chain,
+    publishers: &[PublisherId],
+    snapshot: Option<Digest>,
+    mut target: impl Write,
+) -> Result<Totals, Failure> {
+    let target_failed = |error| chunks::failure_of(error, "writing the bundle");
+    let mut writer = Writer::begin(&mut target, reader.network()).map_err(target_failed)?;
+    writer.charter(charter).map_err(target_failed)?;
+    for publisher in publishers {
+        let identity = reader.identity(publisher).map_err(read_failure)?;
+        let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
+        let catalog = match &snapshot {
+            Some(head) => reader.snapshot(&identity, head),
+            None => reader.delta_of(&identity, Since::Nothing),
+        };
+        // The publisher may have been blocked since the export was planned.
+        let Some(catalog) = catalog.map_err(read_failure)? else {
+            continue;
+        };
+        let (head, leaves) = (catalog.head().clone(), catalog.leaves().to_vec());
+        writer
+            .catalog(&identity, &head, &leaves, catalog)
+            .map_err(write_failure)?;
+    }
+    writer.finish().map_err(target_failed)
+}
+
+fn write_failure(error: WriteError<ReadError>) -> Failure {
+    match error {
+        WriteError::Target(error) => chunks::failure_of(error, "writing the bundle"),
+        WriteError::Entry(error) => read_failure(error),
+        WriteError::Order => Failure::internal("the catalogs of a bundle are not sorted"),
+    }
+}

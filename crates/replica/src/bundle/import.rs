@@ -1,0 +1,273 @@
+//! Imports a bundle into the store. Every catalog is verified, and rejected ones are listed in the
+//! response.
+//!
+//! Catalogs that are already stored are skipped without reading their bodies, so repeating an
+//! interrupted import resumes it. Check mode reads every body and rejects a catalog with missing
+//! entries, even if this node has them.
+
+use std::io::Read;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ImportData, ImportEnd};
+use kreisnetz_bundle::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal};
+use kreisnetz_catalog::{BadCatalog, Chain, Head, Leaf, Ranked};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
+use kreisnetz_store::Reader as StoreReader;
+
+use crate::bundle::{chunks, summary};
+use crate::derived::{Derived, MembershipView};
+use crate::storage::{Import, Imported};
+use kreisnetz_home::store::read_failure;
+
+/// Size in entry bytes at which a batch is stored. Each batch is one transaction.
+const LOT_BYTES: u64 = 8 * 1024 * 1024;
+/// Maximum number of catalogs per batch.
+const LOT_CATALOGS: usize = 64;
+
+/// Stores verified parts of a bundle and returns the outcome of each.
+pub(crate) type Deliver<'a> = dyn FnMut(Vec<Import>) -> Result<Vec<Imported>, Failure> + 'a;
+
+/// Details of a queued catalog, kept to report its outcome.
+struct Pending {
+    identity: Arc<Identity>,
+    entries: u64,
+    /// The outcome that a dry run reports.
+    expected: Imported,
+}
+
+/// An import in progress.
+pub struct Importing<'a> {
+    store: &'a StoreReader,
+    derived: &'a Derived,
+    membership: &'a MembershipView,
+    deliver: Option<&'a mut Deliver<'a>>,
+    /// In check mode, the charter that would be in force after the import.
+    charter: Option<Chain>,
+    lot: Vec<(Import, Pending)>,
+    lot_bytes: u64,
+    data: ImportData,
+}
+
+impl<'a> Importing<'a> {
+    /// Starts an import. If `deliver` is `None`, the bundle is only checked.
+    pub fn new(
+        store: &'a StoreReader,
+        (derived, membership): (&'a Derived, &'a MembershipView),
+        deliver: Option<&'a mut Deliver<'a>>,
+    ) -> Self {
+        let data = ImportData {
+            check: deliver.is_none(),
+            ..ImportData::default()
+        };
+        Self {
+            store,
+            derived,
+            membership,
+            deliver,
+            charter: None,
+            lot: Vec::new(),
+            lot_bytes: 0,
+            data,
+        }
+    }
+
+    /// Opens a bundle and checks that it belongs to the store's network.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if `source` is not a bundle, `network_mismatch`, or a read error.
+    pub fn open<R: Read>(store: &StoreReader, source: R) -> Result<Reader<R>, Failure> {
+        let reader = Reader::open(source).map_err(open_failure)?;
+        if reader.network() != store.network() {
+            let failure = Failure::new(ErrorCode::NetworkMismatch)
+                .detail("bundle")
+                .with("bundle", reader.network());
+            return Err(failure.with("expected", store.network()));
+        }
+        Ok(reader)
+    }
+
+    /// Imports the entire bundle. If reading fails, the catalogs verified so far are still stored.
+    ///
+    /// # Errors
+    ///
+    /// Read errors and storage errors.
+    pub fn run(mut self, mut reader: Reader<impl Read>) -> Result<ImportData, Failure> {
+        if self.data.check {
+            let charter = self.charter.insert(Chain::clone(&self.membership.charter));
+            charter.extend(
+                reader
+                    .charter()
+                    .iter()
+                    .flat_map(|it| it.versions().cloned()),
+            );
+        }
+        let read = self.read(&mut reader);
+        self.hand_on()?;
+        self.data.end = match read? {
+            Ending::Whole => ImportEnd::Whole,
+            Ending::CutOff => ImportEnd::CutOff,
+            Ending::Altered => ImportEnd::Altered,
+        };
+        self.data.bytes = reader.bytes();
+        Ok(self.data)
+    }
+
+    fn read<R: Read>(&mut self, reader: &mut Reader<R>) -> Result<Ending, Failure> {
+        loop {
+            match reader.next_part().map_err(source_failure)? {
+                Part::Catalog(opening) => self.catalog(reader, &opening)?,
+                Part::Refused(refused) => {
+                    self.refuse(refused.publisher, None, refused.refusal.code())
+                }
+                Part::End(ending) => return Ok(ending),
+            }
+        }
+    }
+
+    fn catalog<R: Read>(
+        &mut self,
+        reader: &mut Reader<R>,
+        opening: &Opening,
+    ) -> Result<(), Failure> {
+        let publisher = Some(opening.publisher);
+        let (identity, head) = match opening.verify(self.store.network()) {
+            Ok((identity, head)) => (Arc::new(identity), head),
+            Err(refusal) => {
+                self.refuse(publisher, None, refusal.code());
+                return Ok(());
+            }
+        };
+        let is_own = opening.publisher == self.membership.own;
+        let membership = self.membership.admission.membership(&opening.publisher);
+        if !is_own && !membership.is_member() {
+            self.refuse(publisher, Some(&identity), Refusal::Unadmitted.code());
+            return Ok(());
+        }
+        let known = self.derived.publisher(&opening.publisher);
+        let held = known.and_then(|known| known.head.as_ref());
+        let mut expected = Imported::Stored(head.clone());
+        if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
+            let is_lower = held.rank() > head.rank();
+            // A lower-ranked head of our own in the current epoch may be a fork that needs merging.
+            if !(is_own && is_lower && held.epoch == head.epoch) {
+                if is_lower {
+                    let old =
+                        summary::old(&identity, self.membership, head.position(), held.position());
+                    self.data.old.push(old);
+                }
+                if !self.data.check {
+                    self.data.catalogs.held += 1;
+                    return Ok(());
+                }
+            }
+            expected = Imported::Held;
+        }
+        self.body(reader, identity, head, expected)
+    }
+
+    fn body<R: Read>(
+        &mut self,
+        reader: &mut Reader<R>,
+        identity: Arc<Identity>,
+        head: Verified<Head>,
+        expected: Imported,
+    ) -> Result<(), Failure> {
+        let (publisher, bytes) = (head.publisher, head.bytes);
+        let held = self.store.held(&publisher).map_err(read_failure)?;
+        let mut blocked = self.store.blocked_slugs(&publisher).map_err(read_failure)?;
+        let named = self
+            .charter
+            .iter()
+            .flat_map(|charter| &charter.blocked_entries);
+        blocked.extend(
+            named
+                .filter(|(id, _)| *id == publisher)
+                .map(|(_, slug)| slug.clone()),
+        );
+        let verified = match reader.body(head).map_err(source_failure)? {
+            Body::Whole(delta) => {
+                let absent = self.data.check.then(|| &delta.absent() - &blocked);
+                let own = (publisher == self.membership.own).then(|| delta.clone());
+                let held_entry = |digest: &_| self.store.entry(digest).ok().flatten();
+                let update = match absent.and_then(|mut absent| absent.pop_first()) {
+                    Some(slug) => Err(BadCatalog::Missing(slug)),
+                    None => delta.verify_without(held.tree(), &blocked, held_entry),
+                };
+                update.map(|update| (update, own)).map_err(Refusal::Catalog)
+            }
+            Body::Refused(refusal) => Err(refusal),
+        };
+        let (update, own) = match verified {
+            Ok(verified) => verified,
+            Err(refusal) => {
+                self.refuse(Some(publisher), Some(&identity), refusal.code());
+                return Ok(());
+            }
+        };
+        let pending = Pending {
+            identity: Arc::clone(&identity),
+            entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
+            expected,
+        };
+        let part = own.map_or(Import::Catalog { identity, update }, Import::Own);
+        self.lot.push((part, pending));
+        self.lot_bytes += bytes;
+        if self.lot_bytes >= LOT_BYTES || self.lot.len() >= LOT_CATALOGS {
+            self.hand_on()?;
+        }
+        Ok(())
+    }
+
+    fn hand_on(&mut self) -> Result<(), Failure> {
+        let (lot, pending): (Vec<_>, Vec<_>) = self.lot.drain(..).unzip();
+        self.lot_bytes = 0;
+        if lot.is_empty() {
+            return Ok(());
+        }
+        let outcomes = match &mut self.deliver {
+            Some(deliver) => deliver(lot)?,
+            None => pending.iter().map(|part| part.expected.clone()).collect(),
+        };
+        for (part, outcome) in pending.into_iter().zip(outcomes) {
+            match outcome {
+                Imported::Stored(head) => {
+                    self.data.catalogs.stored += 1;
+                    self.data.entries += part.entries;
+                    let stored = summary::stored(&part.identity, self.membership, &head);
+                    self.data.stored.push(stored);
+                }
+                Imported::Held => self.data.catalogs.held += 1,
+                Imported::Refused(code) => {
+                    self.refuse(Some(part.identity.publisher()), Some(&part.identity), code);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn refuse(&mut self, id: Option<PublisherId>, identity: Option<&Identity>, reason: &str) {
+        tracing::warn!(
+            event = "import_refused",
+            publisher = id.map(|id| id.to_string()).unwrap_or_default(),
+            reason,
+            "a catalog of a bundle was not taken"
+        );
+        self.data.catalogs.refused += 1;
+        let refused = summary::refused(id, identity, self.membership, reason);
+        self.data.refused.push(refused);
+    }
+}
+
+fn open_failure(error: OpenError) -> Failure {
+    match error {
+        OpenError::NotABundle => Failure::new(ErrorCode::ImportInvalid).detail("bundle"),
+        OpenError::NewerVersion => Failure::new(ErrorCode::ImportInvalid).detail("bundle_newer"),
+        OpenError::Source(error) => chunks::failure_of(error, "reading the bundle"),
+    }
+}
+
+fn source_failure(error: ReadError) -> Failure {
+    chunks::failure_of(error.0, "reading the bundle")
+}

@@ -1,0 +1,47 @@
+//! In-memory state computed from the stored catalogs.
+//!
+//! [`Derived`] is an immutable snapshot that the storage thread replaces after every change. It is
+//! rebuilt from the store at startup and never persisted. [`MembershipView`] determines which
+//! publishers are members.
+
+mod admission;
+mod adoptions;
+pub mod copies;
+mod effort;
+pub mod erasure;
+pub mod evidence;
+pub mod follow;
+mod judgements;
+mod known_publisher;
+pub mod links;
+mod membership;
+pub mod mirrors;
+mod naming;
+mod postdated;
+pub(crate) mod recalls;
+mod received;
+mod repositories;
+mod state;
+mod succession;
+mod suggestions;
+mod vouches;
+
+pub use adoptions::{Adoption, AdoptionClass, Ledger, Subject};
+pub use effort::Effort;
+pub use erasure::is_erasure;
+pub use evidence::evidence;
+pub use follow::derive;
+pub use judgements::{Client, Judgement, Judgements};
+pub use known_publisher::{KnownPublisher, SILENT_AFTER_SECONDS};
+pub use membership::MembershipView;
+pub use naming::NamingError;
+pub(crate) use postdated::Postdated;
+pub use recalls::RECALL;
+pub use recalls::{in_use, recalled};
+pub use received::{RECEIVED_MAX, Received};
+pub use repositories::Repositories;
+pub use repositories::Repository;
+pub use state::Derived;
+pub use succession::Succession;
+pub use suggestions::Suggester;
+pub use vouches::Vouches;

@@ -1,0 +1,338 @@
+//! Index of the adoptions in all catalogs.
+//!
+//! Every valid adoption is kept, regardless of its publisher. Whether and how it counts is computed
+//! for a given day and membership view.
+
+use std::collections::BTreeMap;
+
+use jiff::ToSpan;
+use jiff::civil::Date;
+use kreisnetz_catalog::Position;
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::{Ags, Digest, PublisherId, Timestamp};
+
+use super::Effort;
+use kreisnetz_home::system::clock::day_of;
+
+/// An `operation` adoption counts as unconfirmed this many months after its last confirmation.
+const CONFIRMED_MONTHS: i32 = 12;
+
+/// The key of an entry: its publisher and its slug.
+pub type Subject = (PublisherId, Slug);
+
+/// A county's statement about its use of an entry.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Adoption {
+    pub adopter: PublisherId,
+    /// Slug of the adoption entry itself.
+    pub slug: Slug,
+    /// Sequence number of the adopter's head that last changed the adoption.
+    pub rev: u64,
+    /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
+    pub modified: Option<Date>,
+    /// The adopted entry as named in the reference. After a merger or an identity change, the
+    /// reference resolves to a different entry, and the ledger indexes the adoption under that one.
+    pub named: Subject,
+    /// The AGS given in the reference.
+    pub named_ags: Option<Ags>,
+    /// Sequence number of the provider's head that contained the adopted entry.
+    pub about_seq: u64,
+    /// Digest of the adopted entry.
+    pub about_digest: Digest,
+    /// The version in use, if stated.
+    pub version: Option<String>,
+    /// Stage of the adoption, such as `operation`.
+    pub stage: String,
+    /// Start date of the current stage.
+    pub since: Option<Date>,
+    /// Date on which operation was last confirmed.
+    pub confirmed_on: Option<Date>,
+    pub effort: Effort,
+}
+
+/// Classification of an adoption, ordered from strongest to weakest.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum AdoptionClass {
+    /// In operation, confirmed within 12 months.
+    Confirmed,
+    /// In operation, but not confirmed within 12 months.
+    Unconfirmed,
+    /// Any stage from initial interest to rollout.
+    OnTheWay,
+    /// No longer in use.
+    Ended,
+}
+
+impl Adoption {
+    /// Extracts the adoption and its subject from an entry. Returns `None` if the entry is not an
+    /// adoption, or if it refers to one of `adopter`'s own entries.
+    #[must_use]
+    pub fn of(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
+        let view = entry.adoption()?;
+        let about = view.about();
+        if about.publisher() == adopter {
+            return None;
+        }
+        let since = view
+            .dates()
+            .find(|(stage, _)| *stage == view.stage())
+            .map(|(_, date)| date);
+        let adoption = Self {
+            adopter,
+            slug: entry.slug().clone(),
+            rev,
+            modified: entry.modified(),
+            named: (about.publisher(), about.slug().clone()),
+            named_ags: about.ags(),
+            about_seq: about.seq(),
+            about_digest: about.digest(),
+            version: view.version().map(str::to_owned),
+            stage: view.stage().to_owned(),
+            since,
+            confirmed_on: view.confirmed_on(),
+            effort: Effort::of_adoption(&view),
+        };
+        Some(((about.publisher(), about.slug().clone()), adoption))
+    }
+
+    /// Returns a key that sorts adoptions from the oldest to the newest adopted version. `recall`
+    /// is the position at which the entry was recalled.
+    ///
+    /// Sequence numbers restart after a recovery and references carry no epoch, so the epoch has to
+    /// be inferred. An epoch is the timestamp of the recovery that started it. An adoption must
+    /// refer to an earlier epoch if it was last modified before the recall's epoch began, or if the
+    /// sequence number it refers to is at least that of the recall.
+    #[must_use]
+    pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
+        let began = day_of(Timestamp::from_seconds(recall.epoch));
+        let may_be_current = self.about_seq < recall.seq && self.modified >= Some(began);
+        (may_be_current, self.about_seq, self.about_digest)
+    }
+
+    /// Classifies the adoption as of `today`.
+    #[must_use]
+    pub fn class(&self, today: Date) -> AdoptionClass {
+        let is_fresh = |confirmed: Date| {
+            confirmed
+                .checked_add(CONFIRMED_MONTHS.months())
+                .is_ok_and(|until| until >= today)
+        };
+        match self.stage.as_str() {
+            "operation" if self.confirmed_on.is_some_and(is_fresh) => AdoptionClass::Confirmed,
+            "operation" => AdoptionClass::Unconfirmed,
+            "ended" => AdoptionClass::Ended,
+            _ => AdoptionClass::OnTheWay,
+        }
+    }
+}
+
+/// All live adoptions, indexed by adopted entry.
+#[derive(Clone, Debug, Default)]
+pub struct Ledger {
+    by_subject: BTreeMap<Subject, Vec<Adoption>>,
+    by_entry: BTreeMap<Subject, Subject>,
+}
+
+impl Ledger {
+    /// Inserts or replaces an adoption. Returns the subjects whose adopters changed.
+    pub fn put(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
+        let entry = (adoption.adopter, adoption.slug.clone());
+        let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
+        self.by_subject
+            .entry(subject.clone())
+            .or_default()
+            .push(adoption);
+        self.by_entry.insert(entry, subject.clone());
+        if !changed.contains(&subject) {
+            changed.push(subject);
+        }
+        changed
+    }
+
+    /// Removes the adoption stored for `entry` and returns its subject.
+    pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
+        let subject = self.by_entry.remove(entry)?;
+        if let Some(adoptions) = self.by_subject.get_mut(&subject) {
+            adoptions.retain(|adoption| (adoption.adopter, &adoption.slug) != (entry.0, &entry.1));
+            if adoptions.is_empty() {
+                self.by_subject.remove(&subject);
+            }
+        }
+        Some(subject)
+    }
+
+    /// Returns all adoptions with their resolved subjects.
+    pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
+        self.by_subject.iter().flat_map(|(subject, adoptions)| {
+            adoptions.iter().map(move |adoption| (subject, adoption))
+        })
+    }
+
+    /// Returns the adoptions of `subject`, keeping only the most recently changed one per
+    /// publisher.
+    #[must_use]
+    pub fn of(&self, subject: &Subject) -> Vec<&Adoption> {
+        let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
+        for adoption in self.by_subject.get(subject).into_iter().flatten() {
+            let known = newest.entry(adoption.adopter).or_insert(adoption);
+            if (adoption.rev, adoption.modified, &known.slug)
+                > (known.rev, known.modified, &adoption.slug)
+            {
+                *known = adoption;
+            }
+        }
+        newest.into_values().collect()
+    }
+
+    /// Returns the subject of an adoption entry.
+    #[must_use]
+    pub fn about(&self, adoption: &Subject) -> Option<&Subject> {
+        self.by_entry.get(adoption)
+    }
+
+    /// Whether `entry` is a live adoption.
+    #[must_use]
+    pub fn knows(&self, entry: &Subject) -> bool {
+        self.by_entry.contains_key(entry)
+    }
+
+    /// Returns all adopted entries.
+    pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
+        self.by_subject.keys()
+    }
+
+    /// Returns a publisher's adoptions with their subjects, ordered by adoption slug.
+    pub fn by(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
+        self.by_entry
+            .iter()
+            .filter(move |((who, _), _)| *who == adopter)
+            .filter_map(|((who, slug), subject)| {
+                let adoption = self
+                    .by_subject
+                    .get(subject)?
+                    .iter()
+                    .find(|adoption| adoption.adopter == *who && adoption.slug == *slug)?;
+                Some((subject, adoption))
+            })
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use jiff::civil::date;
+
+    use super::*;
+
+    const UELZEN: PublisherId = PublisherId::from_bytes([1; 32]);
+    const COESFELD: PublisherId = PublisherId::from_bytes([2; 32]);
+
+    fn kuubu() -> Subject {
+        (UELZEN, "kuubu".parse().unwrap())
+    }
+
+    fn adoption(slug: &str, rev: u64, stage: &str) -> Adoption {
+        Adoption {
+            adopter: COESFELD,
+            slug: slug.parse().unwrap(),
+            rev,
+            modified: None,
+            version: None,
+            named: kuubu(),
+            named_ags: None,
+            about_seq: 1,
+            about_digest: Digest::default(),
+            stage: stage.to_owned(),
+            since: None,
+            confirmed_on: Some(date(2025, 11, 23)),
+            effort: Effort::default(),
+        }
+    }
+
+    #[test]
+    fn current_epoch_versions_sort_last() {
+        // Recovered on 23 November 2026.
+        let recall = Position {
+            epoch: 1_795_438_800,
+            seq: 5,
+        };
+        let order = |about_seq, month| {
+            let modified = Some(date(2026, month, 1));
+            Adoption {
+                modified,
+                about_seq,
+                ..adoption("a", 1, "rollout")
+            }
+            .version_order(recall)
+        };
+        assert!(order(2, 12) > order(4, 10), "adopted before the recovery");
+        assert!(
+            order(2, 12) > order(40, 12),
+            "an old version, confirmed since"
+        );
+        assert!(order(3, 12) > order(2, 12));
+    }
+
+    #[test]
+    fn latest_adoption_per_county_wins() {
+        let mut ledger = Ledger::default();
+        ledger.put(kuubu(), adoption("a", 3, "rollout"));
+        ledger.put(kuubu(), adoption("b", 5, "ended"));
+        let stages: Vec<_> = ledger
+            .of(&kuubu())
+            .iter()
+            .map(|adoption| adoption.stage.as_str())
+            .collect();
+        assert_eq!(stages, ["ended"]);
+        ledger.remove(&(COESFELD, "b".parse().unwrap()));
+        assert_eq!(ledger.of(&kuubu())[0].stage, "rollout");
+    }
+
+    #[test]
+    fn modified_date_breaks_rev_ties() {
+        let mut ledger = Ledger::default();
+        for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
+            let mut adoption = adoption(slug, 1, "rollout");
+            adoption.modified = Some(date(2026, 1, day));
+            ledger.put(kuubu(), adoption);
+        }
+        assert_eq!(ledger.of(&kuubu())[0].slug.as_str(), "b");
+    }
+
+    #[test]
+    fn retargeted_adoption_leaves_old_subject() {
+        let mut ledger = Ledger::default();
+        let other = (UELZEN, "marktplatz".parse().unwrap());
+        ledger.put(kuubu(), adoption("a", 3, "rollout"));
+        assert_eq!(
+            ledger.put(other.clone(), adoption("a", 4, "rollout")),
+            [kuubu(), other.clone()]
+        );
+        assert!(ledger.of(&kuubu()).is_empty());
+        assert_eq!(
+            ledger
+                .by(COESFELD)
+                .map(|(subject, _)| subject.clone())
+                .collect::<Vec<_>>(),
+            [other]
+        );
+    }
+
+    #[test]
+    fn confirmation_expires_after_twelve_months() {
+        let operation = adoption("a", 1, "operation");
+        assert_eq!(
+            operation.class(date(2026, 11, 23)),
+            AdoptionClass::Confirmed
+        );
+        assert_eq!(
+            operation.class(date(2026, 11, 24)),
+            AdoptionClass::Unconfirmed
+        );
+        assert_eq!(
+            adoption("a", 1, "interest").class(date(2026, 11, 23)),
+            AdoptionClass::OnTheWay
+        );
+    }
+}

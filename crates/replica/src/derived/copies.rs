@@ -1,0 +1,79 @@
+//! Results of this node's audits: which members have proved that they store an asset's files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_store::Reader;
+use serde::{Deserialize, Serialize};
+
+use super::{Derived, MembershipView};
+
+/// Audits older than this are ignored.
+const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
+/// Minimum number of copies needed to survive the loss of two nodes.
+pub const COPIES_MIN: usize = 3;
+
+/// The last audit of one asset.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Audit {
+    pub at: Timestamp,
+    /// The members that passed the audit. May include our own publisher.
+    pub holders: BTreeSet<PublisherId>,
+    /// Time since which all audits have found fewer than [`COPIES_MIN`] holders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub low_since: Option<Timestamp>,
+}
+
+impl Audit {
+    pub fn after(previous: Option<&Self>, holders: BTreeSet<PublisherId>, at: Timestamp) -> Self {
+        let began = previous.and_then(|previous| previous.low_since);
+        let low_since = (holders.len() < COPIES_MIN).then(|| began.unwrap_or(at).min(at));
+        Self {
+            at,
+            holders,
+            low_since,
+        }
+    }
+
+    /// Returns the age in seconds, as an absolute difference in case the clock was set back.
+    pub fn age(&self, now: Timestamp) -> u64 {
+        now.as_seconds().abs_diff(self.at.as_seconds())
+    }
+
+    /// Counts the holders that are still members, one per AGS. `None` if the audit is too old.
+    pub fn copies(
+        &self,
+        derived: &Derived,
+        membership: &MembershipView,
+        now: Timestamp,
+    ) -> Option<usize> {
+        let members = self.holders.iter().filter(|id| membership.is_searched(id));
+        let distinct: BTreeSet<_> = members
+            .map(|id| {
+                let ags = derived.publisher(id).and_then(|known| known.identity.ags());
+                ags.ok_or(*id)
+            })
+            .collect();
+        (self.age(now) <= VALID_SECONDS).then_some(distinct.len())
+    }
+}
+
+/// The audits of one publisher's assets, by manifest.
+pub type Audits = BTreeMap<Digest, Audit>;
+
+/// Returns the store key for a publisher's audits.
+pub fn key(publisher: &PublisherId) -> String {
+    format!("copies/{publisher}")
+}
+
+pub fn encode(audits: &Audits) -> Vec<u8> {
+    kreisnetz_canonical::encode(&Vec::from_iter(audits))
+}
+
+/// Reads the stored audits. Unreadable records are treated as missing, so those audits run again.
+pub fn read(reader: &Reader, publisher: &PublisherId) -> Audits {
+    let bytes = reader.memory(&key(publisher)).ok().flatten();
+    let list: Option<Vec<(Digest, Audit)>> =
+        bytes.and_then(|bytes| kreisnetz_canonical::decode(&bytes, bytes.len()).ok());
+    list.into_iter().flatten().collect()
+}

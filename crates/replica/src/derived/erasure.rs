@@ -1,0 +1,97 @@
+//! Decides which entries are erased or blocked.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::BLOCKED_REASON;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_store::Reader;
+
+use super::{Derived, MembershipView, Subject};
+use kreisnetz_home::store::read_failure;
+
+/// How long the files and drafts of a removed entry are kept for `recover`.
+pub const GRACE_SECONDS: u64 = kreisnetz_store::QUARANTINE_SECONDS;
+
+/// Whether a withdrawal for this reason erases the entry.
+#[must_use]
+pub fn is_erasure(reason: &str) -> bool {
+    matches!(reason, "personal-data" | "legal")
+}
+
+/// Whether a change with this reason deletes the entry's bytes.
+pub fn is_deletion(reason: &str) -> bool {
+    is_erasure(reason) || reason == BLOCKED_REASON
+}
+
+/// Whether an entry is erased: either it was withdrawn with an erasure reason, or its county's
+/// current identity has deleted the entry with the same slug.
+pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
+    let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+    Ok(leaf.is_some_and(|leaf| leaf.is_erased())
+        || reader
+            .has_inherited_block(publisher, slug)
+            .map_err(read_failure)?)
+}
+
+impl MembershipView {
+    /// Returns the member that replaces a non-member: the only member with the same AGS. Its
+    /// erasures and blocks also apply to the non-member's entries with the same slugs.
+    pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
+        if self.is_searched(publisher) {
+            return None;
+        }
+        match self
+            .admission
+            .with_ags(self.register.identity(publisher)?.ags()?)
+        {
+            [only] => Some(*only),
+            _ => None,
+        }
+    }
+
+    /// Returns the entries blocked by the charter. A block on a member's entry also covers the same
+    /// slug under any identity that the member replaces.
+    pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
+        let named = &self.charter.blocked_entries;
+        let mut blocked = named.clone();
+        for former in derived.publishers.keys().filter(|_| !named.is_empty()) {
+            if let Some(member) = self.replacement(former) {
+                let inherited = named.iter().filter(|(publisher, _)| *publisher == member);
+                blocked.extend(inherited.map(|(_, slug)| (*former, slug.clone())));
+            }
+        }
+        blocked
+    }
+
+    /// Whether an entry is blocked. The charter can block the entry itself, or the same slug under
+    /// the identity that replaces its publisher. All entries of a blocked publisher are blocked
+    /// too, except in our own catalog.
+    #[must_use]
+    pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
+        let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);
+        is_named(publisher)
+            || self.blocks_catalog(publisher)
+            || self.replacement(publisher).as_ref().is_some_and(is_named)
+    }
+
+    /// Whether all entries of a publisher are blocked.
+    pub fn blocks_catalog(&self, publisher: &PublisherId) -> bool {
+        *publisher != self.own && self.is_blocked(publisher)
+    }
+
+    /// Returns a `blocked` error if the entry is blocked. `name` is the reference shown in the
+    /// error.
+    pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
+        if self.blocks_catalog(&subject.0) {
+            let publisher = name.split('/').next().unwrap_or(name);
+            Err(self.refusal(&subject.0, publisher))
+        } else if self.blocks(subject) {
+            Err(Failure::new(ErrorCode::Blocked)
+                .detail("entry")
+                .with("ref", name))
+        } else {
+            Ok(())
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Collects evidence for an entry beyond its publisher's description.
+
+use kreisnetz_entries::kind::Kind;
+
+use super::{Derived, MembershipView, Subject};
+
+/// The publisher operates a service based on the entry.
+const OPERATED: &str = "own-operation";
+/// A county has confirmed that it operates the entry.
+const ADOPTED: &str = "adopted";
+/// A pilot was completed.
+const PILOTED: &str = "piloted";
+/// There is a final, independent evaluation.
+pub(crate) const EVALUATED: &str = "evaluated";
+
+/// Returns the evidence labels that apply to an entry: `own-operation`, `piloted`, `adopted`,
+/// `evaluated`.
+///
+/// The publisher's own pilots count, but its own evaluations and adoptions do not.
+pub fn evidence(
+    derived: &Derived,
+    membership: &MembershipView,
+    subject: &Subject,
+    confirmed: u64,
+) -> Vec<&'static str> {
+    let judged = derived.judged(subject, membership);
+    let is = |kind: Kind, state: &str, independent: bool| {
+        judged.iter().any(|(_, judgement)| {
+            judgement.kind == kind
+                && judgement.state.as_deref() == Some(state)
+                && (!independent || derived.is_independent(judgement))
+        })
+    };
+    let found = [
+        (derived.is_operated(subject), OPERATED),
+        (is(Kind::Pilot, "completed", false), PILOTED),
+        (confirmed > 0, ADOPTED),
+        (is(Kind::Evaluation, "final", true), EVALUATED),
+    ];
+    found
+        .into_iter()
+        .filter_map(|(holds, name)| holds.then_some(name))
+        .collect()
+}

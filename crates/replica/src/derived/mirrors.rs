@@ -1,0 +1,55 @@
+//! Decides whether a mirrored entry is superseded by its maintainer's own entry.
+//!
+//! Repository ownership cannot be proved offline, so any member that publishes a non-mirrored asset
+//! with the same repository counts as the maintainer.
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_store::Reader;
+
+use super::follow::conforming;
+use super::{Derived, MembershipView, Repository, SILENT_AFTER_SECONDS, Subject};
+use kreisnetz_home::system::clock::day_of;
+
+/// Returns the entry that supersedes `mirror`, choosing the earliest issued if there are several.
+/// Ignores invalid entries and publishers that will be silent by the end of `today`.
+pub fn superseded_by(
+    mirror: &Entry,
+    reader: &Reader,
+    derived: &Derived,
+    membership: &MembershipView,
+    today: Date,
+) -> Result<Option<Subject>, Failure> {
+    let Some(repository) = Repository::of(mirror) else {
+        return Ok(None);
+    };
+    let mut originals = Vec::new();
+    for subject in derived.originals.naming(repository) {
+        if membership.is_searched(&subject.0)
+            && let Some(known) = derived.publisher(&subject.0)
+            && known
+                .last_signed()
+                .is_some_and(|signed| day_of(signed.plus(SILENT_AFTER_SECONDS)) > today)
+            && let Some((_, entry)) = conforming(known, &subject, reader)?
+        {
+            originals.push((entry.issued(), subject));
+        }
+    }
+    Ok(originals.into_iter().min().map(|(_, subject)| subject))
+}
+
+/// Whether an entry is a mirror that is superseded or delisted at its source. Searches and exports
+/// omit such mirrors.
+pub fn is_retired(
+    entry: &Entry,
+    reader: &Reader,
+    derived: &Derived,
+    membership: &MembershipView,
+    today: Date,
+) -> Result<bool, Failure> {
+    let Some(mirror) = entry.mirror() else {
+        return Ok(false);
+    };
+    Ok(mirror.is_delisted() || superseded_by(entry, reader, derived, membership, today)?.is_some())
+}

@@ -1,0 +1,148 @@
+//! Resolves a name, slug, AGS or id to a publisher.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_entries::county::{self, CountyError};
+use kreisnetz_entries::text;
+use kreisnetz_identity::{Class, PublisherId};
+
+use super::{Derived, KnownPublisher, MembershipView};
+
+/// Error resolving a name to a single publisher.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum NamingError {
+    /// No publisher matches.
+    #[error("no publisher is called so")]
+    Unknown {
+        /// The most similar slug in the official county list.
+        nearest: Option<String>,
+    },
+    /// The county is in the official list, but has no catalog on this node.
+    #[error("the county {slug} has no catalog here")]
+    NoCatalog { slug: String },
+    /// Several publishers match.
+    #[error("several publishers are called so")]
+    Ambiguous {
+        /// One name per matching publisher, in a form that [`MembershipView::resolve`] accepts.
+        slugs: Vec<String>,
+    },
+}
+
+impl NamingError {
+    /// Builds an `Ambiguous` error that lists the candidates in the shortest form that
+    /// distinguishes them.
+    pub fn among<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
+        let forms: [fn(&KnownPublisher) -> String; 2] =
+            [KnownPublisher::slug, KnownPublisher::slug_with_id];
+        let slugs = (forms.into_iter())
+            .map(|form| candidates.clone().map(form).collect::<BTreeSet<_>>())
+            .find(|slugs| slugs.len() == candidates.clone().count());
+        let ids = || (candidates.map(|known| known.identity.publisher().to_string())).collect();
+        Self::Ambiguous {
+            slugs: slugs.map_or_else(ids, Vec::from_iter),
+        }
+    }
+}
+
+impl MembershipView {
+    /// Resolves a slug, AGS, name or 64-digit hex id to a publisher.
+    ///
+    /// A member takes precedence over a non-member that claims the same AGS. A disputed AGS is
+    /// ambiguous.
+    ///
+    /// # Errors
+    ///
+    /// Returns a [`NamingError`] unless exactly one publisher matches.
+    pub fn resolve<'d>(
+        &self,
+        derived: &'d Derived,
+        name: &str,
+    ) -> Result<(PublisherId, &'d KnownPublisher), NamingError> {
+        if let Some((id, known)) = name
+            .parse()
+            .ok()
+            .and_then(|id| derived.publishers.get_key_value(&id))
+        {
+            return Ok((*id, known));
+        }
+        let (ags, slug) = (county::official_key(name), text::slug_of(name));
+        let found = self.preferred(derived, |known| {
+            ags.is_some() && known.identity.ags() == ags || has_slug(known, &slug)
+        });
+        if !found.is_empty() {
+            return one_of(found);
+        }
+        match county::find(name) {
+            Ok(county) => {
+                let claims = |known: &KnownPublisher| {
+                    known.identity.class() == Class::County
+                        && known.identity.ags() == Some(county.ags())
+                };
+                let found = self.preferred(derived, claims);
+                if found.is_empty() {
+                    Err(NamingError::NoCatalog {
+                        slug: county.slug().to_owned(),
+                    })
+                } else {
+                    one_of(found)
+                }
+            }
+            Err(CountyError::Ambiguous { slugs }) => Err(NamingError::Ambiguous {
+                slugs: slugs.into_iter().map(str::to_owned).collect(),
+            }),
+            Err(CountyError::NotFound { nearest }) => {
+                let found = self.preferred(derived, |known| {
+                    declares(derived, known, name) || known.claim().is_short_name(name)
+                });
+                if found.is_empty() {
+                    Err(NamingError::Unknown {
+                        nearest: nearest.map(str::to_owned),
+                    })
+                } else {
+                    one_of(found)
+                }
+            }
+        }
+    }
+
+    fn preferred<'d>(
+        &self,
+        derived: &'d Derived,
+        is_meant: impl Fn(&KnownPublisher) -> bool,
+    ) -> Vec<(PublisherId, &'d KnownPublisher)> {
+        let found: Vec<_> = derived
+            .publishers
+            .iter()
+            .filter(|(_, known)| is_meant(known))
+            .map(|(id, known)| (*id, known))
+            .collect();
+        let searched: Vec<_> = found
+            .iter()
+            .copied()
+            .filter(|(id, _)| self.is_searched(id))
+            .collect();
+        if searched.is_empty() { found } else { searched }
+    }
+}
+
+fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
+    slug.strip_prefix(&known.stable_slug())
+        .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
+}
+
+/// Whether `known` declares the AGS `name` as a predecessor. Used to resolve an AGS that is not in
+/// the official list.
+fn declares(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
+    let publisher = known.identity.publisher();
+    let mut former = derived.succession.predecessors(&publisher);
+    county::official_key(name).is_some_and(|ags| former.any(|former| former == ags.county()))
+}
+
+fn one_of(
+    mut found: Vec<(PublisherId, &KnownPublisher)>,
+) -> Result<(PublisherId, &KnownPublisher), NamingError> {
+    if found.len() > 1 {
+        return Err(NamingError::among(found.iter().map(|(_, known)| *known)));
+    }
+    found.pop().ok_or(NamingError::Unknown { nearest: None })
+}

@@ -1,0 +1,50 @@
+//! Replaces a head's future timestamp with its time of receipt.
+//!
+//! Otherwise its publisher would never count as silent, and its entries would always sort as
+//! newest.
+
+use kreisnetz_catalog::Head;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use kreisnetz_home::system::clock::MADE;
+
+/// Maximum time that a timestamp may be ahead of the local clock.
+const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
+
+/// Time of receipt of a publisher's latest postdated head. Persisted in the store.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+pub(crate) struct Postdated {
+    epoch: u64,
+    seq: u64,
+    received: Timestamp,
+}
+
+impl Postdated {
+    /// Creates the record for a postdated head. Returns `None` if the head's date is plausible, or
+    /// if the local clock is certainly wrong.
+    pub(crate) fn of(head: &Head, received: Timestamp) -> Option<Self> {
+        let (epoch, seq) = (head.epoch, head.seq);
+        let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
+        (is_ahead && received >= MADE).then_some(Self {
+            epoch,
+            seq,
+            received,
+        })
+    }
+
+    /// Returns the store key for a publisher's record.
+    pub(crate) fn key(publisher: &PublisherId) -> String {
+        format!("postdated/{publisher}")
+    }
+
+    /// Corrects a timestamp from this head or from an earlier head of the same epoch.
+    pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {
+        let applies = epoch == self.epoch && seq <= self.seq;
+        if applies && claimed > self.received.plus(TOLERANCE_SECONDS) {
+            self.received
+        } else {
+            claimed
+        }
+    }
+}

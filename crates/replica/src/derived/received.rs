@@ -1,0 +1,51 @@
+//! Records when heads arrive, to measure propagation delay. Not persisted.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_catalog::Position;
+
+/// Maximum number of arrival times kept per publisher.
+pub const RECEIVED_MAX: usize = 64;
+
+/// Times at which a publisher's most recent heads were stored, in Unix milliseconds.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Received(BTreeMap<Position, u64>);
+
+impl Received {
+    /// Records when a head was stored. Evicts the lowest position if full.
+    pub fn note(&mut self, position: Position, unix_ms: u64) {
+        self.0.insert(position, unix_ms);
+        if self.0.len() > RECEIVED_MAX {
+            self.0.pop_first();
+        }
+    }
+
+    /// Returns when the head at `position` was stored, in Unix milliseconds. `None` if it predates
+    /// startup or was evicted.
+    #[must_use]
+    pub fn unix_ms(&self, position: Position) -> Option<u64> {
+        self.0.get(&position).copied()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn evicts_oldest_head() {
+        let mut received = Received::default();
+        let at = |seq| Position { epoch: 1, seq };
+        for seq in 1..=RECEIVED_MAX as u64 + 1 {
+            received.note(at(seq), 1_000 + seq);
+        }
+        assert_eq!(
+            (
+                received.unix_ms(at(1)),
+                received.unix_ms(at(2)),
+                received.unix_ms(at(65))
+            ),
+            (None, Some(1_002), Some(1_065))
+        );
+    }
+}

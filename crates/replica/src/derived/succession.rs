@@ -1,0 +1,182 @@
+//! Resolves references across mergers, splits and identity changes.
+//!
+//! Two rules are applied until neither matches:
+//!
+//! 1. If the publisher is not a member and exactly one member has its AGS, use that member's entry
+//!    with the same slug.
+//!
+//! 2. If the publisher and a successor declare each other, use the successor's entry whose
+//!    `continues` field points to this entry.
+//!
+//! Only statements by members count, because a node that joins later does not have those of
+//! non-members.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{CountyView, EntryRef};
+use kreisnetz_identity::{Ags, PublisherId};
+
+use super::{KnownPublisher, MembershipView, Subject};
+
+/// Predecessors and successors declared in one `county` entry.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub(super) struct Lineage {
+    predecessors: BTreeSet<Ags>,
+    successors: Vec<Ags>,
+}
+
+impl Lineage {
+    pub(super) fn of(county: &CountyView<'_>) -> Self {
+        Self {
+            predecessors: county.predecessors().collect(),
+            successors: county.successors().collect(),
+        }
+    }
+}
+
+/// All statements about succession, whether or not the other side agrees.
+#[derive(Clone, Debug, Default)]
+pub struct Succession {
+    lineages: BTreeMap<PublisherId, Lineage>,
+    /// The `continues` of each entry that has one.
+    continues: BTreeMap<Subject, EntryRef>,
+    /// Reverse index of `continues`, by target slug.
+    by_named_slug: BTreeMap<Slug, BTreeSet<Subject>>,
+    /// `None` until admission has first run. No references are redirected until then.
+    membership: Option<Arc<MembershipView>>,
+}
+
+impl Succession {
+    pub(super) fn set_membership(&mut self, membership: &MembershipView) {
+        self.membership = Some(Arc::new(membership.clone()));
+    }
+
+    /// Returns whether the lineage changed.
+    pub(super) fn set_lineage(&mut self, publisher: PublisherId, lineage: Lineage) -> bool {
+        let before = if lineage == Lineage::default() {
+            self.lineages.remove(&publisher)
+        } else {
+            self.lineages.insert(publisher, lineage)
+        };
+        before.as_ref() != self.lineages.get(&publisher)
+    }
+
+    pub(super) fn set_continues(&mut self, entry: &Subject, named: Option<EntryRef>) {
+        if let Some(before) = self.continues.remove(entry)
+            && let Some(entries) = self.by_named_slug.get_mut(before.slug())
+        {
+            entries.remove(entry);
+            if entries.is_empty() {
+                self.by_named_slug.remove(before.slug());
+            }
+        }
+        if let Some(named) = named {
+            let entries = self.by_named_slug.entry(named.slug().clone());
+            entries.or_default().insert(entry.clone());
+            self.continues.insert(entry.clone(), named);
+        }
+    }
+
+    pub fn predecessors(&self, publisher: &PublisherId) -> impl Iterator<Item = Ags> {
+        let lineage = self.lineages.get(publisher).into_iter();
+        lineage.flat_map(|lineage| lineage.predecessors.iter().copied())
+    }
+
+    pub fn successors(&self, publisher: &PublisherId) -> &[Ags] {
+        let lineage = self.lineages.get(publisher);
+        lineage.map_or(&[], |lineage| &lineage.successors)
+    }
+
+    /// Returns the publishers that declare a predecessor or successor.
+    pub fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
+        self.lineages.keys()
+    }
+
+    /// The entry that `entry` claims to continue.
+    pub fn continued_by(&self, entry: &Subject) -> Option<&EntryRef> {
+        self.continues.get(entry)
+    }
+
+    pub(super) fn claims(&self) -> impl Iterator<Item = &EntryRef> {
+        self.continues.values()
+    }
+}
+
+/// Applies the two resolution rules.
+#[derive(Clone, Copy)]
+pub(super) struct Resolver<'a> {
+    pub(super) succession: &'a Succession,
+    pub(super) publishers: &'a BTreeMap<PublisherId, KnownPublisher>,
+}
+
+impl<'a> Resolver<'a> {
+    /// Resolves a reference. `ags` is the AGS that the reference gives for its publisher. On a
+    /// cycle, stops at the first repeated entry.
+    pub(super) fn resolve(
+        self,
+        publisher: PublisherId,
+        ags: Option<Ags>,
+        slug: &'a Slug,
+    ) -> (PublisherId, &'a Slug) {
+        let mut at = (self.current_identity(publisher, ags), slug);
+        let mut visited = Vec::new();
+        while let Some(next) = self.continuation(at).filter(|_| !visited.contains(&at)) {
+            visited.push(at);
+            at = next;
+        }
+        at
+    }
+
+    /// Applies rule 1. If the publisher's inception is stored, its AGS is used instead of `ags`.
+    /// Partners have no AGS, so they are never redirected.
+    pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
+        let membership = self.succession.membership.as_ref();
+        if membership.is_none_or(|membership| membership.is_searched(&publisher)) {
+            return publisher;
+        }
+        let known = self.publishers.get(&publisher);
+        known
+            .map_or(ags, |known| known.identity.ags())
+            .and_then(|ags| self.only_member(ags))
+            .unwrap_or(publisher)
+    }
+
+    /// Returns the successors of `publisher` in declaration order. Includes only members that
+    /// declare `publisher` as their predecessor in turn.
+    pub(super) fn successors(self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
+        let named = self.succession.successors(&publisher).iter();
+        named.filter_map(move |ags| {
+            let membership = self.succession.membership.as_ref()?;
+            let own = self.publishers.get(&publisher)?.identity.ags()?;
+            let successor = self.only_member(*ags)?;
+            let lineage = self.succession.lineages.get(&successor)?;
+            (membership.is_searched(&publisher)
+                && successor != publisher
+                && lineage.predecessors.contains(&own))
+            .then_some(successor)
+        })
+    }
+
+    /// Rule 2. If several entries match, picks the first successor, then the lowest slug.
+    fn continuation(self, at: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
+        self.successors(at.0).find_map(|successor| {
+            let entries = self.succession.by_named_slug.get(at.1)?.iter();
+            let mut entries = entries.filter(|(publisher, _)| *publisher == successor);
+            let (_, slug) = entries.find(|entry| {
+                self.succession.continued_by(entry).is_some_and(|named| {
+                    self.current_identity(named.publisher(), named.ags()) == at.0
+                })
+            })?;
+            Some((successor, slug))
+        })
+    }
+
+    fn only_member(self, ags: Ags) -> Option<PublisherId> {
+        match self.succession.membership.as_ref()?.admission.with_ags(ags) {
+            [only] => Some(*only),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! Local side of asset files: the blob store, our own files, and files of a replaced key.
+
+mod own;
+pub mod sightings;
+
+pub use own::OwnFiles;
+pub use sightings::{Sighting, unconfirmed};
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{BlobStore, KeepError, Limits, Promised, Reserve, WriteError};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::{Digest, PublisherId};
+
+use crate::derived::Subject;
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{Assets as Settings, Share};
+
+/// An asset and the manifest summary from its entry.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct AssetFiles {
+    pub subject: Subject,
+    pub promised: Promised,
+}
+
+impl AssetFiles {
+    /// Returns the publisher and manifest digest, which determine the stewards.
+    pub const fn key(&self) -> (PublisherId, Digest) {
+        (self.subject.0, self.promised.digest)
+    }
+
+    /// Returns `None` if the entry has no files.
+    pub fn of(publisher: PublisherId, entry: &Entry) -> Option<Self> {
+        let summary = entry.manifest()?;
+        let promised = Promised {
+            digest: summary.digest(),
+            bytes: summary.bytes(),
+            files: summary.files(),
+        };
+        Some(Self {
+            subject: (publisher, entry.slug().clone()),
+            promised,
+        })
+    }
+}
+
+/// An asset with the reference of its entry.
+#[derive(Clone, Debug)]
+pub struct NamedAsset {
+    /// Entry reference, as `county/slug`.
+    pub reference: String,
+    /// Version label chosen by the publisher.
+    pub version: Option<String>,
+    /// `None` if the entry has no files.
+    pub files: Option<AssetFiles>,
+    /// Entry digest, if a revision other than the current one was requested.
+    pub entry: Option<Digest>,
+    /// Epoch of the catalog used for the lookup.
+    pub epoch: u64,
+}
+
+impl NamedAsset {
+    pub fn of(
+        reference: String,
+        publisher: PublisherId,
+        entry: &Entry,
+        digest: Option<Digest>,
+        epoch: u64,
+    ) -> Self {
+        let version = entry.content_version().map(str::to_owned);
+        Self {
+            reference,
+            version,
+            files: AssetFiles::of(publisher, entry),
+            entry: digest,
+            epoch,
+        }
+    }
+}
+
+/// Opens the blob store in `home`.
+pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {
+    let free_min = match settings.free_min {
+        Share::Percent(share) => Reserve::Percent(share),
+        Share::Bytes(size) => Reserve::Bytes(size.bytes()),
+    };
+    let limits = Limits {
+        quota_per_publisher: settings.quota_per_publisher.bytes(),
+        total: settings.total.bytes(),
+        free_min,
+    };
+    BlobStore::open(&home.blobs(), limits)
+        .map(Arc::new)
+        .map_err(|error| write_failure(&error))
+}
+
+pub fn write_failure(error: &WriteError) -> Failure {
+    match error {
+        WriteError::DiskFull => Failure::new(ErrorCode::DiskFull),
+        WriteError::Io { .. } => Failure::new(ErrorCode::StoreDamaged).with("why", error),
+    }
+}
+
+pub fn false_checksum() -> Failure {
+    Failure::new(ErrorCode::HashMismatch).detail("checksum")
+}
+
+pub fn keep_failure(error: &KeepError) -> Failure {
+    let quota = |limit: u64, needed: u64| {
+        Failure::new(ErrorCode::Quota)
+            .with("limit", limit)
+            .with("needed", needed)
+    };
+    match error {
+        KeepError::Quota { limit, needed } => quota(*limit, *needed)
+            .detail("publisher")
+            .with("key", "assets.quota_per_publisher"),
+        KeepError::Total { limit, needed } => quota(*limit, *needed)
+            .detail("total")
+            .with("key", "assets.total"),
+        KeepError::Write(error) => write_failure(error),
+    }
+}

@@ -1,0 +1,82 @@
+//! Imports our own files from the drafts folder into the blob store. They are synced to disk before
+//! their entry is signed.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{Blob, BlobStore, ImportError, Reason, ScanError, open_beneath};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::PublisherId;
+
+use super::{keep_failure, write_failure};
+
+#[derive(Clone, Debug)]
+pub struct OwnFiles {
+    store: Arc<BlobStore>,
+}
+
+impl OwnFiles {
+    pub fn new(store: Arc<BlobStore>) -> Self {
+        Self { store }
+    }
+
+    /// Imports the files of an asset that are not yet stored, from its subfolder of `drafts`.
+    /// Blocking.
+    ///
+    /// # Errors
+    ///
+    /// `draft_invalid` if a file changed since the manifest was built; `disk_full` or
+    /// `store_damaged` if writing fails.
+    pub fn take_over(
+        &self,
+        own: PublisherId,
+        drafts: &Path,
+        slug: &Slug,
+        manifest: &Manifest,
+    ) -> Result<(), Failure> {
+        // Register the manifest first, also as `Wanted`, so that the files are not garbage
+        // collected before a signed entry references them.
+        for reason in [Reason::Own, Reason::Wanted] {
+            self.store
+                .keep(own, manifest, reason)
+                .map_err(|error| keep_failure(&error))?;
+        }
+        self.store
+            .attribute(&manifest.digest(), own, slug)
+            .map_err(|error| write_failure(&error))?;
+        let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
+        let missing: u64 = blobs
+            .iter()
+            .filter(|blob| !self.store.is_whole(blob))
+            .map(Blob::size)
+            .sum();
+        self.store
+            .require_room(missing)
+            .map_err(|error| write_failure(&error))?;
+        let folder = drafts.join(slug.as_str());
+        for (file, blob) in manifest.files().iter().zip(&blobs) {
+            if self.store.is_whole(blob) {
+                continue;
+            }
+            let changed = |why: &dyn std::fmt::Display| {
+                Failure::new(ErrorCode::DraftInvalid)
+                    .detail("file")
+                    .with("path", format!("{slug}/{}", file.path()))
+                    .with("why", why)
+            };
+            let source = open_beneath(&folder, file.path().as_str())
+                .map_err(|error: ScanError| changed(&error))?;
+            self.store
+                .import(blob, source)
+                .map_err(|error| match error {
+                    ImportError::Changed => changed(&error),
+                    ImportError::Write(error) => write_failure(&error),
+                })?;
+        }
+        self.store
+            .finish(&blobs)
+            .map_err(|error| write_failure(&error))
+    }
+}

@@ -1,0 +1,152 @@
+//! Detects files that may have been published with a stolen key.
+//!
+//! A node cannot tell which versions from an earlier epoch were published by an attacker. Instead,
+//! it records the latest epoch in which it saw each locally used manifest. A manifest is
+//! *unconfirmed* if its publisher has since run a recovery and the manifest has not appeared in the
+//! new epoch.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_store::Reader;
+use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
+
+use super::{AssetFiles, NamedAsset};
+use crate::derived::Derived;
+use crate::storage::StorageHandle;
+use kreisnetz_home::store::read_failure;
+
+/// Store key of the sightings list.
+const MEMORY: &str = "file_sightings_1";
+
+/// A manifest that this county published, adopted or fetched.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Sighting {
+    pub slug: Slug,
+    /// The publisher's latest epoch in which the manifest was live.
+    pub epoch: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub version: Option<String>,
+    pub manifest: Digest,
+    pub publisher: PublisherId,
+    /// Whether a user fetched the files. Such records never expire, since the user's copies outlive
+    /// the blob store's.
+    pub is_fetched: bool,
+}
+
+impl Sighting {
+    pub fn of(asset: &AssetFiles, epoch: u64) -> Self {
+        Self {
+            slug: asset.subject.1.clone(),
+            epoch,
+            version: None,
+            manifest: asset.promised.digest,
+            publisher: asset.subject.0,
+            is_fetched: false,
+        }
+    }
+
+    pub const fn key(&self) -> (PublisherId, Digest) {
+        (self.publisher, self.manifest)
+    }
+}
+
+pub type Table = BTreeMap<(PublisherId, Digest), Sighting>;
+
+/// Merges a sighting into the record of its manifest, and returns the result.
+pub fn note(table: &mut Table, seen: Sighting) -> &mut Sighting {
+    let (epoch, slug) = (seen.epoch, seen.slug.clone());
+    let known = table.entry(seen.key()).or_insert(seen);
+    if epoch > known.epoch {
+        (known.epoch, known.slug) = (epoch, slug);
+    }
+    known
+}
+
+/// The only writer of the stored list. Clones share it.
+#[derive(Clone, Debug)]
+pub struct Sightings {
+    reader: Reader,
+    storage: StorageHandle,
+    cache: Arc<Mutex<Option<Table>>>,
+}
+
+impl Sightings {
+    pub fn new(reader: Reader, storage: StorageHandle) -> Self {
+        Self {
+            reader,
+            storage,
+            cache: Arc::default(),
+        }
+    }
+
+    /// Applies `change` and persists the list if it was modified.
+    pub async fn update(&self, change: impl FnOnce(&mut Table)) -> Result<(), Failure> {
+        let mut cache = self.cache.lock().await;
+        let stored = match &mut *cache {
+            Some(stored) => stored,
+            None => {
+                let list = read(&self.reader)?.into_iter();
+                cache.insert(list.map(|seen| (seen.key(), seen)).collect())
+            }
+        };
+        let mut table = stored.clone();
+        change(&mut table);
+        if table != *stored {
+            let bytes = kreisnetz_canonical::encode(&Vec::from_iter(table.values()));
+            self.storage.remember(MEMORY, bytes).await?;
+            *stored = table;
+        }
+        Ok(())
+    }
+
+    /// Records that a user fetched files of an asset.
+    pub async fn note_fetch(&self, asset: &NamedAsset) -> Result<(), Failure> {
+        let Some(files) = &asset.files else {
+            return Ok(());
+        };
+        self.update(|table| {
+            let known = note(table, Sighting::of(files, asset.epoch));
+            known.is_fetched = true;
+            known.version.clone_from(&asset.version);
+        })
+        .await
+    }
+}
+
+fn read(reader: &Reader) -> Result<Vec<Sighting>, Failure> {
+    let Some(bytes) = reader.memory(MEMORY).map_err(read_failure)? else {
+        return Ok(Vec::new());
+    };
+    kreisnetz_canonical::decode(&bytes, bytes.len())
+        .map_err(|error| Failure::new(ErrorCode::StoreDamaged).with("why", error))
+}
+
+pub fn unconfirmed(reader: &Reader, derived: &Derived) -> Result<Vec<Sighting>, Failure> {
+    let mut found = Vec::new();
+    for seen in read(reader)? {
+        let head = derived.head(&seen.publisher);
+        // The sightings lag behind the catalogs, so check whether the entry is still live in the
+        // new epoch.
+        if head.is_some_and(|head| head.epoch > seen.epoch) && !is_live(reader, &seen)? {
+            found.push(seen);
+        }
+    }
+    Ok(found)
+}
+
+fn is_live(reader: &Reader, seen: &Sighting) -> Result<bool, Failure> {
+    let leaf = reader.leaf(&seen.publisher, &seen.slug);
+    let Some((digest, _)) = leaf.map_err(read_failure)?.and_then(|leaf| leaf.entry()) else {
+        return Ok(false);
+    };
+    let bytes = reader.entry(&digest).map_err(read_failure)?;
+    Ok(bytes
+        .and_then(|bytes| AssetFiles::of(seen.publisher, &Entry::parse(&bytes).ok()?))
+        .is_some_and(|files| files.promised.digest == seen.manifest))
+}

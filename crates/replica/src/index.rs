@@ -1,0 +1,17 @@
+//! The search index, kept in sync with the store by a dedicated thread.
+//!
+//! The storage thread records changes in the `backlog`, the `indexer` thread applies them, and
+//! queries read the result through an [`IndexView`]. The index can be deleted at any time and is
+//! then rebuilt from the store.
+
+pub(crate) mod backlog;
+mod document;
+pub mod folder;
+pub(crate) mod indexer;
+pub(crate) mod indexing;
+mod view;
+
+pub use document::last_day;
+pub use document::{MIN_ADOPTERS_MAX, hidden};
+pub use indexing::{SYNONYMS, index_in_memory, synonyms};
+pub use view::{IndexState, IndexView};

@@ -1,0 +1,437 @@
+//! Converts entries into search index documents.
+
+mod family;
+mod labels;
+mod programme;
+
+pub use programme::last_day;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::facets::{MIN_ADOPTERS, OTHER_KINDS};
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::county::CountyType;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::language::LangMap;
+use kreisnetz_entries::schema::licence;
+use kreisnetz_identity::{Class, Timestamp};
+use kreisnetz_search::{Document, LocalText};
+
+use crate::derived::evidence::EVALUATED;
+use crate::derived::{Derived, KnownPublisher, Subject, links};
+
+/// Largest supported value for the minimum-adopters filter.
+pub const MIN_ADOPTERS_MAX: u64 = 100;
+
+/// Facets that are used for filtering but never displayed.
+pub mod hidden {
+    /// Maps the filters `files`, `cost` and `evaluation` to facet names. Each filter has its own
+    /// facet so that they combine with AND.
+    pub const HAS: [(&str, &str); 3] = [
+        ("files", "has_files"),
+        ("cost", "has_cost"),
+        ("evaluation", "has_evaluation"),
+    ];
+    /// Facet containing the slugs of an entry's adopters.
+    pub const ADOPTED_BY: &str = "adopted_by";
+    /// Whether `name` is a hidden facet.
+    #[must_use]
+    pub fn contains(name: &str) -> bool {
+        name == ADOPTED_BY || HAS.iter().any(|(_, facet)| *facet == name)
+    }
+    /// The true value of a boolean facet.
+    pub const YES: &str = "yes";
+}
+
+/// Indexed summary of an entry's adoptions and evaluations.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Adopters {
+    /// Number of counties with a confirmed adoption.
+    pub confirmed: u64,
+    /// Whether some county operates the entry but has not confirmed this for a year.
+    pub has_unconfirmed: bool,
+    /// Slugs of all adopters whose adoption has not ended.
+    pub slugs: Vec<String>,
+    /// Whether the entry has been evaluated.
+    pub evaluated: bool,
+    /// Names of the `Evidence` values that apply to the entry.
+    pub evidence: Vec<&'static str>,
+    /// For an evaluation, whether it is independent of its subject. `None` for other kinds.
+    pub independent: Option<bool>,
+}
+
+/// Builds the document for a valid entry. `programmes` are the programmes that fund it.
+#[must_use]
+pub(crate) fn document(
+    publisher: &KnownPublisher,
+    leaf: &Leaf,
+    entry: &Entry,
+    updated: Timestamp,
+    adopters: &Adopters,
+    programmes: &[Entry],
+    derived: &Derived,
+) -> Document {
+    let mut facets = facets(publisher, entry);
+    let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
+    facets.insert(MIN_ADOPTERS.to_owned(), reached.collect());
+    facets.insert(hidden::ADOPTED_BY.to_owned(), adopters.slugs.clone());
+    if adopters.evaluated {
+        facets.insert(hidden::HAS[2].1.to_owned(), vec![hidden::YES.to_owned()]);
+    }
+    if !adopters.evidence.is_empty() {
+        facets.insert(
+            "evidence".to_owned(),
+            adopters
+                .evidence
+                .iter()
+                .copied()
+                .map(str::to_owned)
+                .collect(),
+        );
+    }
+    if let Some(independent) = adopters.independent {
+        facets.insert(
+            "independent".to_owned(),
+            vec![if independent { hidden::YES } else { "no" }.to_owned()],
+        );
+    }
+    Document {
+        publisher: *publisher.identity.publisher().as_bytes(),
+        slug: leaf.slug().to_string(),
+        reference: format!("{}/{}", publisher.slug(), leaf.slug()),
+        labels: labels::of(publisher, entry, programmes),
+        family: family::of(publisher.identity.publisher(), entry, derived),
+        kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
+        texts: texts(publisher, entry),
+        facets,
+        links: entry
+            .asset()
+            .iter()
+            .flat_map(links::of)
+            .chain(funding(entry).iter().map(links::funded_by))
+            .collect(),
+        expires: programme::expires(entry),
+        updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
+        adopters_confirmed: adopters.confirmed,
+        was_in_use: adopters.has_unconfirmed,
+        is_evaluated: adopters.evidence.contains(&EVALUATED),
+    }
+}
+
+/// Returns the programmes that fund an entry. For a `county` entry, returns the programmes that the
+/// county participates in.
+pub(crate) fn funding(entry: &Entry) -> Vec<Subject> {
+    let mut programmes: Vec<_> = entry.funding().collect();
+    if let Some(county) = entry.county() {
+        programmes.extend(county.programmes().map(|(programme, _)| programme));
+    }
+    programmes
+        .iter()
+        .map(|named| (named.publisher(), named.slug().clone()))
+        .collect()
+}
+
+fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<String>> {
+    let mut facets: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut add = |name: &str, values: Vec<String>| {
+        if !values.is_empty() {
+            facets.insert(name.to_owned(), values);
+        }
+    };
+    add("publisher", vec![publisher.stable_slug()]);
+    add(
+        "land",
+        publisher
+            .identity
+            .ags()
+            .map(|ags| ags.land().to_owned())
+            .into_iter()
+            .collect(),
+    );
+    add("topic", entry.topics().map(str::to_owned).collect());
+    add(
+        "state",
+        entry.state().map(str::to_owned).into_iter().collect(),
+    );
+    add("level", vec![level(publisher).to_owned()]);
+    add(
+        "rural_type",
+        publisher.rural_type.clone().into_iter().collect(),
+    );
+    add(
+        "year",
+        entry
+            .modified()
+            .map(|day| day.year().to_string())
+            .into_iter()
+            .collect(),
+    );
+    add(
+        "funding",
+        entry
+            .funding()
+            .map(|programme| programme.slug().to_string())
+            .collect(),
+    );
+    add(
+        "lang",
+        languages(entry).into_iter().map(str::to_owned).collect(),
+    );
+    let has = |there: bool| {
+        if there {
+            vec![hidden::YES.to_owned()]
+        } else {
+            Vec::new()
+        }
+    };
+    if let Some(asset) = entry.asset() {
+        add(
+            "licence",
+            asset.licence().map(str::to_owned).into_iter().collect(),
+        );
+        add(
+            "licence_family",
+            asset
+                .licence()
+                .filter(|licence| licence::is_known(licence))
+                .map(|licence| licence::family(licence).name().to_owned())
+                .into_iter()
+                .collect(),
+        );
+        add(
+            "type",
+            asset.asset_type().map(str::to_owned).into_iter().collect(),
+        );
+        add(
+            "operating_model",
+            asset
+                .operating_models()
+                .into_iter()
+                .map(str::to_owned)
+                .collect(),
+        );
+        add(
+            "privacy",
+            asset.privacy().map(str::to_owned).into_iter().collect(),
+        );
+        add(
+            "standard",
+            asset.standards().into_iter().map(str::to_owned).collect(),
+        );
+        add(
+            "leika",
+            asset.leika().into_iter().map(str::to_owned).collect(),
+        );
+        add("has_files", has(asset.manifest().is_some()));
+        add("has_cost", has(!asset.costs().is_empty()));
+    }
+    if let Some(service) = entry.service() {
+        add(
+            "operating_model",
+            service
+                .operating_model()
+                .map(str::to_owned)
+                .into_iter()
+                .collect(),
+        );
+        add(
+            "channel",
+            service
+                .channels()
+                .map(|(channel, _)| channel.to_owned())
+                .collect(),
+        );
+        add(
+            "leika",
+            service.leika().into_iter().map(str::to_owned).collect(),
+        );
+        add(
+            "ozg",
+            service.ozg().into_iter().map(str::to_owned).collect(),
+        );
+        add(
+            "audience",
+            service.audience().into_iter().map(str::to_owned).collect(),
+        );
+        add("has_cost", has(!service.fees().is_empty()));
+    }
+    if let Some(county) = entry.county() {
+        add(
+            "population_class",
+            county
+                .population()
+                .map(|(people, _)| population_class(people).to_owned())
+                .into_iter()
+                .collect(),
+        );
+    }
+    judging(entry, &mut add);
+    programme::add_facets(entry, &mut add);
+    facets
+}
+
+/// Returns the size bracket for a county's population.
+fn population_class(people: u64) -> &'static str {
+    match people {
+        0..50_000 => "below-50000",
+        50_000..100_000 => "50000-99999",
+        100_000..200_000 => "100000-199999",
+        200_000..500_000 => "200000-499999",
+        _ => "from-500000",
+    }
+}
+
+/// Returns the publisher's term in the `level` vocabulary.
+fn level(publisher: &KnownPublisher) -> &'static str {
+    match publisher.identity.class() {
+        Class::Municipality => "municipality",
+        Class::Partner => "partner",
+        Class::County
+            if publisher
+                .county()
+                .is_some_and(|county| county.county_type() == CountyType::City) =>
+        {
+            "city"
+        }
+        Class::County => "county",
+    }
+}
+
+/// Adds the facets of evaluations, pilots, feedback and adoptions.
+fn judging(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
+    let owned = |values: Vec<&str>| values.into_iter().map(str::to_owned).collect::<Vec<_>>();
+    if let Some(evaluation) = entry.evaluation() {
+        add(
+            "type",
+            owned(evaluation.evaluation_type().into_iter().collect()),
+        );
+        add(
+            "criterion",
+            owned(
+                evaluation
+                    .scores()
+                    .map(|(criterion, _)| criterion)
+                    .collect(),
+            ),
+        );
+    }
+    if let Some(pilot) = entry.pilot() {
+        add(
+            "recommendation",
+            owned(pilot.recommendation().into_iter().collect()),
+        );
+        add("method", owned(pilot.methods()));
+    }
+    if let Some(feedback) = entry.feedback() {
+        add("audience", owned(feedback.audience().into_iter().collect()));
+        add(
+            "criterion",
+            owned(feedback.ratings().map(|(criterion, _)| criterion).collect()),
+        );
+        let scores: BTreeSet<u64> = feedback.ratings().map(|(_, score)| score).collect();
+        add(
+            "score",
+            scores.into_iter().map(|score| score.to_string()).collect(),
+        );
+    }
+    if let Some(adoption) = entry.adoption() {
+        add("stage", vec![adoption.stage().to_owned()]);
+        add(
+            "operating_model",
+            owned(adoption.operating_model().into_iter().collect()),
+        );
+        add(
+            "connection",
+            owned(adoption.connection().into_iter().collect()),
+        );
+    }
+}
+
+/// Returns the languages of all of the entry's texts. The title alone is not enough, since it is
+/// often a name given in only one language.
+fn languages(entry: &Entry) -> BTreeSet<&str> {
+    let texts = [entry.title(), entry.summary(), entry.description()];
+    let of_adoption = entry.adoption().map(|_| entry.body_texts());
+    let texts = texts.into_iter().flatten();
+    texts
+        .chain(of_adoption.into_iter().flatten())
+        .flat_map(|text| text.iter().map(|(language, _)| language))
+        .chain(entry.adoption().map(|_| "de"))
+        .collect()
+}
+
+fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
+    let get = |map: Option<LangMap<'_>>, language: &str| {
+        map.and_then(|map| map.get(language))
+            .unwrap_or_default()
+            .to_owned()
+    };
+    // Build an adoption's title from the adopted entry's slug, not from its text. Erasing the
+    // adopted entry then leaves the adoption's document unaffected.
+    let adoption_title = entry.adoption().map(|adoption| {
+        let slug = adoption.about().slug().as_str().replace('-', " ");
+        format!("{slug} in {}", publisher.claim().name())
+    });
+    let languages = languages(entry);
+    let first = languages.get("de").or(languages.first()).copied();
+    languages
+        .iter()
+        .map(|language| {
+            // Index language-neutral text only once, under the primary language.
+            let other: Vec<String> = if first == Some(*language) {
+                other(entry)
+            } else {
+                Vec::new()
+            };
+            let features = entry
+                .asset()
+                .map(|asset| asset.features())
+                .unwrap_or_default();
+            let features = features
+                .into_iter()
+                .filter_map(|feature| feature.get(language))
+                .map(str::to_owned);
+            LocalText {
+                lang: (*language).to_owned(),
+                title: (adoption_title.clone()).unwrap_or_else(|| get(entry.title(), language)),
+                summary: get(entry.summary(), language),
+                description: described(entry, language),
+                other: other
+                    .into_iter()
+                    .chain(features)
+                    .collect::<Vec<_>>()
+                    .join("\n"),
+            }
+        })
+        .collect()
+}
+
+/// Returns the description plus kind-specific text, such as a request's need, a survey's question
+/// or a strategy's goals.
+fn described(entry: &Entry, language: &str) -> String {
+    let texts = entry.description().into_iter().chain(entry.body_texts());
+    texts
+        .filter_map(|text| text.get(language))
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+fn other(entry: &Entry) -> Vec<String> {
+    let slug = entry.slug().as_str().replace('-', " ");
+    let keywords = entry.keywords().map(str::to_owned);
+    let of_asset = entry
+        .asset()
+        .map(|asset| [asset.standards(), asset.leika()].concat())
+        .unwrap_or_default();
+    let of_service = entry
+        .service()
+        .map(|service| [service.leika(), service.ozg()].concat())
+        .unwrap_or_default();
+    let names = entry.body_names().into_iter().map(str::to_owned);
+    std::iter::once(slug)
+        .chain(keywords)
+        .chain(names)
+        .chain(of_asset.into_iter().chain(of_service).map(str::to_owned))
+        .collect()
+}

@@ -1,0 +1,109 @@
+//! Deletes an unusable index, even if another user owns its files.
+
+use std::fs::{self, DirBuilder, Permissions};
+use std::io::{self, ErrorKind};
+use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::path::{Path, PathBuf};
+
+use kreisnetz_home::FOLDER_MODE;
+
+/// Maximum number of old index folders that could not be deleted. This limit is reached only if the
+/// warnings in the log have been ignored for a long time.
+const LEFT_MAX: usize = 16;
+
+/// Replaces whatever is at `folder` with an empty folder.
+///
+/// The old folder is renamed before it is deleted. Renaming needs no permissions on its contents,
+/// so it also works if another user owns them.
+pub fn clear(folder: &Path) -> io::Result<()> {
+    // An administrator may have symlinked the index to another disk. Keep it there.
+    let elsewhere = folder
+        .is_symlink()
+        .then(|| fs::canonicalize(folder).ok())
+        .flatten();
+    let folder = elsewhere.unwrap_or_else(|| folder.to_owned());
+    let aside = free_name(&folder)?;
+    match fs::rename(&folder, &aside) {
+        Ok(()) => {
+            if let Err(error) = remove(&aside) {
+                let path = aside.display();
+                tracing::warn!(event = "index_left", %path, %error, "the former index could not be deleted; its owner has to do that");
+            }
+        }
+        Err(error) if error.kind() == ErrorKind::NotFound => {}
+        // A mount point cannot be renamed, so empty it instead.
+        Err(_) => return fs::read_dir(&folder)?.try_for_each(|entry| remove(&entry?.path())),
+    }
+    DirBuilder::new()
+        .recursive(true)
+        .mode(FOLDER_MODE)
+        .create(&folder)
+}
+
+fn free_name(folder: &Path) -> io::Result<PathBuf> {
+    let names = (0..LEFT_MAX).map(|number| folder.with_extension(format!("discarded-{number}")));
+    let is_free = |path: &PathBuf| remove(path).is_ok() || !path.exists();
+    names
+        .into_iter()
+        .find(is_free)
+        .ok_or_else(|| io::Error::other("too many former ones lie beside it"))
+}
+
+fn remove(path: &Path) -> io::Result<()> {
+    if !fs::symlink_metadata(path)?.is_dir() {
+        return fs::remove_file(path);
+    }
+    // The folder must be listable to be emptied. If changing the mode fails, the removal reports
+    // the error.
+    let _ = fs::set_permissions(path, Permissions::from_mode(FOLDER_MODE));
+    fs::remove_dir_all(path)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clear_replaces_any_file_type() {
+        let home = tempfile::tempdir().unwrap();
+        let place = home.path().join("index");
+        let elsewhere = tempfile::tempdir().unwrap();
+        let is_empty = || fs::read_dir(&place).is_ok_and(|mut files| files.next().is_none());
+        clear(&place).unwrap();
+        assert!(is_empty());
+        let remove_empty = || fs::remove_dir(&place).unwrap();
+        for lay in [
+            &(|| fs::create_dir(place.join("full")).unwrap()) as &dyn Fn(),
+            &|| fs::set_permissions(&place, Permissions::from_mode(0o000)).unwrap(),
+            &|| {
+                remove_empty();
+                fs::write(&place, "a file").unwrap();
+            },
+            &|| {
+                remove_empty();
+                std::os::unix::fs::symlink("/nowhere", &place).unwrap();
+            },
+            &|| {
+                remove_empty();
+                fs::create_dir_all(elsewhere.path().join("index/full")).unwrap();
+                std::os::unix::fs::symlink(elsewhere.path().join("index"), &place).unwrap();
+            },
+        ] {
+            lay();
+            clear(&place).unwrap();
+            assert!(is_empty());
+        }
+        assert!(place.is_symlink(), "it stays where an administrator put it");
+        assert_eq!(
+            fs::read_dir(home.path()).unwrap().count(),
+            1,
+            "nothing is left"
+        );
+        assert_eq!(
+            fs::read_dir(elsewhere.path()).unwrap().count(),
+            1,
+            "nothing is left"
+        );
+    }
+}

@@ -1,0 +1,217 @@
+//! Read access to the index for queries.
+
+use std::collections::BTreeSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::{Arc, LazyLock, OnceLock};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_search::{Answer, PublisherKey, Query, SearchError, Searcher};
+
+use super::backlog::Backlog;
+use super::indexing::{Indexing, panic_text};
+use crate::derived::Subject;
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum IndexState {
+    /// Up to date, except possibly for the most recent changes.
+    Complete,
+    /// Being rebuilt, so results may be incomplete.
+    Filling,
+    /// Failed and about to be reopened. Previously indexed entries may still be searchable.
+    Failed,
+}
+
+/// A searchable snapshot of the index; cheap to clone.
+#[derive(Clone, Debug)]
+pub struct IndexView {
+    /// `None` if the index could not be opened.
+    searcher: Option<Searcher>,
+    state: IndexState,
+    /// Link to the index thread, which reopens the index if a search fails. `None` for a stopped
+    /// node.
+    backlog: Option<Backlog>,
+    /// Lazily opened index of a stopped node, since most queries do not need it.
+    on_demand: Option<Arc<OnDemand>>,
+    /// Set by the first search, so that a query that runs many searches waits for the index only
+    /// once.
+    caught_up: OnceLock<()>,
+}
+
+type Opened = Result<IndexView, Failure>;
+type OnDemand = LazyLock<Opened, Box<dyn FnOnce() -> Opened + Send>>;
+
+impl IndexView {
+    pub(crate) fn new(indexing: Option<&Indexing>, backlog: Backlog) -> Self {
+        let state = match indexing {
+            None => IndexState::Failed,
+            Some(indexing) if indexing.is_complete() => IndexState::Complete,
+            Some(_) => IndexState::Filling,
+        };
+        Self {
+            searcher: indexing.map(Indexing::searcher),
+            state,
+            backlog: Some(backlog),
+            on_demand: None,
+            caught_up: OnceLock::new(),
+        }
+    }
+
+    pub const fn fail(&mut self) {
+        self.state = IndexState::Failed;
+    }
+
+    /// Wraps the index of a stopped node.
+    pub const fn of_stopped(searcher: Searcher) -> Self {
+        Self {
+            searcher: Some(searcher),
+            state: IndexState::Complete,
+            backlog: None,
+            on_demand: None,
+            caught_up: OnceLock::new(),
+        }
+    }
+
+    /// Wraps the index of a stopped node, deferring `open` until the first call to
+    /// [`Self::opened`].
+    pub fn on_demand(open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static) -> Self {
+        let index = OnDemand::new(Box::new(|| open().map(Self::of_stopped)));
+        Self {
+            searcher: None,
+            state: IndexState::Complete,
+            backlog: None,
+            on_demand: Some(Arc::new(index)),
+            caught_up: OnceLock::new(),
+        }
+    }
+
+    /// Returns a searchable view, opening the index if necessary.
+    pub fn opened(&self) -> Result<&Self, Failure> {
+        match &self.on_demand {
+            Some(index) => LazyLock::force(index).as_ref().map_err(Failure::clone),
+            None => Ok(self),
+        }
+    }
+
+    /// Waits for the index thread, if there is one, to respond to a liveness check.
+    pub async fn ping(&self) {
+        if let Some(backlog) = &self.backlog {
+            let (reply, answer) = tokio::sync::oneshot::channel();
+            backlog.ping(Box::new(move || {
+                let _ = reply.send(());
+            }));
+            let _ = answer.await;
+        }
+    }
+
+    /// Prioritises indexing of these entries and waits until they are indexed or the index fails.
+    pub async fn indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
+        if let Some(backlog) = &self.backlog {
+            let (reply, answer) = tokio::sync::oneshot::channel();
+            let subjects = slugs.into_iter().map(|slug| (publisher, slug));
+            backlog.answer_when_indexed(
+                subjects,
+                Box::new(move || {
+                    let _ = reply.send(());
+                }),
+            );
+            let _ = answer.await;
+        }
+    }
+
+    /// Returns the sequence number of the last change visible to searches, or `None` for a stopped
+    /// node, which never lags.
+    pub fn visible(&self) -> Option<u64> {
+        self.backlog.as_ref().map(Backlog::visible)
+    }
+
+    /// If only a few changes are pending, blocks until they are indexed. Waits only once per view.
+    pub fn catch_up(&self) {
+        if let Some(backlog) = &self.backlog {
+            self.caught_up.get_or_init(|| backlog.catch_up());
+        }
+    }
+
+    #[must_use]
+    pub const fn state(&self) -> IndexState {
+        self.state
+    }
+
+    /// Runs a search.
+    ///
+    /// If a few changes are pending, the first search on a view blocks for up to one second until
+    /// they are indexed. If the index is unreadable, it is reopened in the background.
+    ///
+    /// # Errors
+    ///
+    /// See [`Searcher::search`].
+    pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
+        self.ask(|searcher| searcher.search(query))
+    }
+
+    /// Returns up to `limit` entries that have `link`, at most one per publisher. Only considers
+    /// publishers for which `admits` returns `true`.
+    ///
+    /// # Errors
+    ///
+    /// See [`Searcher::linked`].
+    pub fn linked(
+        &self,
+        link: &str,
+        limit: usize,
+        admits: impl Fn(&PublisherId) -> bool,
+    ) -> Result<Vec<Subject>, SearchError> {
+        let mut seen = BTreeSet::new();
+        let mut is_wanted =
+            |key: &PublisherKey| admits(&PublisherId::from_bytes(*key)) && seen.insert(*key);
+        let found = self.ask(|searcher| searcher.linked(link, limit, &mut is_wanted))?;
+        Ok(found
+            .into_iter()
+            .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?)))
+            .collect())
+    }
+
+    fn ask<T>(
+        &self,
+        question: impl FnOnce(&Searcher) -> Result<T, SearchError>,
+    ) -> Result<T, SearchError> {
+        let Some(searcher) = &self.searcher else {
+            return Err(SearchError::Unreadable("it is being made anew".to_owned()));
+        };
+        self.catch_up();
+        let found = catch_unwind(AssertUnwindSafe(|| question(searcher)));
+        let found = found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_text(&*panic))));
+        if let (Err(SearchError::Unreadable(why)), Some(backlog)) = (&found, &self.backlog) {
+            backlog.complain(why);
+        }
+        found
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_search::Index;
+
+    use super::*;
+    use crate::index::backlog::Work;
+
+    #[test]
+    fn view_waits_for_index_only_once() {
+        let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
+        let view = IndexView {
+            backlog: Some(backlog.clone()),
+            ..IndexView::of_stopped(index.searcher())
+        };
+        backlog.stored(1, []);
+        view.search(&Query::default()).unwrap();
+        assert!(matches!(backlog.next(1), Work::Now { answers, .. } if answers.len() == 1));
+        backlog.shows(1, true);
+
+        backlog.stored(2, []);
+        view.search(&Query::default()).unwrap();
+        backlog.end();
+        assert!(matches!(backlog.next(2), Work::End), "nobody waits");
+    }
+}

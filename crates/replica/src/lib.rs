@@ -1,0 +1,17 @@
+//! The local replica of all catalogs.
+//!
+//! [`storage`] runs the only thread that writes to the store. [`derived`] keeps adoptions, vouches
+//! and membership in memory, and [`index`] maintains the search index. Both can be rebuilt from the
+//! store.
+
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
+pub mod address_book;
+pub mod bundle;
+pub mod derived;
+pub mod files;
+pub mod index;
+pub mod storage;
+#[cfg(test)]
+mod test_home;

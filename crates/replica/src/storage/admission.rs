@@ -1,0 +1,128 @@
+//! Keeps the admission register in sync with the store.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::Chain;
+use kreisnetz_catalog::admission::{Admission, Policy, Profile, Register};
+use kreisnetz_identity::PublisherId;
+use tokio::sync::watch;
+
+use crate::derived::{Derived, KnownPublisher, MembershipView};
+
+/// The input of admission.
+#[derive(Debug)]
+pub(crate) struct Admitting {
+    charter: Arc<Chain>,
+    /// Shared with the last published view, and copied on write.
+    register: Arc<Register>,
+    /// Incremented whenever an identity or vouch changes.
+    due: watch::Sender<u64>,
+}
+
+impl Admitting {
+    pub(crate) fn new(charter: Arc<Chain>, policy: Policy, derived: &Derived) -> Self {
+        Self {
+            register: Arc::new(derived.register(&charter, policy)),
+            charter,
+            due: watch::channel(0).0,
+        }
+    }
+
+    /// Returns a receiver that is notified when an identity or a vouch has changed.
+    pub(crate) fn due(&self) -> watch::Receiver<u64> {
+        self.due.subscribe()
+    }
+
+    /// Updates the register from the current identities and catalogs of these publishers.
+    pub(crate) fn follow<'a>(
+        &mut self,
+        publishers: impl IntoIterator<Item = &'a PublisherId>,
+        derived: &Derived,
+    ) {
+        let mut is_changed = false;
+        for known in publishers
+            .into_iter()
+            .filter_map(|id| derived.publisher(id))
+        {
+            is_changed |= self.follow_identity(known);
+            is_changed |= self.follow_vouches(known.identity.publisher(), derived);
+        }
+        if is_changed {
+            self.due.send_modify(|changes| *changes += 1);
+        }
+    }
+
+    /// Whether a vouch, the charter or the local policy names a publisher.
+    pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
+        self.register.spoken_for().contains(publisher)
+    }
+
+    /// Removes an identity that is no longer stored.
+    pub(crate) fn forget(&mut self, publisher: &PublisherId) {
+        Arc::make_mut(&mut self.register).remove_identity(publisher);
+        self.due.send_modify(|changes| *changes += 1);
+    }
+
+    fn follow_identity(&mut self, known: &KnownPublisher) -> bool {
+        let id = known.identity.publisher();
+        let is_new = self.register.identity(&id).is_none();
+        if is_new {
+            Arc::make_mut(&mut self.register).set_identity(id, Profile::of(&known.identity));
+        }
+        is_new
+    }
+
+    fn follow_vouches(&mut self, author: PublisherId, derived: &Derived) -> bool {
+        let vouches = || derived.vouches.of(&author).map(|(_, vouch)| *vouch);
+        let is_changed = !vouches().eq(self.register.given(&author).iter().copied());
+        if is_changed {
+            Arc::make_mut(&mut self.register).set_vouches(author, vouches());
+        }
+        is_changed
+    }
+
+    pub(crate) fn set_charter(&mut self, charter: Arc<Chain>) {
+        Arc::make_mut(&mut self.register).set_charter(&charter);
+        self.charter = charter;
+    }
+
+    pub(crate) fn set_policy(&mut self, policy: Policy) {
+        if *self.register.policy() != policy {
+            Arc::make_mut(&mut self.register).set_policy(policy);
+        }
+    }
+
+    /// Runs admission.
+    pub(crate) fn view(&self, own: PublisherId) -> MembershipView {
+        MembershipView::new(own, Arc::clone(&self.charter), Arc::clone(&self.register))
+    }
+}
+
+/// Runs admission once and marks disputes in `derived`. For use without a storage thread.
+pub fn membership_of(
+    own: PublisherId,
+    charter: Arc<Chain>,
+    policy: Policy,
+    derived: &mut Derived,
+) -> MembershipView {
+    let membership = Admitting::new(charter, policy, derived).view(own);
+    derived.mark_disputes(&membership.admission);
+    derived.redirect(&membership);
+    membership
+}
+
+/// Logs new members, lapsed members and new disputes.
+pub(super) fn report(before: &Admission, after: &Admission) {
+    for publisher in after.members() {
+        if before.membership(&publisher).is_member() {
+            continue;
+        }
+        tracing::info!(event = "admitted", %publisher, "a publisher is a member now");
+        if let Some(other) = after.disputes(&publisher).first() {
+            tracing::warn!(event = "disputed", %publisher, %other, "two members have the same AGS");
+        }
+    }
+    for publisher in before.lapsed_in(after) {
+        tracing::warn!(event = "not_admitted", %publisher, "a publisher is no longer a member");
+    }
+}

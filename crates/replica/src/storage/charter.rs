@@ -1,0 +1,32 @@
+//! Charter updates.
+
+use kreisnetz_api::failure::Failure;
+use tokio::sync::oneshot;
+
+use super::Storage;
+use super::state::{Step, answer, finished};
+use kreisnetz_home::charter_file::Update;
+
+impl Storage {
+    /// Persists the new charter, then reruns admission. Replies with whether the charter changed.
+    pub(super) fn update_charter(
+        &mut self,
+        update: Update,
+        reply: oneshot::Sender<Result<bool, Failure>>,
+    ) -> Step {
+        let current = self.membership.borrow().charter.clone();
+        let chain = match update.store(&current, &self.charter_file) {
+            Ok(Some(chain)) => chain,
+            // The store is unaffected by a failure here, so the thread continues.
+            unchanged => return answer(reply, unchanged.map(|_| false)),
+        };
+        if chain.digest() != current.digest() {
+            tracing::info!(event = "charter_taken", version = chain.number(), check_digits = %chain.check_digits(), "a new charter is in force");
+        }
+        if let Some(rival) = chain.rival() {
+            tracing::warn!(event = "charter_rival", version = rival.number(), check_digits = %rival.check_digits(), "trustees also signed a competing charter");
+        }
+        self.admitting.set_charter(chain);
+        finished(self.readmit().map(|_| true), reply)
+    }
+}

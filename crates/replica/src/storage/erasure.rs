@@ -1,0 +1,314 @@
+//! Deletes blocked data, erased entries and former members' catalogs, and purges their bytes from
+//! disk (docs/data-protection.md).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Ranked;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+
+use super::Storage;
+use super::erasure_state::Inheritance;
+use super::pinned_entries::kept;
+use super::throttle::rest_after;
+use crate::derived::{Derived, KnownPublisher, MembershipView};
+use kreisnetz_home::Space;
+use kreisnetz_home::store::{fault_failure, open_failure, read_failure};
+use kreisnetz_home::store_copy::{discard_all, require_free};
+
+const DAY: u64 = 24 * 60 * 60;
+/// Retention period for a former member's catalog. Counting in full days means that lapses cause no
+/// more than one rewrite per day.
+const FORMER_DAYS: u64 = 366;
+/// Minimum time between two rewrites.
+const REWRITE_REST: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
+/// How long a replaced store file stays open, so that reads in progress can finish.
+const REPLACED_OPEN: Duration = Duration::from_secs(60);
+
+impl Storage {
+    /// Runs all due deletions. Former members are deleted only if membership `is_settled`. Returns
+    /// the catalogs deleted since the last call. An error is fatal to the thread.
+    pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+        let replaced = &mut self.erasure.replaced;
+        replaced.retain(|(at, _)| at.elapsed() < REPLACED_OPEN);
+        if self.apply_blocks()? {
+            self.readmit()?;
+        }
+        let is_inherited = self.inherit_blocks()?;
+        let is_expired = self.expire_erasures()?;
+        if self.room.has_some() {
+            self.refetch_readmitted(is_settled)?;
+            self.expire_former_members(is_settled)?;
+        }
+        let is_destroyed = self.rewrite()?;
+        let is_done = is_inherited && is_expired && is_destroyed && !self.has_blocked();
+        self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
+        Ok(std::mem::take(&mut self.erasure.deleted))
+    }
+
+    /// Deletes blocked entries and catalogs. Returns whether anything was deleted, in which case
+    /// admission must be rerun. If the disk is full, defers to the next sweep.
+    pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
+        if !self.has_blocked() || !self.room.claim() {
+            return Ok(false);
+        }
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        let entries = self.store.block_entries(&charter.blocked_entries);
+        let entries = entries.map_err(|fault| fault_failure(&fault))?;
+        self.erasure.charter = Some(charter.digest());
+        for (publisher, slug) in &entries {
+            tracing::info!(event = "entry_blocked", %publisher, %slug, "the charter blocks an entry; its bytes are deleted");
+        }
+        if !entries.is_empty() {
+            self.follow_deletion(&entries, None)?;
+        }
+        let catalogs = self.blocked_catalogs();
+        for publisher in &catalogs {
+            self.delete_catalog(publisher, "blocked")?;
+        }
+        Ok(!entries.is_empty() || !catalogs.is_empty())
+    }
+
+    /// Applies each member's erasures and entry blocks to the identities it replaced. Returns
+    /// `false` if there is not enough disk space.
+    pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
+        let (derived, membership) = (
+            self.derived.borrow().clone(),
+            self.membership.borrow().clone(),
+        );
+        for (former, _) in catalogs(&derived) {
+            let Some(member) = membership.replacement(former) else {
+                continue;
+            };
+            let state = Inheritance {
+                member,
+                charter: membership.charter.digest(),
+                heads: [former, &member].map(|id| self.head_digest(id)),
+            };
+            if self.erasure.inherited.get(former) == Some(&state) {
+                continue;
+            }
+            let mut blocked = self.unblocked_slugs(former)?;
+            let leaves = self.store.reader().leaves(&member).map_err(read_failure)?;
+            let erased = leaves.iter().filter(|leaf| leaf.is_erased());
+            let erased = &erased.map(|leaf| leaf.slug().clone()).collect() & &blocked;
+            blocked.retain(|slug| membership.charter.blocks_entry(&member, slug));
+            for (slugs, erased) in [(blocked, None), (erased, Some(self.clock.now()))] {
+                if slugs.is_empty() {
+                    continue;
+                }
+                if !self.room.claim() {
+                    return Ok(false);
+                }
+                let deleted = self.store.inherit_blocks(former, &slugs, erased);
+                deleted.map_err(|fault| fault_failure(&fault))?;
+                tracing::info!(event = "blocks_inherited", publisher = %former, %member, entries = slugs.len(), "erased or blocked entries were also deleted from an earlier identity");
+                self.erasure.quiet.end = self.erasure.quiet.start;
+                let subjects = Vec::from_iter(slugs.into_iter().map(|slug| (*former, slug)));
+                self.follow_deletion(&subjects, None)?;
+            }
+            self.erasure.inherited.insert(*former, state);
+        }
+        Ok(true)
+    }
+
+    /// Returns a publisher's slugs that may still have stored bytes, including pinned versions.
+    fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
+        let reader = self.store.reader();
+        let pinned = kept(&self.derived.borrow(), self.signer.publisher()).into_iter();
+        let pinned = pinned.filter_map(|(id, slug, _)| (id == *publisher).then_some(slug));
+        let leaves = reader.leaves(publisher).map_err(read_failure)?;
+        let listed = leaves.iter().map(|leaf| leaf.slug().clone());
+        let slugs: BTreeSet<Slug> = listed.chain(pinned).collect();
+        Ok(&slugs - &reader.blocked_slugs(publisher).map_err(read_failure)?)
+    }
+
+    fn head_digest(&self, publisher: &PublisherId) -> Option<Digest> {
+        Some(self.derived.borrow().head(publisher)?.rank().digest)
+    }
+
+    /// Clears the inherited blocks of a readmitted identity by deleting its catalog, which forces a
+    /// full pull. Waits for a new head first, as proof that the identity has a running node.
+    fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
+        if !is_settled {
+            return Ok(());
+        }
+        let heads = self.store.reader().heads_with_inherited_blocks();
+        for (publisher, then) in heads.map_err(read_failure)? {
+            let has_signed = self.head_digest(&publisher).is_some_and(|now| now != then);
+            if has_signed && self.membership.borrow().is_searched(&publisher) {
+                self.delete_catalog(&publisher, "a member again, and entries are missing")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether this publisher's catalogs must be rejected.
+    pub(super) fn refuses(&self, publisher: &PublisherId) -> bool {
+        *publisher != self.signer.publisher() && self.membership.borrow().is_blocked(publisher)
+    }
+
+    fn has_blocked(&self) -> bool {
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        let is_applied = self.erasure.charter == Some(charter.digest());
+        !(is_applied || charter.blocked_entries.is_empty()) || !self.blocked_catalogs().is_empty()
+    }
+
+    fn blocked_catalogs(&self) -> Vec<PublisherId> {
+        let derived = self.derived.borrow().clone();
+        let held = catalogs(&derived).map(|(id, _)| *id);
+        held.filter(|id| self.refuses(id)).collect()
+    }
+
+    fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {
+        let slugs = self.store.delete_catalog(publisher);
+        let slugs = slugs.map_err(|fault| fault_failure(&fault))?;
+        tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
+        let slugs = slugs.into_iter().flatten();
+        let subjects = Vec::from_iter(slugs.map(|slug| (*publisher, slug)));
+        self.erasure.former.remove(publisher);
+        self.erasure.inherited.remove(publisher);
+        self.erasure.deleted.push(*publisher);
+        self.follow_deletion(&subjects, Some(publisher))
+    }
+
+    /// Expires quarantines. Returns `false` if one may be due but the disk is too full to proceed.
+    fn expire_erasures(&mut self) -> Result<bool, Failure> {
+        let now = self.clock.now();
+        let sequence = self.store.reader().sequence().map_err(read_failure)?;
+        let is_changed = sequence != self.erasure.sequence;
+        if !is_changed && self.erasure.quiet.contains(&now) {
+            return Ok(true);
+        }
+        if !self.room.has_some() {
+            let first = self.store.reader().first_erasure_end();
+            return Ok(first.map_err(read_failure)?.is_none_or(|end| now < end));
+        }
+        if is_changed {
+            // A recovery may have restored an adopted version that an attacker had erased.
+            self.keep_named_only()?;
+        }
+        let next = self.store.expire_erasures(now);
+        let next = next.map_err(|fault| fault_failure(&fault))?;
+        self.erasure.quiet = now..next.unwrap_or(Timestamp::from_seconds(u64::MAX));
+        self.erasure.sequence = sequence;
+        Ok(true)
+    }
+
+    fn expire_former_members(&mut self, is_settled: bool) -> Result<(), Failure> {
+        let (derived, membership) = (
+            self.derived.borrow().clone(),
+            self.membership.borrow().clone(),
+        );
+        let (earliest, latest) = time_bounds(&derived, &membership, self.clock.now());
+        let former: BTreeMap<PublisherId, Timestamp> = catalogs(&derived)
+            .filter(|(id, _)| !membership.is_searched(id))
+            .map(|(id, _)| {
+                let since = self.erasure.former.get(id);
+                (*id, since.map_or(latest, |since| latest.min(*since)))
+            })
+            .collect();
+        if former != self.erasure.former {
+            let stored = self.store.set_former_members(&former);
+            stored.map_err(|fault| fault_failure(&fault))?;
+            self.erasure.former.clone_from(&former);
+        }
+        if !is_settled || former.is_empty() {
+            return Ok(());
+        }
+        let is_short = self.room.space() != Space::Plenty;
+        let day = |time: Timestamp| time.as_seconds() / DAY;
+        for (publisher, since) in former {
+            if day(earliest) >= day(since) + FORMER_DAYS {
+                self.delete_catalog(&publisher, "no member for a year")?;
+            } else if is_short && self.room.claim() {
+                self.delete_catalog(&publisher, "no member, and space is short")?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Rewrites the store file if it contains deleted bytes. Returns `false` if a required rewrite
+    /// failed.
+    fn rewrite(&mut self) -> Result<bool, Failure> {
+        if !self.store.reader().needs_rewrite().map_err(read_failure)? {
+            return Ok(true);
+        }
+        let (start, path) = (Instant::now(), self.erasure.home.store());
+        let was_overdue = self.erasure.is_overdue.load(Ordering::Relaxed);
+        if start < self.erasure.rewrite_after {
+            return Ok(!was_overdue);
+        }
+        let copied = self.prepare_rewrite().and_then(|()| {
+            let copied = self.store.rewrite(&path);
+            copied.map_err(|error| open_failure(&path, &error))
+        });
+        let is_done = match copied {
+            Ok(copy) => {
+                let replaced = self.files.replace(|| copy.install());
+                let replaced = replaced.map_err(|fault| fault_failure(&fault))?;
+                self.erasure.replaced.push((Instant::now(), replaced));
+                let millis = start.elapsed().as_millis();
+                tracing::info!(
+                    event = "store_rewritten",
+                    millis,
+                    "deleted entries are gone from the store's file"
+                );
+                true
+            }
+            Err(failure) => {
+                if !was_overdue {
+                    tracing::error!(event = "erasure_overdue", %failure, "deleted entries are still in the store's file; the node keeps trying");
+                }
+                false
+            }
+        };
+        self.erasure.rewrite_after = Instant::now() + rest_after(start.elapsed(), REWRITE_REST);
+        Ok(is_done)
+    }
+
+    fn prepare_rewrite(&mut self) -> Result<(), Failure> {
+        // The file at the store's path is no longer ours and must not be overwritten.
+        if let Some(lost) = self.files.lost().first() {
+            let failure = Failure::new(ErrorCode::StoreDamaged).detail("lost");
+            return Err(failure.with("path", lost.display()));
+        }
+        discard_all(&self.erasure.home)?;
+        let bytes = self.store.used_bytes();
+        let bytes = bytes.map_err(|fault| fault_failure(&fault))?;
+        require_free(&self.erasure.home, bytes)
+    }
+}
+
+fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
+    let publishers = derived.publishers.iter();
+    publishers.filter(|(_, known)| known.head.is_some())
+}
+
+/// Returns lower and upper bounds on the current time that tolerate a wrong local clock.
+///
+/// The lower bound must be confirmed by another member's head. The upper bound uses the
+/// second-newest head among other members, so that a single member cannot inflate it by postdating.
+fn time_bounds(
+    derived: &Derived,
+    membership: &MembershipView,
+    now: Timestamp,
+) -> (Timestamp, Timestamp) {
+    let others = || {
+        let others = catalogs(derived).filter(|(id, _)| **id != membership.own);
+        let members = others.filter(|(id, _)| membership.is_searched(id));
+        members.map(|(_, known)| known)
+    };
+    let confirmed = others().filter_map(KnownPublisher::last_signed).max();
+    let mut issued = Vec::from_iter(others().filter_map(|known| Some(known.head.as_ref()?.issued)));
+    issued.sort_unstable();
+    let second = issued.get(issued.len().saturating_sub(2));
+    (
+        confirmed.map_or(Timestamp::from_seconds(0), |confirmed| confirmed.min(now)),
+        second.map_or(now, |second| now.max(*second)),
+    )
+}

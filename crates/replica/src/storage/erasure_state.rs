@@ -1,0 +1,61 @@
+//! The state of erasure between two sweeps.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::Instant;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_store::{Reader, Replaced};
+
+use kreisnetz_home::Home;
+use kreisnetz_home::store::read_failure;
+
+/// State kept across sweeps.
+#[derive(Debug)]
+pub(crate) struct Erasure {
+    pub(super) home: Home,
+    /// Digest of the charter whose entry blocks were last applied.
+    pub(super) charter: Option<Digest>,
+    /// For each replaced identity, the state from which its inherited blocks were last computed.
+    pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
+    /// Time range in which no quarantine expires. Reset to empty when the store changes.
+    pub(super) quiet: Range<Timestamp>,
+    /// The store's sequence at the last sweep.
+    pub(super) sequence: u64,
+    pub(super) former: BTreeMap<PublisherId, Timestamp>,
+    /// Deleted catalogs not yet reported to the network.
+    pub(super) deleted: Vec<PublisherId>,
+    pub(super) rewrite_after: Instant,
+    pub(super) replaced: Vec<(Instant, Replaced)>,
+    pub(super) is_overdue: Arc<AtomicBool>,
+}
+
+/// The inputs that determine which blocks a replaced identity inherits.
+#[derive(Debug, Eq, PartialEq)]
+pub(super) struct Inheritance {
+    pub(super) member: PublisherId,
+    pub(super) charter: Digest,
+    /// The heads of the replaced identity and of the member.
+    pub(super) heads: [Option<Digest>; 2],
+}
+
+impl Erasure {
+    pub(super) fn new(home: &Home, reader: &Reader) -> Result<Self, Failure> {
+        let zero = Timestamp::from_seconds(0);
+        Ok(Self {
+            home: home.clone(),
+            charter: None,
+            inherited: BTreeMap::new(),
+            quiet: zero..zero,
+            sequence: 0,
+            former: reader.former_members().map_err(read_failure)?,
+            deleted: Vec::new(),
+            rewrite_after: Instant::now(),
+            replaced: Vec::new(),
+            is_overdue: Arc::default(),
+        })
+    }
+}

@@ -1,0 +1,169 @@
+//! Fork handling: repairs our catalog, raises the alarm for foreign heads, and stores conflicts and
+//! losing catalogs.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::{BadCatalog, Conflict, Delta, Head, Leaf, Ranked, Since};
+use kreisnetz_identity::Verified;
+use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_store::{Examined, PublishError, Repair, examine, repair};
+
+use super::{Storage, publish};
+use kreisnetz_home::failpoint::Failpoint;
+use kreisnetz_home::store::{fault_failure, read_failure};
+
+impl Storage {
+    /// Merges a version of our catalog from a peer or bundle with the stored one. An error is fatal
+    /// to the thread.
+    pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
+        if !self.room.claim() {
+            return Ok(StoreOutcome::Failed);
+        }
+        let (head, is_partial) = (delta.head.clone(), delta.since != Since::Nothing);
+        let known = self.foreign_count()?;
+        let seen = self
+            .derived
+            .borrow()
+            .frontier_without(head.publisher)
+            .collect();
+        let now = self.clock.now();
+        let repaired = Failpoint::Replication
+            .during(|| repair(&mut self.store, &self.signer, delta, now, seen));
+        let outcome = match repaired {
+            Ok(Repair::Unchanged) => StoreOutcome::Superseded,
+            Ok(Repair::Adopted(update)) => {
+                self.follow_all([], [&update])?;
+                self.warn_if_moved();
+                StoreOutcome::Stored(update.head().clone())
+            }
+            Ok(Repair::Signed(update)) => {
+                self.follow_all([], [&update])?;
+                tracing::info!(
+                    event = "repaired",
+                    seq = update.head().seq,
+                    "two own catalogs were merged"
+                );
+                StoreOutcome::Repaired(update.head().clone())
+            }
+            Ok(Repair::Invalid(BadCatalog::Root)) if is_partial => StoreOutcome::RootMismatch,
+            Ok(Repair::Invalid(BadCatalog::Missing(_))) => StoreOutcome::Incomplete,
+            Ok(Repair::Invalid(_)) => StoreOutcome::BadCatalog,
+            Err(PublishError::Storage(fault)) => return Err(fault_failure(&fault)),
+            Err(error) => {
+                let failure = publish::failure(error);
+                tracing::warn!(event = "repair_failed", seq = head.seq, %failure, "an own catalog from elsewhere could not be merged");
+                StoreOutcome::Failed
+            }
+        };
+        self.warn_if_foreign(&head, known)?;
+        self.notify_forks();
+        Ok(outcome)
+    }
+
+    pub(super) fn examine(&mut self, head: &Verified<Head>) -> Result<Examined, Failure> {
+        let known = self.foreign_count()?;
+        let examined = examine(&mut self.store, &self.signer, head, self.clock.now());
+        let examined = examined.map_err(publish::failure)?;
+        if self.warn_if_foreign(head, known)? {
+            self.notify_forks();
+        }
+        Ok(examined)
+    }
+
+    pub(super) fn put_conflict(&mut self, conflict: Conflict) -> Result<(), Failure> {
+        let is_kept = self.store.put_conflict(&conflict);
+        if is_kept.map_err(|fault| fault_failure(&fault))? {
+            self.change(|derived| {
+                if let Some(known) = derived.publishers.get_mut(&conflict.publisher()) {
+                    known.set_conflict(conflict);
+                }
+            });
+        }
+        Ok(())
+    }
+
+    pub(super) fn acknowledge(&mut self, count: u64) -> Result<bool, Failure> {
+        let is_ended = self
+            .store
+            .acknowledge(count)
+            .map_err(|fault| fault_failure(&fault))?;
+        if is_ended {
+            tracing::info!(
+                event = "acknowledged",
+                count,
+                "foreign heads were acknowledged"
+            );
+            self.notify_forks();
+        }
+        Ok(is_ended)
+    }
+
+    pub(super) fn forget_lost(&mut self, leaves: &[Leaf]) -> Result<(), Failure> {
+        self.store
+            .forget_lost(leaves)
+            .map_err(|fault| fault_failure(&fault))?;
+        self.notify_forks();
+        Ok(())
+    }
+
+    /// Timestamps new losing catalogs and deletes expired ones. If the disk is full, this is
+    /// deferred to the next day.
+    pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
+        if self.room.has_some() {
+            self.store
+                .expire_losers(self.clock.now())
+                .map_err(|fault| fault_failure(&fault))?;
+        }
+        self.notify_forks();
+        Ok(())
+    }
+
+    /// Logs a warning if an earlier run recorded an alarm, or recorded that the identity has moved
+    /// to another signing key.
+    pub(super) fn warn_at_start(&self) -> Result<(), Failure> {
+        let count = self.foreign_count()?;
+        if count > 0 {
+            tracing::warn!(
+                event = "foreign_head",
+                count,
+                "own heads that this machine did not sign are not acknowledged; see `kreisnetz status`"
+            );
+        }
+        self.warn_if_moved();
+        Ok(())
+    }
+
+    fn warn_if_moved(&self) {
+        if let Some(head) = self.derived.borrow().head(&self.signer.publisher())
+            && !head.is_under(self.signer.delegation())
+        {
+            tracing::warn!(
+                event = "moved",
+                epoch = head.epoch,
+                "the county has moved to another machine; this node signs nothing"
+            );
+        }
+    }
+
+    /// Logs `head` and returns `true` if the number of foreign heads now exceeds `known`.
+    fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
+        let is_new = self.foreign_count()? > known;
+        if is_new {
+            let rank = head.rank();
+            tracing::warn!(event = "foreign_head", epoch = rank.epoch, seq = rank.seq, digest = %rank.digest, "this machine did not sign this own head; unless it was restored or cloned, the key is stolen: run `kreisnetz recover`");
+        }
+        Ok(is_new)
+    }
+
+    fn foreign_count(&self) -> Result<u64, Failure> {
+        Ok(self
+            .store
+            .reader()
+            .foreign_heads()
+            .map_err(read_failure)?
+            .count)
+    }
+
+    fn notify_forks(&self) {
+        self.forks.send_replace(());
+    }
+}

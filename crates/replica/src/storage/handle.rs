@@ -1,0 +1,371 @@
+//! Handle for sending commands to the storage thread.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
+use kreisnetz_identity::{Identity, PublisherId, Verified};
+use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_store::{Examined, Reader};
+use tokio::sync::{Semaphore, mpsc, oneshot};
+
+use super::command::{Command, Other, Put, PutIdentity};
+use super::verify::verify;
+use super::{Import, Imported, PublishOrder, Signed, WitnessTaken};
+use crate::derived::MembershipView;
+use kreisnetz_home::charter_file::Update;
+
+/// Capacity of the command queue. Senders wait when it is full.
+pub const COMMANDS_MAX: usize = 256;
+
+/// Maximum number of catalogs verified concurrently. Enough to keep the storage thread busy.
+const VERIFYING_MAX: usize = 2;
+
+/// The storage thread has exited.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("the storage thread has ended")]
+pub struct StorageStopped;
+
+impl From<StorageStopped> for Failure {
+    fn from(_: StorageStopped) -> Self {
+        Self::new(ErrorCode::NodeStarting).detail("stopping")
+    }
+}
+
+/// Identities and small catalogs to write in one transaction.
+#[derive(Debug, Default)]
+pub struct Writes(Vec<Command>);
+
+impl Writes {
+    /// Adds an identity. The receiver yields whether it was new.
+    pub fn identity(
+        &mut self,
+        identity: Arc<Identity>,
+    ) -> oneshot::Receiver<Result<bool, Failure>> {
+        let (reply, answer) = oneshot::channel();
+        self.0
+            .push(Command::PutIdentity(PutIdentity { identity, reply }));
+        answer
+    }
+
+    /// Adds an unverified catalog.
+    pub fn catalog(&mut self, delta: Box<Delta>, reply: oneshot::Sender<StoreOutcome>) {
+        self.0.push(Command::PutUnverified { delta, reply });
+    }
+}
+
+/// Sends commands to the storage thread. The thread exits cleanly once the last handle is dropped.
+#[derive(Clone, Debug)]
+pub struct StorageHandle {
+    commands: mpsc::Sender<Command>,
+    reader: Reader,
+    verifying: Arc<Semaphore>,
+    own: PublisherId,
+}
+
+impl StorageHandle {
+    pub(crate) fn new(reader: Reader, own: PublisherId) -> (Self, mpsc::Receiver<Command>) {
+        let (commands, queue) = mpsc::channel(COMMANDS_MAX);
+        (
+            Self {
+                commands,
+                reader,
+                verifying: Arc::new(Semaphore::new(VERIFYING_MAX)),
+                own,
+            },
+            queue,
+        )
+    }
+
+    /// Verifies a pulled catalog against the stored one and stores it durably. A version of our own
+    /// catalog is merged instead.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`StorageStopped`] if the thread has exited.
+    pub async fn put(&self, delta: Box<Delta>) -> Result<StoreOutcome, StorageStopped> {
+        if delta.head.publisher == self.own {
+            return self
+                .ask_for(|reply| Command::PutUnverified { delta, reply })
+                .await;
+        }
+        let verified = {
+            let _place = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
+            let reader = self.reader.clone();
+            tokio::task::spawn_blocking(move || verify(&reader, *delta).map(Box::new)).await
+        };
+        match verified {
+            Ok(Ok(checked)) => {
+                self.ask_for(|reply| Command::Put(Put { checked, reply }))
+                    .await
+            }
+            Ok(Err(outcome)) => Ok(*outcome),
+            Err(error) => {
+                tracing::error!(%error, "verifying a catalog failed");
+                Ok(StoreOutcome::Failed)
+            }
+        }
+    }
+
+    /// Stores an identity durably, before any of its catalogs. Returns whether it was new.
+    ///
+    /// # Errors
+    ///
+    /// The outer error means that the thread has exited, the inner one that the disk is full or
+    /// failing.
+    pub async fn put_identity(
+        &self,
+        identity: Arc<Identity>,
+    ) -> Result<Result<bool, Failure>, StorageStopped> {
+        self.ask_for(|reply| Command::PutIdentity(PutIdentity { identity, reply }))
+            .await
+    }
+
+    /// Queues writes. They become durable before any command sent later.
+    pub async fn send(&self, Writes(commands): Writes) -> Result<(), StorageStopped> {
+        if commands.is_empty() {
+            return Ok(());
+        }
+        self.commands
+            .send(Command::Together(commands))
+            .await
+            .map_err(|_| StorageStopped)
+    }
+
+    /// Stores a pair of conflicting heads, unless the stored pair takes precedence.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn put_conflict(&self, conflict: Box<Conflict>) -> Result<(), Failure> {
+        self.ask(|reply| Other::PutConflict { conflict, reply })
+            .await?
+    }
+
+    /// Compares a head with its publisher's stored history. Raises the alarm if the head is in our
+    /// name but was not signed by this machine.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<Examined, Failure> {
+        self.ask(|reply| Other::Examine { head, reply }).await?
+    }
+
+    /// Clears the alarm. Returns `false` and changes nothing if `count` is not the current number
+    /// of foreign heads.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn acknowledge(&self, count: u64) -> Result<bool, Failure> {
+        self.ask(|reply| Other::Acknowledge { count, reply })
+            .await?
+    }
+
+    /// Changes the charter durably and runs admission. Returns whether anything changed.
+    pub async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
+        self.ask(|reply| Other::Charter { update, reply }).await?
+    }
+
+    /// Releases entries that lost a merge, after they have been saved as drafts.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn forget_lost(&self, leaves: Vec<Leaf>) -> Result<(), Failure> {
+        self.ask(|reply| Other::ForgetLost { leaves, reply })
+            .await?
+    }
+
+    /// Signs a new head of our catalog and stores it durably. The result is safe to announce.
+    ///
+    /// # Errors
+    ///
+    /// Returns `expectation_failed` if the current head is not the expected one, or `moved`,
+    /// `seq_exhausted`, `too_large` or `disk_full`. Nothing was published unless the error states
+    /// otherwise.
+    pub async fn publish(&self, order: PublishOrder) -> Result<Signed, Failure> {
+        self.ask(|reply| Other::Publish {
+            order: Box::new(order),
+            reply,
+        })
+        .await?
+    }
+
+    /// Durably stores identities and catalogs from a bundle. Returns one outcome per part.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn import(&self, parts: Vec<Import>) -> Result<Vec<Imported>, Failure> {
+        self.ask(|reply| Other::Import { parts, reply }).await?
+    }
+
+    /// Waits until everything stored so far is searchable.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`StorageStopped`] if the thread has exited.
+    pub async fn settled(&self) -> Result<(), StorageStopped> {
+        self.ask(|reply| Other::Settle { reply }).await
+    }
+
+    /// Deletes an identity, unless it has a catalog or is named by a vouch, the charter or the
+    /// policy.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`StorageStopped`] if the thread has exited.
+    pub async fn forget_identity(&self, publisher: PublisherId) -> Result<(), StorageStopped> {
+        self.ask(|reply| Other::ForgetIdentity { publisher, reply })
+            .await
+    }
+
+    /// Returns the position of our next head, for use in references between new entries.
+    ///
+    /// # Errors
+    ///
+    /// Returns `moved` or `seq_exhausted` if no further head can be signed.
+    pub async fn next_position(&self) -> Result<Position, Failure> {
+        self.ask(|reply| Other::NextPosition { reply }).await?
+    }
+
+    /// Whether the command queue is full, in which case servers respond with "busy".
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        self.commands.capacity() == 0
+    }
+
+    /// Whether the thread responds within `patience`. Detects a hung disk.
+    pub async fn answers_within(&self, patience: Duration) -> bool {
+        tokio::time::timeout(patience, self.count_for_today())
+            .await
+            .is_ok()
+    }
+
+    /// Waits until the thread exits. While a handle exists, this only happens on a disk failure.
+    pub async fn ended(&self) {
+        self.commands.closed().await;
+    }
+
+    /// Stores opaque bytes under `name`, replacing any previous value.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn remember(&self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
+        let name = name.to_owned();
+        self.ask(|reply| Other::Remember { name, bytes, reply })
+            .await?
+    }
+
+    /// Verifies a witness statement received from a peer, and stores it if it adds information.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn keep_witness(&self, bytes: Vec<u8>) -> Result<WitnessTaken, Failure> {
+        self.ask(|reply| Other::KeepWitness { bytes, reply })
+            .await?
+    }
+
+    /// Runs the daily work if the date has changed: recounts adopters and expires losing catalogs.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`StorageStopped`] if the thread has exited.
+    pub async fn count_for_today(&self) -> Result<(), StorageStopped> {
+        self.ask(|reply| Other::CountForToday { reply }).await
+    }
+
+    /// Recomputes membership under `policy` and publishes the result to all readers.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is full or failing, or the thread has exited.
+    pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
+        self.ask(|reply| Other::Admit { policy, reply }).await?
+    }
+
+    /// Runs all due deletions and purges the bytes from disk. Former members' catalogs are deleted
+    /// only if membership `is_settled`. Returns the catalogs deleted since the last call.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the disk is failing or the thread has exited.
+    pub async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+        self.ask(|reply| Other::Sweep { is_settled, reply }).await?
+    }
+
+    pub(crate) fn downgrade(&self) -> mpsc::WeakSender<Command> {
+        self.commands.downgrade()
+    }
+
+    async fn ask<T>(
+        &self,
+        other: impl FnOnce(oneshot::Sender<T>) -> Other,
+    ) -> Result<T, StorageStopped> {
+        self.ask_for(|reply| Command::Other(other(reply))).await
+    }
+
+    async fn ask_for<T>(
+        &self,
+        command: impl FnOnce(oneshot::Sender<T>) -> Command,
+    ) -> Result<T, StorageStopped> {
+        let (reply, answer) = oneshot::channel();
+        self.commands
+            .send(command(reply))
+            .await
+            .map_err(|_| StorageStopped)?;
+        answer.await.map_err(|_| StorageStopped)
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_identity::NetworkId;
+    use kreisnetz_store::Store;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn requests_fail_after_thread_exit() {
+        let folder = tempfile::tempdir().unwrap();
+        let network = NetworkId::derive("ended", &[1; 16]);
+        let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
+        let (handle, queue) =
+            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
+        drop(queue);
+        handle.ended().await;
+        assert!(
+            handle
+                .next_position()
+                .await
+                .is_err_and(|failure| failure.slug() == ErrorCode::NodeStarting)
+        );
+    }
+
+    #[tokio::test]
+    async fn detects_hung_thread() {
+        let folder = tempfile::tempdir().unwrap();
+        let network = NetworkId::derive("hangs", &[1; 16]);
+        let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
+        let (handle, mut queue) =
+            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
+        assert!(!handle.answers_within(Duration::from_millis(10)).await);
+        let works = std::thread::spawn(move || {
+            while let Some(command) = queue.blocking_recv() {
+                if let Command::Other(Other::CountForToday { reply }) = command {
+                    let _ = reply.send(());
+                }
+            }
+        });
+        assert!(handle.answers_within(Duration::from_secs(60)).await);
+        drop(handle);
+        works.join().unwrap();
+    }
+}

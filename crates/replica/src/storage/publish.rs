@@ -1,0 +1,141 @@
+//! Signs and stores a new head of our catalog.
+
+use std::ops::ControlFlow;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Change, Head, Position, Rank, Ranked, RevisionError};
+use kreisnetz_identity::Verified;
+use kreisnetz_protocol::SmallDelta;
+use kreisnetz_store::{Publication, PublishError, publish};
+use tokio::sync::oneshot;
+
+use super::Storage;
+use super::state::{Step, answer, fail};
+use kreisnetz_home::failpoint::Failpoint;
+use kreisnetz_home::store;
+
+/// The changes to sign in a new head.
+#[derive(Debug)]
+pub struct PublishOrder {
+    /// If empty, the head is only renewed.
+    pub changes: Vec<Change>,
+    /// The head that the changes were planned against. `None` for the first publication.
+    pub based_on: Option<Rank>,
+}
+
+/// A signed and durable head that may be announced.
+#[derive(Clone, Debug)]
+pub struct Signed {
+    pub head: Verified<Head>,
+    /// The delta, if it can be sent along with the announcement.
+    pub change: Option<SmallDelta>,
+}
+
+/// Returns the error for a catalog that changed since the caller read it.
+#[must_use]
+fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Failure {
+    let seq = |position: Option<Position>| position.map_or(0, |position| position.seq);
+    Failure::new(ErrorCode::ExpectationFailed)
+        .with("expected", seq(expected))
+        .with("actual", seq(actual))
+}
+
+pub(super) fn failure(error: PublishError) -> Failure {
+    match error {
+        PublishError::Storage(fault) => store::fault_failure(&fault),
+        PublishError::Blocked(slug) => Failure::new(ErrorCode::Blocked)
+            .detail("entry")
+            .with("ref", slug),
+        PublishError::Moved { epoch } => Failure::new(ErrorCode::Moved).with("epoch", epoch),
+        PublishError::Revision(RevisionError::SeqExhausted) => {
+            Failure::new(ErrorCode::SeqExhausted)
+        }
+        PublishError::Revision(RevisionError::EntryTooLarge { slug, actual }) => {
+            let failure = Failure::new(ErrorCode::TooLarge)
+                .detail("entry")
+                .with("slug", slug)
+                .with("actual", actual);
+            failure.with("limit", kreisnetz_entries::ENTRY_BYTES_MAX)
+        }
+        PublishError::Revision(RevisionError::NotThere(slug)) => {
+            Failure::new(ErrorCode::NotFound).with("ref", slug)
+        }
+        PublishError::Revision(RevisionError::TooMany) => {
+            let failure = Failure::new(ErrorCode::TooLarge)
+                .detail("catalog")
+                .with("limit", kreisnetz_catalog::ENTRIES_MAX);
+            failure.with("mib", kreisnetz_catalog::CATALOG_BYTES_MAX / 1024 / 1024)
+        }
+        PublishError::Read(error) => store::read_failure(error),
+        error => Failure::internal(format!("the new head: {error}")),
+    }
+}
+
+impl Storage {
+    /// Returns the position of our next head.
+    pub(super) fn next_position(&self) -> Result<Position, Failure> {
+        let derived = self.derived.borrow();
+        let seq = match derived.head(&self.signer.publisher()) {
+            Some(head) if !head.is_under(self.signer.delegation()) => {
+                return Err(failure(PublishError::Moved { epoch: head.epoch }));
+            }
+            Some(head) => head.seq.checked_add(1).ok_or(ErrorCode::SeqExhausted)?,
+            None => 1,
+        };
+        Ok(Position {
+            epoch: self.signer.epoch(),
+            seq,
+        })
+    }
+
+    /// Signs and stores a new head. Replies once it is durable, without waiting for the index.
+    pub(super) fn publish(
+        &mut self,
+        order: PublishOrder,
+        reply: oneshot::Sender<Result<Signed, Failure>>,
+    ) -> Step {
+        let derived = self.derived.borrow().clone();
+        let own = self.signer.publisher();
+        let based_on = order.based_on;
+        if let Err(failure) = self.next_position() {
+            return answer(reply, Err(failure));
+        }
+        let held = derived.head(&own).map(Ranked::rank);
+        if held != based_on {
+            let failure = unexpected_head(based_on.map(Rank::position), held.map(Rank::position));
+            return answer(reply, Err(failure));
+        }
+        if let Some(lost) = self.files.lost().first() {
+            return answer(
+                reply,
+                Err(Failure::new(ErrorCode::StoreDamaged)
+                    .detail("lost")
+                    .hint("lost")
+                    .with("path", lost.display())),
+            );
+        }
+        if let Err(failure) = self.keep_named(&order.changes) {
+            return fail(reply, failure);
+        }
+        let publication = Publication {
+            changes: order.changes,
+            issued: self.clock.now(),
+            seen: derived.frontier_without(own).collect(),
+        };
+        match Failpoint::Publication.during(|| publish(&mut self.store, &self.signer, publication))
+        {
+            Ok(update) => {
+                let followed = self
+                    .follow_all([], [&update])
+                    .and_then(|()| self.keep_named_only());
+                let _ = reply.send(Ok(Signed {
+                    head: update.head().clone(),
+                    change: based_on.and_then(|held| SmallDelta::for_gossip(&update, held.seq)),
+                }));
+                followed.map_or_else(ControlFlow::Break, ControlFlow::Continue)
+            }
+            Err(error @ PublishError::Storage(_)) => fail(reply, failure(error)),
+            Err(error) => answer(reply, Err(failure(error))),
+        }
+    }
+}

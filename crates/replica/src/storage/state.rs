@@ -1,0 +1,219 @@
+//! The storage thread's state, and updates to the derived state.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::ControlFlow;
+use std::sync::Arc;
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::{Leaf, VerifiedUpdate};
+use kreisnetz_identity::{Identity, PublisherId, Signer};
+use kreisnetz_store::Store;
+use tokio::sync::{oneshot, watch};
+
+use super::admission::Admitting;
+use super::erasure_state::Erasure;
+use super::open_files::OpenFiles;
+use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
+use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
+use crate::index::backlog::Backlog;
+use crate::index::indexer::Indexer;
+use kreisnetz_home::disk_space::Room;
+use kreisnetz_home::store;
+use kreisnetz_home::system::clock::Clock;
+
+/// Everything that the storage thread owns. There is one per process.
+#[derive(Debug)]
+pub struct Storage {
+    pub(crate) store: Store,
+    /// Detects deletion or replacement of the store file.
+    pub(crate) files: OpenFiles,
+    pub(crate) charter_file: std::path::PathBuf,
+    pub(crate) signer: Signer,
+    /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
+    pub(crate) forks: watch::Sender<()>,
+    pub(crate) indexer: Option<Indexer>,
+    pub(crate) backlog: Backlog,
+    pub(crate) derived: watch::Sender<Arc<Derived>>,
+    pub(crate) membership: watch::Sender<Arc<MembershipView>>,
+    pub(crate) admitting: Admitting,
+    pub(crate) clock: Clock,
+    /// Date of the last adopter count.
+    pub(crate) counted_on: Date,
+    pub(crate) room: Room,
+    pub(crate) erasure: Erasure,
+}
+
+/// Whether the storage thread continues after a command, or exits because of a disk failure.
+pub(crate) type Step = ControlFlow<Failure>;
+
+impl Storage {
+    /// Applies newly stored identities and catalogs to the derived state, and notifies the indexer.
+    pub(crate) fn follow_all<'a>(
+        &mut self,
+        identities: impl IntoIterator<Item = Arc<Identity>>,
+        stored: impl IntoIterator<Item = &'a VerifiedUpdate>,
+    ) -> Result<(), Failure> {
+        let mut derived = Derived::clone(&self.derived.borrow());
+        let mut heard: BTreeSet<PublisherId> = BTreeSet::new();
+        for identity in identities {
+            heard.insert(identity.publisher());
+            let known = derived.publishers.entry(identity.publisher());
+            known.or_insert_with(|| KnownPublisher::new(identity));
+        }
+        let mut touched: Vec<Subject> = Vec::new();
+        for update in stored {
+            let publisher = update.head().publisher;
+            if let Some(known) = derived.publishers.get_mut(&publisher) {
+                // The publisher is no longer silent, so its entries supersede mirrors again. Force
+                // a recount.
+                if known.is_silent(self.clock.now()) {
+                    self.counted_on = Date::MIN;
+                }
+                known.set_head(update.head().clone(), self.clock.unix_ms());
+                if let Some(postdated) = Postdated::of(update.head(), self.clock.now()) {
+                    known.postdated = Some(postdated);
+                    self.remember_postdated(&publisher, postdated)?;
+                }
+            }
+            heard.insert(publisher);
+            touched.extend(self.follow(update, &mut derived)?);
+        }
+        touched.extend(derived.relink());
+        self.derived.send_replace(Arc::new(derived));
+        self.admitting.follow(&heard, &self.derived.borrow());
+        self.backlog.stored(
+            self.store
+                .reader()
+                .sequence()
+                .map_err(store::read_failure)?,
+            touched,
+        );
+        self.inherit_blocks()?;
+        self.count_for_today()
+    }
+
+    /// Updates the derived state after `subjects` were deleted. `catalog` is set if their entire
+    /// catalog was deleted.
+    pub(super) fn follow_deletion(
+        &mut self,
+        subjects: &[Subject],
+        catalog: Option<&PublisherId>,
+    ) -> Result<(), Failure> {
+        let mut derived = Derived::clone(&self.derived.borrow());
+        let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
+        for subject in subjects {
+            touched.extend(follow_ledger(subject, &mut derived, reader)?);
+            let mirrors = follow_repository(subject, None, &BTreeMap::new(), &mut derived, reader);
+            touched.extend(mirrors?);
+        }
+        if let Some(known) = catalog.and_then(|id| derived.publishers.get_mut(id)) {
+            (known.head, known.conflict, known.issued) = (None, None, Arc::default());
+        }
+        touched.extend(derived.relink());
+        let sequence = reader.sequence().map_err(store::read_failure)?;
+        self.derived.send_replace(Arc::new(derived));
+        let publishers = BTreeSet::from_iter(subjects.iter().map(|subject| subject.0));
+        self.admitting.follow(&publishers, &self.derived.borrow());
+        self.backlog.stored(sequence, touched);
+        self.forks.send_replace(());
+        Ok(())
+    }
+
+    /// Persists the time of receipt. A write error is not fatal: the record then only lasts until
+    /// the next restart.
+    fn remember_postdated(
+        &mut self,
+        publisher: &PublisherId,
+        postdated: Postdated,
+    ) -> Result<(), Failure> {
+        let bytes = serde_json::to_vec(&postdated).map_err(Failure::internal)?;
+        if let Err(fault) = self.store.remember(&Postdated::key(publisher), &bytes) {
+            tracing::warn!(event = "receipt_not_stored", %publisher, %fault, "the time of receipt of a postdated head was not stored");
+        }
+        Ok(())
+    }
+
+    /// Once per day, triggers an adopter recount and expires losing catalogs.
+    pub(super) fn count_for_today(&mut self) -> Result<(), Failure> {
+        let today = self.clock.today();
+        if today != self.counted_on {
+            self.counted_on = today;
+            self.backlog.recount();
+            self.expire_losers()?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn change(&self, change: impl FnOnce(&mut Derived)) {
+        let mut derived = Derived::clone(&self.derived.borrow());
+        change(&mut derived);
+        self.derived.send_replace(Arc::new(derived));
+    }
+
+    /// Applies an update to `derived` and returns additional entries to reindex.
+    ///
+    /// These are the entries whose adopters or originals changed. If the publisher's rural type
+    /// changed, its unchanged entries are included too.
+    fn follow(
+        &self,
+        update: &VerifiedUpdate,
+        derived: &mut Derived,
+    ) -> Result<Vec<Subject>, Failure> {
+        let publisher = update.head().publisher;
+        let rural_type = |derived: &Derived| {
+            derived
+                .publisher(&publisher)
+                .and_then(|known| known.rural_type.clone())
+        };
+        let (before, mut touched) = (rural_type(derived), Vec::new());
+        let reader = self.store.reader();
+        let changed = update
+            .changed()
+            .iter()
+            .map(|leaf| (leaf.slug(), Some(leaf)));
+        for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
+            let subject = (publisher, slug.clone());
+            if is_derived_from(&subject, leaf.map(Leaf::kind), derived) {
+                touched.extend(follow_ledger(&subject, derived, reader)?);
+            }
+            touched.extend(follow_repository(
+                &subject,
+                leaf,
+                update.entries(),
+                derived,
+                reader,
+            )?);
+        }
+        if rural_type(derived) != before {
+            let unchanged = update
+                .leaves()
+                .iter()
+                .filter(|leaf| update.changed().binary_search(leaf).is_err());
+            touched.extend(unchanged.map(|leaf| (publisher, leaf.slug().clone())));
+        }
+        Ok(touched)
+    }
+}
+
+/// Sends a reply, ignoring a dropped receiver.
+pub(crate) fn answer<T>(reply: oneshot::Sender<T>, answer: T) -> Step {
+    let _ = reply.send(answer);
+    ControlFlow::Continue(())
+}
+
+/// Replies with `done`. An error also stops the thread.
+pub(super) fn finished<T>(
+    done: Result<T, Failure>,
+    reply: oneshot::Sender<Result<T, Failure>>,
+) -> Step {
+    match done {
+        Err(failure) => fail(reply, failure),
+        done => answer(reply, done),
+    }
+}
+
+pub(crate) fn fail<T>(reply: oneshot::Sender<Result<T, Failure>>, failure: Failure) -> Step {
+    let _ = reply.send(Err(failure.clone()));
+    ControlFlow::Break(failure)
+}

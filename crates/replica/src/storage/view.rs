@@ -1,0 +1,78 @@
+//! Read access to the store that does not involve the storage thread.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use kreisnetz_store::Reader;
+use tokio::sync::watch;
+
+use super::OpenFiles;
+use crate::derived::{Derived, MembershipView};
+use crate::index::IndexView;
+
+/// Read access to the store and everything derived from it; cheap to clone.
+#[derive(Clone, Debug)]
+pub struct StoreView {
+    pub reader: Reader,
+    /// Folder of the blob store.
+    pub blobs: Arc<Path>,
+    pub index: watch::Receiver<IndexView>,
+    pub derived: watch::Receiver<Arc<Derived>>,
+    pub membership: watch::Receiver<Arc<MembershipView>>,
+    pub due: watch::Receiver<u64>,
+    pub forks: watch::Receiver<()>,
+    pub files: OpenFiles,
+    pub(super) is_erasure_overdue: Arc<AtomicBool>,
+}
+
+impl StoreView {
+    /// Whether the store file still contains bytes that should have been purged.
+    #[must_use]
+    pub fn is_erasure_overdue(&self) -> bool {
+        self.is_erasure_overdue.load(Ordering::Relaxed)
+    }
+
+    /// Returns the current search index.
+    #[must_use]
+    pub fn index(&self) -> IndexView {
+        self.index.borrow().clone()
+    }
+
+    /// Returns the current derived state.
+    #[must_use]
+    pub fn derived(&self) -> Arc<Derived> {
+        self.derived.borrow().clone()
+    }
+
+    /// Returns the current membership view.
+    #[must_use]
+    pub fn membership(&self) -> Arc<MembershipView> {
+        self.membership.borrow().clone()
+    }
+
+    /// Subscribes to changes of the membership view.
+    #[must_use]
+    pub fn memberships(&self) -> watch::Receiver<Arc<MembershipView>> {
+        self.membership.clone()
+    }
+
+    /// Returns a receiver that is notified when the input to admission changes.
+    #[must_use]
+    pub fn admission_due(&self) -> watch::Receiver<u64> {
+        self.due.clone()
+    }
+
+    /// Returns a receiver that is notified when the alarm, the lost entries or the losing catalogs
+    /// may have changed.
+    #[must_use]
+    pub fn fork_changes(&self) -> watch::Receiver<()> {
+        self.forks.clone()
+    }
+
+    /// Subscribes to changes of the derived state.
+    #[must_use]
+    pub fn changes(&self) -> watch::Receiver<Arc<Derived>> {
+        self.derived.clone()
+    }
+}

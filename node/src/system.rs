@@ -1,7 +1,0 @@
-//! Operating system facilities: clock, entropy, memory protection and panic handling.
-
-pub mod clock;
-pub mod entropy;
-pub mod hardening;
-pub mod panics;
-pub(crate) mod threads;

@@ -1,0 +1,167 @@
+//! Runs auxiliary work in child processes.
+//!
+//! In the main process, leftover allocations would count towards the memory usage and limits of the
+//! nodes being measured.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, ensure};
+use clap::{Args, Subcommand};
+use kreisnetz_home::Home;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_identity::PublisherId;
+
+use crate::blobs::iroh_blobs;
+use crate::catalogs::Sizes;
+use crate::home;
+use crate::line::{self, Line};
+use crate::store_cost::{self, StoreCost};
+
+/// Builds commands that run the current executable as a child process.
+pub(crate) struct Own;
+pub(crate) const PROGRAM: Own = Own;
+/// Environment variable that makes this executable act as the `kreisnetz` CLI.
+const NODE: &str = "COMPARE_IS_NODE";
+
+impl Own {
+    /// Returns whether this process should act as the `kreisnetz` CLI.
+    pub(crate) fn is_node(&self) -> bool {
+        std::env::var_os(NODE).is_some()
+    }
+
+    /// Returns a command that runs this executable as the `kreisnetz` CLI.
+    ///
+    /// Removes the benchmark's namespace variable from the environment, because a node does not
+    /// recognize that variable.
+    pub(crate) fn command(&self) -> Command {
+        let mut command = Command::new("/proc/self/exe");
+        command
+            .env(NODE, "1")
+            .env_remove(crate::alone::MARK)
+            .env("LANG", "en_GB.UTF-8");
+        command
+    }
+
+    /// Returns a command that runs the internal subcommand `what`.
+    pub(crate) fn beside(&self, what: &str) -> anyhow::Result<Command> {
+        let mut command = Command::new(std::env::current_exe()?);
+        command.args(["beside", what]);
+        Ok(command)
+    }
+}
+
+/// Internal subcommands, only invoked by this program.
+#[derive(Debug, Subcommand)]
+pub(crate) enum Beside {
+    /// Measures the redb and SHA-256 baselines.
+    Line(Material),
+    /// Stores every catalog except the first in the given homes.
+    Fill(Filling),
+    /// Serves files with iroh-blobs.
+    Give(iroh_blobs::Give),
+    /// Downloads files with iroh-blobs.
+    Take(iroh_blobs::Take),
+}
+
+/// Working directory and catalog sizes.
+#[derive(Args, Debug)]
+pub(crate) struct Material {
+    #[arg(long)]
+    folder: PathBuf,
+    #[arg(long, value_delimiter = ',')]
+    sizes: Vec<usize>,
+}
+
+#[derive(Args, Debug)]
+pub(crate) struct Filling {
+    #[command(flatten)]
+    material: Material,
+    /// Names of the home directories inside `--folder`.
+    #[arg(long, value_delimiter = ',')]
+    homes: Vec<String>,
+    /// Number of single-entry changes to store and measure in the last home.
+    #[arg(long, default_value_t = 0)]
+    changes: usize,
+}
+
+impl Beside {
+    /// Runs the subcommand. `Line` and `Fill` print their result as JSON.
+    pub(crate) fn run(self) -> anyhow::Result<()> {
+        let told = match self {
+            Self::Line(material) => serde_json::to_string(&line::measure(
+                &material.folder,
+                &Sizes::given(material.sizes),
+            )?)?,
+            Self::Fill(filling) => serde_json::to_string(&fill(filling)?)?,
+            Self::Give(give) => return give.run(),
+            Self::Take(take) => return take.run(),
+        };
+        println!("{told}");
+        Ok(())
+    }
+}
+
+fn fill(filling: Filling) -> anyhow::Result<StoreCost> {
+    let sizes = Sizes::given(filling.material.sizes);
+    let homes: Vec<Home> = filling
+        .homes
+        .iter()
+        .map(|name| Home::new(filling.material.folder.join(name)))
+        .collect();
+    let mut publishers = home::publishers(&sizes)?;
+    home::fill(&homes, &mut publishers, &sizes, Clock::System.now())?;
+    match (homes.last(), publishers.first_mut(), sizes.iter().nth(1)) {
+        (Some(home), Some(publisher), Some((catalog, _))) if filling.changes > 0 => {
+            store_cost::measure(home, publisher, catalog, filling.changes)
+        }
+        _ => Ok(StoreCost::default()),
+    }
+}
+
+/// Measures the redb and SHA-256 baselines on the entries of the given catalogs.
+pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
+    Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
+}
+
+/// Stores every catalog except the first in `homes`.
+///
+/// Returns the publishers of those catalogs and the cost of storing a single-entry change in the
+/// last home.
+pub(crate) fn filled(
+    folder: &Path,
+    sizes: &Sizes,
+    homes: &[&str],
+    changes: usize,
+) -> anyhow::Result<(Vec<PublisherId>, StoreCost)> {
+    let (homes, changes) = (homes.join(","), changes.to_string());
+    let told = call(
+        "fill",
+        folder,
+        sizes,
+        &["--homes", &homes, "--changes", &changes],
+    )?;
+    let publishers = home::publishers(sizes)?;
+    Ok((
+        publishers
+            .iter()
+            .map(|publisher| publisher.signer.publisher())
+            .collect(),
+        serde_json::from_str(&told)?,
+    ))
+}
+
+fn call(what: &str, folder: &Path, sizes: &Sizes, more: &[&str]) -> anyhow::Result<String> {
+    let sizes: Vec<String> = sizes.iter().map(|(_, size)| size.to_string()).collect();
+    let mut command = PROGRAM.beside(what)?;
+    command
+        .args(["--sizes", &sizes.join(","), "--folder"])
+        .arg(folder)
+        .args(more);
+    let output = command
+        .stderr(Stdio::inherit())
+        .output()
+        .context("the work beside")?;
+    ensure!(output.status.success(), "the work beside failed");
+    Ok(String::from_utf8(output.stdout)?)
+}

@@ -1,0 +1,109 @@
+//! Creates home directories for the benchmark nodes, using the regular `init` code.
+
+use std::path::Path;
+
+use kreisnetz_admin::init::{InitRequest, RootKeys, Unattended, init_with};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
+use kreisnetz_home::Home;
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::system::entropy::Entropy;
+use kreisnetz_identity::{NetworkId, PublisherId, Timestamp};
+use kreisnetz_store::Store;
+
+use crate::catalogs::{Sizes, filling};
+use crate::publisher::Publisher;
+
+const NETWORK: &str = "compare";
+/// Number of catalogs stored per transaction when filling a home.
+const CATALOGS_AT_ONCE: usize = 8;
+
+/// Creates a county's home like `kreisnetz init`, but derives the keys from the county's name.
+pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
+    let root = folder.join(county);
+    std::fs::create_dir_all(folder)?;
+    let network = folder.join("charter.cbor");
+    std::fs::write(&network, charter([])?.encode())?;
+    let request = InitRequest {
+        home: root.clone(),
+        county: county.to_owned(),
+        name: None,
+        partner: None,
+        root_keys: RootKeys::default(),
+        contact: "digital@kreis.example".to_owned(),
+        sheet: Some(folder.join(format!("{county}.sheet.txt"))),
+        language: Language::English,
+        network: Some(network),
+        proxy: "none".to_owned(),
+        dry_run: false,
+    };
+    init_with(
+        &request,
+        Clock::System,
+        |whose| Ok(Entropy::of_seed(b"compare", whose)),
+        &mut Unattended,
+    )?;
+    Ok(Home::new(root))
+}
+
+pub(crate) fn network_id() -> NetworkId {
+    NetworkId::derive(NETWORK, &[7; 16])
+}
+
+/// Returns a charter in which admission starts from `founders`.
+pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow::Result<Chain> {
+    let terms = Terms {
+        name: NETWORK.to_owned(),
+        former_trustees: founders.into_iter().collect(),
+        ..Terms::default()
+    };
+    Ok(Chain::found(network_id(), terms)?)
+}
+
+/// Creates a publisher for every catalog except the first.
+pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
+    let network = network_id();
+    (1..sizes.count())
+        .map(|catalog| Publisher::new(catalog, network))
+        .collect()
+}
+
+/// Stores every catalog except the first in each home, as if pulled from a peer. All homes get the
+/// same heads.
+pub(crate) fn fill(
+    homes: &[Home],
+    publishers: &mut [Publisher],
+    sizes: &Sizes,
+    now: Timestamp,
+) -> anyhow::Result<()> {
+    let mut stores = homes
+        .iter()
+        .map(|home| Store::open(&home.store()))
+        .collect::<Result<Vec<_>, _>>()?;
+    let mut waiting: Vec<VerifiedUpdate> = Vec::new();
+    for (publisher, (catalog, size)) in publishers.iter_mut().zip(sizes.iter().skip(1)) {
+        for store in &mut stores {
+            store.put_identity(publisher.signer.identity())?;
+        }
+        waiting.push(publisher.sign(&LeafTree::default(), filling(catalog, size), now)?);
+        if waiting.len() == CATALOGS_AT_ONCE {
+            put(&mut stores, &mut waiting)?;
+        }
+    }
+    put(&mut stores, &mut waiting)
+}
+
+fn put(stores: &mut [Store], waiting: &mut Vec<VerifiedUpdate>) -> anyhow::Result<()> {
+    for store in stores {
+        for outcome in store.put_all(waiting.iter())? {
+            outcome?;
+        }
+    }
+    waiting.clear();
+    Ok(())
+}
+
+/// Reads the ID of the publisher that owns `home`. The node must not be running.
+pub(crate) fn own(home: &Home) -> anyhow::Result<PublisherId> {
+    Ok(kreisnetz_home::own_identity(home)?.publisher())
+}

@@ -1,0 +1,260 @@
+//! `cargo compare sync`: measures the initial sync and the sync of one change.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use kreisnetz_catalog::Chain;
+use kreisnetz_home::Home;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
+use kreisnetz_net::traffic::TrafficFigures;
+
+use crate::args::{self, CHANGES, Transport};
+use crate::catalogs::{Sizes, change, filling};
+use crate::county::{County, Index};
+use crate::line::Line;
+use crate::machine::Machine;
+use crate::metering::{Cost, Mark};
+use crate::report::{Document, Row};
+use crate::{beside, entries, home, iroh_docs, quiet, table};
+
+/// Pause between runs that lets the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) reset. The
+/// second node has the same peer ID in every run and would otherwise be throttled.
+const QUOTAS_FULL: Duration = Duration::from_secs(10);
+
+/// Results of one run between two kreisnetz nodes.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Measured {
+    pub(crate) first: Cost,
+    pub(crate) first_traffic: Pair,
+    /// Cost of the change with the median duration.
+    pub(crate) change: Cost,
+    pub(crate) change_traffic: Pair,
+    /// Median delay between storing a change and finding the entry in a search.
+    pub(crate) found: Duration,
+}
+
+/// Stream and gossip traffic between the two nodes during an interval.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Pair {
+    /// Number of streams opened by the pulling node.
+    pub(crate) asked: u64,
+    /// Stream payload in both directions.
+    pub(crate) stream_bytes: u64,
+    /// Gossip payload received by the pulling node.
+    pub(crate) gossip_bytes: u64,
+}
+
+/// Runs the benchmark for each size and prints the results.
+pub(crate) fn run(arguments: &args::Sync) -> anyhow::Result<()> {
+    let machine = Machine::look();
+    let mut rows = Vec::new();
+    for entries in &arguments.entries {
+        let sizes = Sizes::of(*entries, arguments.catalogs)?;
+        eprintln!("{entries} entries in {} catalogs", sizes.count());
+        rows.push(row(arguments, &sizes, *entries)?);
+    }
+    let document = Document::sync(machine, rows);
+    if arguments.common.json {
+        println!("{}", serde_json::to_string_pretty(&document)?);
+    } else {
+        println!("{}", table::sync(&document));
+    }
+    Ok(())
+}
+
+fn row(arguments: &args::Sync, sizes: &Sizes, entries: usize) -> anyhow::Result<Row> {
+    let folder = arguments.common.folder()?;
+    let ours = kreisnetz(&folder.path().join("kreisnetz"), sizes, arguments)?;
+    let theirs = if arguments.only_kreisnetz {
+        None
+    } else {
+        Some(iroh(&folder.path().join("iroh"), sizes, arguments.runs)?)
+    };
+    Ok(Row::of(
+        entries,
+        sizes.count(),
+        Line::median(&ours.lines),
+        &ours,
+        theirs.as_deref(),
+    ))
+}
+
+fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_docs::Measured>> {
+    eprintln!("  iroh-docs: filling the first node");
+    let mut filled = iroh_docs::Filled::new(&folder.join("first"), sizes)?;
+    let mut measured = Vec::new();
+    for run in 1..=runs {
+        let now = filled.measure(&folder.join(format!("second-{run}")))?;
+        eprintln!(
+            "  iroh-docs, run {run}: {:.2?}, one change {:.2?}",
+            now.first.time, now.change.time
+        );
+        measured.push(now);
+    }
+    filled.stop()?;
+    Ok(measured)
+}
+
+/// Results of all kreisnetz runs for one size.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Runs {
+    /// Runs with indexing enabled.
+    pub(crate) indexed: Vec<Measured>,
+    /// Runs with indexing paused. Each ran directly after the corresponding run in `indexed`.
+    pub(crate) unindexed: Vec<Measured>,
+    /// The redb and SHA-256 baselines, measured just before each run.
+    pub(crate) lines: Vec<Line>,
+}
+
+fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
+    let transport = arguments.transport;
+    eprintln!("  kreisnetz: filling the first node");
+    let first = home::make(folder, "uelzen")?;
+    let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
+    let second = |run: usize| home::make(&folder.join(format!("second-{run}")), "coesfeld");
+    let own = [home::own(&first)?, home::own(&second(0)?)?];
+    let network = home::charter(own.into_iter().chain(publishers))?;
+    let uelzen = County::start(&first, &network, transport)?;
+    if let Some((catalog, size)) = sizes.iter().next() {
+        uelzen.publish(filling(catalog, size))?;
+    }
+    let mut runs = Runs::default();
+    let sides: &[Index] = if arguments.beside_index {
+        &[Index::Follows, Index::Paused]
+    } else {
+        &[Index::Follows]
+    };
+    for (number, index) in (1..=arguments.runs).flat_map(|_| sides).enumerate() {
+        if number > 0 {
+            std::thread::sleep(QUOTAS_FULL);
+        }
+        let line = beside::line(folder, sizes)?;
+        eprintln!(
+            "  redb: {:.0} entries a second",
+            line.redb_bulk_entries_per_s
+        );
+        runs.lines.push(line);
+        let home = second(number + 1)?;
+        let now = measure(
+            &uelzen,
+            &home,
+            &network,
+            (transport, *index),
+            (sizes.count(), number + 1),
+        )?;
+        eprintln!(
+            "  kreisnetz, run {}, index {index:?}: {:.2?}, one change {:.2?}",
+            number + 1,
+            now.first.time,
+            now.change.time
+        );
+        match index {
+            Index::Follows => runs.indexed.push(now),
+            Index::Paused => runs.unindexed.push(now),
+        }
+        // Ignore errors: the index may still be merging segments. The parent directory is removed
+        // at the end anyway.
+        let _ = std::fs::remove_dir_all(home.root());
+    }
+    uelzen.stop()?;
+    Ok(runs)
+}
+
+/// Starts an empty node, measures its initial sync from `uelzen` and several single-entry changes,
+/// then stops the node.
+fn measure(
+    uelzen: &County,
+    home: &Home,
+    network: &Chain,
+    (transport, index): (Transport, Index),
+    (catalogs, run): (usize, usize),
+) -> anyhow::Result<Measured> {
+    let coesfeld = County::start_with(home, network, transport, index)?;
+    let contact = uelzen.contact()?;
+    quiet::wait();
+    let before = [uelzen.status()?, coesfeld.status()?];
+    let mut events = coesfeld.events()?;
+    let mark = Mark::now()?;
+    coesfeld.dial(contact)?;
+    let mut stored: BTreeSet<PublisherId> = BTreeSet::new();
+    let end = coesfeld.until(&mut events, |event| {
+        if let NetworkEvent::Replicated { publisher, .. } = event {
+            stored.insert(publisher);
+        }
+        (stored.len() == catalogs).then(Instant::now)
+    })?;
+    let first = mark.cost_at(end)?;
+    let after = [uelzen.status()?, coesfeld.status()?];
+    let first_traffic = Pair::between(&before, &after);
+
+    coesfeld.settle()?;
+    let mut changes = (0..CHANGES)
+        .map(|number| one_change(uelzen, &coesfeld, run as u64 * CHANGES + number, index))
+        .collect::<anyhow::Result<Vec<_>>>()?;
+    coesfeld.stop()?;
+    let times: Vec<Duration> = changes.iter().map(|(cost, ..)| cost.time).collect();
+    let mut found: Vec<Duration> = changes.iter().map(|(.., found)| *found).collect();
+    eprintln!("  changes: {times:.1?}\n  found later: {found:.1?}");
+    found.sort();
+    changes.sort_by_key(|(cost, ..)| cost.time);
+    let (change, change_traffic, _) = changes[changes.len() / 2];
+    Ok(Measured {
+        first,
+        first_traffic,
+        change,
+        change_traffic,
+        found: found[found.len() / 2],
+    })
+}
+
+/// Changes one entry and waits until both nodes have stored the change durably.
+///
+/// Returns the cost, the traffic, and the additional delay until the entry is searchable on the
+/// second node.
+fn one_change(
+    uelzen: &County,
+    coesfeld: &County,
+    version: u64,
+    index: Index,
+) -> anyhow::Result<(Cost, Pair, Duration)> {
+    quiet::wait();
+    let before = [uelzen.status()?, coesfeld.status()?];
+    let mut events = coesfeld.events()?;
+    let changes = change(0, 0, version).into_iter().collect();
+    let mark = Mark::now()?;
+    let signed = uelzen.publish(changes)?;
+    let end = coesfeld.until(&mut events, |event| match event {
+        NetworkEvent::Replicated { publisher, seq }
+            if publisher == uelzen.publisher() && seq == signed.head.seq =>
+        {
+            Some(Instant::now())
+        }
+        _ => None,
+    })?;
+    let found = match index {
+        Index::Follows => {
+            coesfeld.found(&entries::title_words(0, 0, version), &entries::slug(0))?
+        }
+        Index::Paused => end,
+    };
+    // Include traffic that is still in flight, such as acknowledgements and the end of the stream.
+    std::thread::sleep(Duration::from_millis(200));
+    let cost = mark.cost_at(end)?;
+    let after = [uelzen.status()?, coesfeld.status()?];
+    Ok((cost, Pair::between(&before, &after), found - end))
+}
+
+impl Pair {
+    /// Computes the traffic between two status snapshots. The pulling node must be at index 1.
+    pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
+        let of =
+            |read: fn(&TrafficFigures) -> u64| read(&after[1].traffic) - read(&before[1].traffic);
+        Self {
+            asked: of(|traffic| traffic.asked),
+            stream_bytes: of(|traffic| traffic.stream_in + traffic.stream_out),
+            gossip_bytes: of(|traffic| traffic.gossip_in),
+        }
+    }
+}
