@@ -6,29 +6,22 @@
 //! process; see `parts`.
 
 mod admission;
-mod announcer;
 mod copy_expiry;
-mod dial_back;
 mod disk;
 mod erasure;
 mod forks;
 mod isolation;
 mod log;
-mod network_memory;
 mod notify;
-mod parts;
-mod peers;
 mod proposal_expiry;
 mod reach;
 mod readers;
 mod renewal;
-mod service;
 mod settings;
 mod signals;
 mod status_line;
 pub mod storing;
 mod sweeping;
-mod take_over;
 mod watchdog;
 
 pub use log::{Verbosity, as_journal_error};
@@ -42,6 +35,7 @@ use std::time::Duration;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Part;
+use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_catalog::Chain;
 use kreisnetz_entries::ThisNode;
 use kreisnetz_identity::{Delegation, KeyRole, PublisherId, Signed};
@@ -61,13 +55,14 @@ use tokio::sync::{Notify, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use crate::assets::{self, Assets, FileServing};
-use crate::daemon::service::Node;
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
 use crate::http::portal::{self, Hosts};
 use crate::http::socket;
+use crate::network_memory;
+use crate::parts::{self, Parts};
+use crate::service::{Announcer, Node};
 use admission::PolicyFile;
-use announcer::Announcer;
 use isolation::Isolation;
 use kreisnetz_home::config::{Config, Loaded, Web};
 use kreisnetz_home::policy;
@@ -83,7 +78,6 @@ use kreisnetz_replica::storage::{self, StorageHandle, StoreView};
 use log::LogControl;
 use log::flood::Flood;
 use notify::{Notifier, Starting};
-use parts::Parts;
 use reach::Reach;
 use readers::{after_readers, patiently};
 use signals::Signals;
@@ -209,11 +203,13 @@ async fn serve(
     };
     let drafts = home.resolve(&loaded.config.node.drafts);
     let proposals = ProposalFolder::among(&drafts);
+    // An upgrade or a restore leaves the schemas outdated or missing.
+    let folder = drafts.clone();
+    tokio::task::spawn_blocking(move || schema_files::refresh(&folder));
     let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
     let figures = listen_for_figures(&loaded.config, &home).await?;
     tracing::info!(event = "started", publisher = %identity.publisher(), network = charter.name, "the node is up");
 
-    let requests = usize::try_from(loaded.config.control.requests).unwrap_or(1);
     let assets = Assets::new(
         files,
         net.clone(),
@@ -242,12 +238,11 @@ async fn serve(
     let node = Node::new(
         Arc::clone(&settings),
         home.clone(),
-        &stored,
+        (stored.handle.clone(), stored.store_view.clone()),
         carriers,
         clock,
         parts.clone(),
     );
-    let node = Arc::new(node);
 
     let (storage, until) = (stored.handle.clone(), stop.clone());
     parts.require("network", async move {
@@ -289,19 +284,19 @@ async fn serve(
     );
     parts.require(
         "control",
-        control::serve(sockets, Arc::clone(&node), requests, stop.clone()),
+        control::serve(sockets, node.clone(), stop.clone()),
     );
     if let Some((listener, guards)) = figures {
         parts.require(
             "metrics",
-            metrics::serve(listener, Arc::clone(&node), guards, stop.clone()),
+            metrics::serve(listener, node.clone(), guards, stop.clone()),
         );
     }
     let fetches = Arc::new(portal::Fetches::default());
     if let Some(socket) = proposals_socket {
         parts.require(
             "proposals",
-            portal::proposals::serve(socket, Arc::clone(&node), hosts.clone(), stop.clone()),
+            portal::proposals::serve(socket, node.clone(), hosts.clone(), stop.clone()),
         );
     }
     parts.require(
@@ -321,7 +316,7 @@ async fn serve(
             "web_socket",
             portal::serve(
                 socket,
-                Arc::clone(&node),
+                node.clone(),
                 hosts.clone(),
                 Arc::clone(&fetches),
                 stop.clone(),
@@ -331,7 +326,7 @@ async fn serve(
     if let Some(listener) = web {
         parts.require(
             "web",
-            portal::serve(listener, Arc::clone(&node), hosts, fetches, stop.clone()),
+            portal::serve(listener, node.clone(), hosts, fetches, stop.clone()),
         );
     }
 
@@ -340,13 +335,13 @@ async fn serve(
             net.clone(),
             stored.handle.clone(),
             stored.store_view.index(),
-            Node::clone(&node),
+            node.clone(),
             settings.borrow().loaded.control_socket(),
         );
         parts.require_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
     }
     if notifier.is_connected() {
-        let line = status_line::keep(notifier.clone(), Node::clone(&node), Arc::clone(&settings));
+        let line = status_line::keep(notifier.clone(), node.clone(), Arc::clone(&settings));
         parts.require_until_stop("status_line", line);
     }
 
@@ -364,7 +359,7 @@ async fn serve(
         stored.store_view.clone(),
         stored.handle.clone(),
         net.clone(),
-        node.asked_for(),
+        node.lookups(),
     );
     let rules = PolicyFile {
         home: home.clone(),
@@ -382,7 +377,7 @@ async fn serve(
         |(net, storage), stop| network_memory::keep(net, storage, stop),
     );
     if let Some(reach) = reach {
-        let with = (Arc::clone(&node), net.clone(), reach);
+        let with = (node.clone(), net.clone(), reach);
         parts.keep(Part::OwnAddresses, with, |(node, net, reach), stop| {
             reach::keep_published(node, net, reach, stop)
         });

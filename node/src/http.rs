@@ -3,9 +3,9 @@
 //! `serve` enforces each listener's connection limit and the read and write timeouts.
 
 pub mod control;
-pub mod metrics;
+mod download;
+pub(crate) mod metrics;
 pub mod portal;
-pub(crate) mod question;
 pub(crate) mod reply;
 pub(crate) mod socket;
 

@@ -4,8 +4,8 @@
 //! stores them, and serves queries. The command line (`crates/cli`) uses its control API.
 //!
 //! [`daemon`] starts, connects and stops the parts of the running node, and is the best place to
-//! start reading. [`http`] serves the control API, the pages and the metrics, `assets` transfers
-//! files, and [`doctor`] tests connectivity.
+//! start reading. `service` handles requests. [`http`] serves the control API, the pages and the
+//! metrics, `assets` transfers files, and [`doctor`] tests connectivity.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
@@ -14,6 +14,8 @@ mod assets;
 pub mod daemon;
 pub mod doctor;
 pub mod http;
-pub mod service;
+mod network_memory;
+mod parts;
+mod service;
 
 pub use kreisnetz_net::https::download;

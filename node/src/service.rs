@@ -1,138 +1,269 @@
-//! The node's interface: [`Reading`] for queries and [`Service`] for operations that need a running
-//! node.
+//! The running node and the handlers of its endpoints.
 //!
-//! [`Reading`] is implemented by the running node, the control API client and the reader of a
-//! stopped node's store, so the command line works the same with all three.
+//! Queries read from a [`QueryView`] and are implemented in `kreisnetz-query`. Every other endpoint
+//! implements [`Handler`] in one of the submodules. Changes go through the storage thread and then
+//! to the network.
 
-pub use kreisnetz_query::{Reading, StoppedNode, mark_superseded};
+mod announcer;
+mod bundles;
+mod dial_back;
+mod files;
+mod lookups;
+mod membership;
+mod operations;
+mod pages;
+mod peers;
+mod publishing;
+mod status;
+mod take_over;
 
-use std::fs::File;
-use std::future::Future;
+pub(crate) use announcer::Announcer;
+pub(crate) use lookups::Lookups;
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, CharterData, CharterOperation,
-    DialRequest, EventsData, EventsRequest, FetchData, FetchProgress, FetchRequest, ImportData,
-    ImportRequest, InboxData, PeersData, PublishData, PublishRequest, ReachData, ReadRequest,
-    TrustData, TrustRequest, VouchData, VouchRequest, WithdrawRequest,
-};
-use kreisnetz_identity::Digest;
-use tokio::sync::watch;
+use std::fmt;
+use std::ops::Deref;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
 
-use kreisnetz_query::{Answered, Page, PageRequest, PublisherItem, SignedBytes, SoftwareItem};
-use kreisnetz_replica::bundle::chunks::ChunkReader;
+use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Answer, Document, Source};
+use kreisnetz_authoring::Authoring;
+use kreisnetz_catalog::{Head, Rank};
+use kreisnetz_entries::ThisNode;
+use kreisnetz_home::config::Loaded;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::{Home, Room};
+use kreisnetz_identity::{PublisherId, Timestamp, Verified};
+use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
+use kreisnetz_query::{Context, HomeView, Query, QueryView};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::files::OwnFiles;
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
+use tokio::sync::{Semaphore, watch};
 
-/// Operations of a running node: publication, local policy, files and raw bytes.
-pub trait Service: Reading + 'static {
-    /// Returns a publisher's raw signed or hashed bytes. `county` is a user-supplied name.
-    fn signed_bytes(
-        &self,
-        county: String,
-        which: SignedBytes,
-    ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Returns the raw bytes of the entry with the given digest.
-    fn entry_bytes(&self, digest: Digest) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Returns a page of the software entries visible on this node.
-    fn software(
-        &self,
-        page: PageRequest,
-    ) -> impl Future<Output = Result<Page<SoftwareItem>, Failure>> + Send;
-    /// Looks up a software entry by id.
-    fn one_software(
-        &self,
-        id: String,
-    ) -> impl Future<Output = Result<Option<SoftwareItem>, Failure>> + Send;
-    /// Returns a page of software publishers.
-    fn software_publishers(
-        &self,
-        page: PageRequest,
-    ) -> impl Future<Output = Result<Page<PublisherItem>, Failure>> + Send;
-    /// Looks up a software publisher by id or AGS.
-    fn software_publisher(
-        &self,
-        id: String,
-    ) -> impl Future<Output = Result<Option<PublisherItem>, Failure>> + Send;
-    /// Renders a page for staff.
-    fn page(
-        &self,
-        request: kreisnetz_web::Request,
-    ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
-    /// Renders an entry's file list, or the error in `list`.
-    fn files_page(
-        &self,
-        request: kreisnetz_web::Request,
-        list: Result<FetchData, Failure>,
-    ) -> impl Future<Output = Result<kreisnetz_web::Response, Failure>> + Send;
+use crate::assets::Assets;
+use crate::parts::Parts;
 
-    /// Renders the proposal form or stores a submitted proposal.
-    fn contribute(
+/// Default limit on the JSON body of a request.
+pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
+/// Maximum number of concurrent queries. Each occupies a blocking thread.
+const READERS_MAX: usize = 8;
+/// Maximum number of concurrent bundle exports.
+const EXPORTS_MAX: usize = 2;
+/// Bundles are imported one at a time, since concurrent imports would see each other's partial
+/// state.
+const IMPORTS_MAX: usize = 1;
+
+/// Maximum number of concurrent user-requested fetches.
+const FETCHES_MAX: usize = 4;
+/// Timeout for fetching the identity of an unknown publisher by id.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Handles an endpoint from the `Operation` section of the table in `crates/api/src/request.rs`.
+pub(crate) trait Handler: Endpoint {
+    /// Maximum size of the JSON body.
+    const BODY_BYTES_MAX: usize = BODY_BYTES_MAX;
+
+    /// Cancelled if the client disconnects. Spawn a task for steps that must not be separated.
+    fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
+}
+
+/// A snapshot of the settings.
+#[derive(Clone, Debug)]
+pub(crate) struct Settings {
+    pub(crate) loaded: Loaded,
+}
+
+/// The current settings. Only a reload changes them.
+pub(crate) type InForce = Arc<watch::Sender<Arc<Settings>>>;
+
+/// The running node. Clones refer to the same node.
+#[derive(Clone)]
+pub(crate) struct Node(Arc<NodeState>);
+
+impl Deref for Node {
+    type Target = NodeState;
+
+    fn deref(&self) -> &NodeState {
+        &self.0
+    }
+}
+
+pub(crate) struct NodeState {
+    settings: InForce,
+    home: Home,
+    room: Room,
+    store_view: StoreView,
+    authoring: Authoring<Announcer>,
+    assets: Assets,
+    fetches: Semaphore,
+    net: NetworkHandle,
+    book: AddressBook,
+    clock: Clock,
+    started: Instant,
+    readers: Semaphore,
+    exports: Arc<Semaphore>,
+    imports: Arc<Semaphore>,
+    storage: StorageHandle,
+    parts: Parts,
+    lookups: Lookups,
+}
+
+impl Node {
+    /// Runs a query on a blocking thread.
+    pub(crate) async fn query<Q: Query>(&self, request: Q) -> Result<Q::Response, Failure> {
+        if let Some(publisher) = request.publisher_to_look_up() {
+            self.look_up(publisher).await;
+        }
+        self.with_context(move |context| request.run(context)).await
+    }
+
+    /// Wraps `data` in a response envelope.
+    fn respond<T: Document>(&self, data: T) -> Answer<T> {
+        Answer::new(data, moment_of(self.now()), Source::Node)
+    }
+
+    /// Runs `read` against one snapshot, on a blocking thread.
+    async fn with_context<T: Send + 'static>(
         &self,
-        request: kreisnetz_web::Request,
-        visit: Result<kreisnetz_web::Visit, kreisnetz_web::Refusal>,
-    ) -> impl Future<Output = Result<kreisnetz_web::Outcome, Failure>> + Send;
-    /// Publishes drafts, or plans the publication.
-    fn publish(
+        read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let node = self.clone();
+        let config = &self.settings().loaded.config;
+        let home = HomeView::new(&self.home, config);
+        self.read(move |catalogs| {
+            read(&Context {
+                catalogs,
+                home: &home,
+                node: Some(&*node),
+            })
+        })
+        .await
+    }
+
+    pub(crate) fn new(
+        settings: InForce,
+        home: Home,
+        (storage, store_view): (StorageHandle, StoreView),
+        (net, announcer, assets, book, this_node): (
+            NetworkHandle,
+            Announcer,
+            Assets,
+            AddressBook,
+            Option<watch::Receiver<ThisNode>>,
+        ),
+        clock: Clock,
+        parts: Parts,
+    ) -> Self {
+        let room = Room::of(&home);
+        let drafts = home.resolve(&settings.borrow().loaded.config.node.drafts);
+        let authoring = Authoring::new(
+            drafts,
+            store_view.clone(),
+            storage.clone(),
+            clock,
+            announcer,
+        )
+        .with_files(OwnFiles::new(Arc::clone(assets.store())))
+        .with_node(this_node);
+        let started = Instant::now();
+        Self(Arc::new(NodeState {
+            settings,
+            home,
+            room,
+            store_view,
+            authoring,
+            assets,
+            fetches: Semaphore::new(FETCHES_MAX),
+            net,
+            book,
+            clock,
+            started,
+            readers: Semaphore::new(READERS_MAX),
+            exports: Arc::new(Semaphore::new(EXPORTS_MAX)),
+            imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
+            storage,
+            parts,
+            lookups: Lookups::default(),
+        }))
+    }
+
+    /// Returns the publishers that local users looked up by id.
+    pub(crate) fn lookups(&self) -> Lookups {
+        self.lookups.clone()
+    }
+
+    /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly
+    /// for it.
+    async fn look_up(&self, county: &str) {
+        let Ok(id) = county.parse::<PublisherId>() else {
+            return;
+        };
+        let mut changed = self.store_view.changes();
+        let is_known = || self.store_view.derived().publisher(&id).is_some();
+        let arrival = async { while !is_known() && changed.changed().await.is_ok() {} };
+        if !is_known() {
+            self.lookups.add(id);
+            // On timeout, the query reports the publisher as unknown.
+            let _ = tokio::time::timeout(LOOKUP_TIMEOUT, arrival).await;
+        }
+    }
+
+    pub(crate) fn now(&self) -> Timestamp {
+        self.clock.now()
+    }
+
+    pub(crate) fn own_head(&self) -> Option<Verified<Head>> {
+        let own = self.store_view.membership().own;
+        self.store_view.derived().head(&own).cloned()
+    }
+
+    /// Re-signs the catalog at head `based_on` without changes, and returns the new sequence
+    /// number.
+    pub(crate) async fn renew(&self, based_on: Rank) -> Result<u64, Failure> {
+        Ok(self.authoring.renew(based_on).await?.head.seq)
+    }
+
+    /// Whether there are unacknowledged foreign heads. Also `true` if the store cannot be read.
+    pub(crate) async fn has_alarm(&self) -> bool {
+        let reader = self.store_view.reader.clone();
+        let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
+        !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
+    }
+
+    /// Republishes the `node` entry if it is out of date. Returns the new head's sequence number,
+    /// if one was signed.
+    pub(crate) async fn correct_entry(&self) -> Result<Option<u64>, Failure> {
+        self.authoring.correct_node_entry().await
+    }
+
+    /// Runs `read` against the catalogs, on a blocking thread.
+    pub(crate) async fn read<T: Send + 'static>(
         &self,
-        request: PublishRequest,
-    ) -> impl Future<Output = Answered<PublishData>> + Send;
-    /// Performs or plans a withdrawal.
-    fn withdraw(
-        &self,
-        request: WithdrawRequest,
-    ) -> impl Future<Output = Answered<PublishData>> + Send;
-    /// Clears the alarm about heads signed with our key on another machine.
-    fn acknowledge(
-        &self,
-        request: AcknowledgeRequest,
-    ) -> impl Future<Output = Answered<AcknowledgeData>> + Send;
-    /// Inspects, proposes or installs a charter.
-    fn charter(
-        &self,
-        operation: CharterOperation,
-    ) -> impl Future<Output = Answered<CharterData>> + Send;
-    /// Plans or declares an adoption.
-    fn adopt(&self, request: AdoptRequest) -> impl Future<Output = Answered<AdoptData>> + Send;
-    /// Plans or gives a vouch.
-    fn vouch(&self, request: VouchRequest) -> impl Future<Output = Answered<VouchData>> + Send;
-    /// Records and applies a local policy decision about a publisher.
-    fn set_trust(&self, request: TrustRequest) -> impl Future<Output = Answered<TrustData>> + Send;
-    /// Performs or plans a fetch of an asset's files, reporting to `progress`.
-    fn fetch(
-        &self,
-        request: FetchRequest,
-        progress: watch::Sender<FetchProgress>,
-    ) -> impl Future<Output = Answered<FetchData>> + Send;
-    /// Returns the manifest of a locally stored asset. See [`FetchRequest`] for `entry`.
-    fn manifest(
-        &self,
-        reference: String,
-        entry: Option<String>,
-    ) -> impl Future<Output = Result<Vec<u8>, Failure>> + Send;
-    /// Opens a fully downloaded asset file and returns it with its size.
-    fn file(
-        &self,
-        reference: String,
-        entry: Option<String>,
-        path: String,
-    ) -> impl Future<Output = Result<(File, u64), Failure>> + Send;
-    /// Marks a message as read and returns the remaining ones.
-    fn read_message(
-        &self,
-        request: ReadRequest,
-    ) -> impl Future<Output = Answered<InboxData>> + Send;
-    /// Returns recent changes, long-polling if requested.
-    fn events(&self, request: EventsRequest) -> impl Future<Output = Answered<EventsData>> + Send;
-    /// Dials an address and returns the updated peer list.
-    fn dial(&self, request: DialRequest) -> impl Future<Output = Answered<PeersData>> + Send;
-    /// Asks other nodes to dial back and returns the addresses they reached.
-    fn reach(&self) -> impl Future<Output = Answered<ReachData>> + Send;
-    /// Verifies a bundle's catalogs and stores the newer ones. The bundle is read on a blocking
-    /// thread.
-    fn import(
-        &self,
-        request: ImportRequest,
-        bundle: ChunkReader,
-    ) -> impl Future<Output = Answered<ImportData>> + Send;
-    /// Starts a graceful shutdown.
-    fn stop(&self) -> impl Future<Output = Result<(), Failure>> + Send;
+        read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let _permit = self.readers.acquire().await.map_err(Failure::internal)?;
+        let catalogs = QueryView::of_node(&self.store_view, self.clock.now());
+        tokio::task::spawn_blocking(move || read(&catalogs))
+            .await
+            .map_err(Failure::internal)?
+    }
+}
+
+impl NodeState {
+    /// Returns the current settings.
+    fn settings(&self) -> Arc<Settings> {
+        self.settings.borrow().clone()
+    }
+}
+
+impl fmt::Debug for NodeState {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("NodeState").finish_non_exhaustive()
+    }
+}
+
+fn stopping(_: NetworkStopped) -> Failure {
+    Failure::new(ErrorCode::NodeStarting).detail("stopping")
 }

@@ -14,7 +14,7 @@ ANSWERS = {
     r"\[[yY]/[nN]\]": "y",
     r"[Nn]ew password:": "geheim",
 }
-SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*it disappears\."
+SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*to hide the key\."
 ASKS_GROUP = r"Group (\d) of the key:"
 ASKS_KEY = r"Recovery key \(8 groups\):"
 

@@ -7,7 +7,7 @@ use crate::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 
 /// Back-off state of a peer, persisted across restarts.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Patience<P> {
+pub struct BackoffState<P> {
     pub peer: P,
     /// Number of consecutive failures.
     pub failures: u32,
@@ -39,34 +39,34 @@ impl<P: Ord + Clone> Backoff<P> {
     }
 
     /// Restores persisted state, capping each wait at the maximum back-off plus jitter.
-    pub(crate) fn restore(&mut self, kept: Vec<Patience<P>>, now: u64) {
-        for kept in kept {
-            let wait = self.wait(&kept.peer);
-            wait.failures = kept.failures;
-            wait.until = now + kept.left_ms.min(BACKOFF_MS_MAX + BACKOFF_MS_MAX / 4);
+    pub(crate) fn restore(&mut self, saved: Vec<BackoffState<P>>, now: u64) {
+        for saved in saved {
+            let wait = self.wait(&saved.peer);
+            wait.failures = saved.failures;
+            wait.until = now + saved.left_ms.min(BACKOFF_MS_MAX + BACKOFF_MS_MAX / 4);
         }
     }
 
     /// Returns the state to persist across a restart.
-    pub(crate) fn patience(&self, now: u64) -> Vec<Patience<P>> {
-        let kept = |(peer, wait): (&P, &Wait)| Patience {
+    pub(crate) fn backoff_states(&self, now: u64) -> Vec<BackoffState<P>> {
+        let saved = |(peer, wait): (&P, &Wait)| BackoffState {
             peer: peer.clone(),
             failures: wait.failures,
             left_ms: wait.until.saturating_sub(now),
         };
-        self.waits.iter().map(kept).collect()
+        self.waits.iter().map(saved).collect()
     }
 
-    /// Records a failure. The back-off starts at five seconds and doubles up to `longest`, before
+    /// Records a failure. The back-off starts at five seconds and doubles up to `max`, before
     /// `jitter` is applied.
-    pub fn failed(&mut self, peer: &P, now: u64, longest: u64, jitter: impl FnOnce(u64) -> u64) {
+    pub fn failed(&mut self, peer: &P, now: u64, max: u64, jitter: impl FnOnce(u64) -> u64) {
         let wait = self.wait(peer);
-        wait.until = now + jitter(doubled(BACKOFF_MS_MIN, wait.failures, longest));
+        wait.until = now + jitter(exponential(BACKOFF_MS_MIN, wait.failures, max));
         wait.failures = wait.failures.saturating_add(1);
     }
 
     /// Delays a peer without counting a failure.
-    pub fn put_off(&mut self, peer: &P, until: u64) {
+    pub fn defer(&mut self, peer: &P, until: u64) {
         let wait = self.wait(peer);
         wait.until = wait.until.max(until);
     }
@@ -109,11 +109,10 @@ impl<P: Ord + Clone> Backoff<P> {
     }
 }
 
-/// Returns `least * 2^times`, capped at `most`.
-pub(crate) fn doubled(least: u64, times: u32, most: u64) -> u64 {
-    least
-        .saturating_mul(1_u64.checked_shl(times).unwrap_or(u64::MAX))
-        .min(most)
+/// Returns `base * 2^doublings`, capped at `max`.
+pub(crate) fn exponential(base: u64, doublings: u32, max: u64) -> u64 {
+    base.saturating_mul(1_u64.checked_shl(doublings).unwrap_or(u64::MAX))
+        .min(max)
 }
 
 #[cfg(test)]
@@ -126,9 +125,12 @@ mod tests {
 
     #[test]
     fn wait_doubles_up_to_maximum() {
-        assert_eq!(doubled(BACKOFF_MS_MIN, 0, BACKOFF_MS_MAX), 5_000);
-        assert_eq!(doubled(BACKOFF_MS_MIN, 3, BACKOFF_MS_MAX), 40_000);
-        assert_eq!(doubled(BACKOFF_MS_MIN, 64, BACKOFF_MS_MAX), BACKOFF_MS_MAX);
+        assert_eq!(exponential(BACKOFF_MS_MIN, 0, BACKOFF_MS_MAX), 5_000);
+        assert_eq!(exponential(BACKOFF_MS_MIN, 3, BACKOFF_MS_MAX), 40_000);
+        assert_eq!(
+            exponential(BACKOFF_MS_MIN, 64, BACKOFF_MS_MAX),
+            BACKOFF_MS_MAX
+        );
     }
 
     #[test]
@@ -136,16 +138,20 @@ mod tests {
         let mut backoff = Backoff::new(9);
         failed(&mut backoff, "coesfeld", 0);
         assert_eq!(backoff.until(&"coesfeld"), 5_000);
-        assert_eq!(backoff.until(&"uelzen"), 0, "others are not held back");
+        assert_eq!(backoff.until(&"uelzen"), 0, "other peers are unaffected");
         let mut restarted = Backoff::new(9);
-        restarted.restore(backoff.patience(3_000), 100);
+        restarted.restore(backoff.backoff_states(3_000), 100);
         assert_eq!(
             restarted.until(&"coesfeld"),
             2_100,
-            "a restart forgives nothing"
+            "the back-off survives a restart"
         );
         failed(&mut restarted, "coesfeld", 10_000);
-        assert_eq!(restarted.until(&"coesfeld"), 20_000, "and counts on");
+        assert_eq!(
+            restarted.until(&"coesfeld"),
+            20_000,
+            "the failure count survives a restart"
+        );
         restarted.forget(&"coesfeld");
         assert_eq!(restarted.until(&"coesfeld"), 0);
     }

@@ -48,7 +48,7 @@ impl TryFrom<ByteBuf> for Buckets {
             .as_slice()
             .try_into()
             .map(Self)
-            .map_err(|_| "a set of buckets has 32 bytes")
+            .map_err(|_| "expected a bucket set of 32 bytes")
     }
 }
 

@@ -16,7 +16,7 @@ pub(crate) struct CatchUp {
     /// Milliseconds between reconciliations. Doubles after each one that yields no catalog.
     pause: u64,
     /// End of the current burst of new catalogs. Each arrival extends it.
-    series_end: Option<u64>,
+    burst_end: Option<u64>,
     /// Publisher of the latest head in the burst that was not relayed.
     withheld: Option<PublisherId>,
 }
@@ -28,7 +28,7 @@ impl CatchUp {
 
     /// Whether a burst is in progress, so that the next pull should wait for a batch.
     pub(crate) const fn is_gathering(&self) -> bool {
-        self.series_end.is_some()
+        self.burst_end.is_some()
     }
 
     /// Records that a publisher's first catalog was stored, which starts catch-up or resets its
@@ -37,7 +37,7 @@ impl CatchUp {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
         self.withheld = self.is_gathering().then_some(publisher);
-        self.series_end = Some(now + GATHER_MS);
+        self.burst_end = Some(now + GATHER_MS);
         self.withheld.is_none()
     }
 
@@ -47,7 +47,7 @@ impl CatchUp {
 
     /// If the burst has ended, returns the publisher whose withheld head should now be relayed.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
-        self.series_end
+        self.burst_end
             .take_if(|end| *end <= now || self.due.is_none())?;
         self.withheld.take()
     }
@@ -68,7 +68,7 @@ impl CatchUp {
     pub(crate) fn deadline(&self) -> u64 {
         self.due
             .into_iter()
-            .chain(self.series_end)
+            .chain(self.burst_end)
             .min()
             .unwrap_or(u64::MAX)
     }

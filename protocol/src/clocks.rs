@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_identity::{PublisherId, Timestamp};
 
-use crate::limits::{IDLE_MS_MAX, QUESTIONS_PER_PEER};
-use crate::{Moment, NodeOwners, RequestId};
+use crate::{Moment, NodeOwners};
 
 /// Offset of the local clock from the clocks of other members.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -20,24 +19,16 @@ pub struct ClockDifference {
 #[derive(Debug)]
 pub(crate) struct Clocks<P> {
     due: BTreeSet<P>,
-    asked: BTreeMap<RequestId, ClockRequest<P>>,
     /// Each queried peer's wall time at the origin of the engine's monotonic clock, in Unix
     /// seconds. `None` until the peer responds. Unaffected by changes to the local wall clock.
-    began: BTreeMap<P, Option<i64>>,
-}
-
-#[derive(Debug)]
-struct ClockRequest<P> {
-    peer: P,
-    at: u64,
+    origins: BTreeMap<P, Option<i64>>,
 }
 
 impl<P: Clone + Ord> Clocks<P> {
     pub(crate) const fn new() -> Self {
         Self {
             due: BTreeSet::new(),
-            asked: BTreeMap::new(),
-            began: BTreeMap::new(),
+            origins: BTreeMap::new(),
         }
     }
 
@@ -47,60 +38,35 @@ impl<P: Clone + Ord> Clocks<P> {
     }
 
     /// Whether a peer has been queried since it connected.
-    pub(crate) fn has_asked(&self, peer: &P) -> bool {
-        self.began.contains_key(peer)
+    pub(crate) fn is_queried(&self, peer: &P) -> bool {
+        self.origins.contains_key(peer)
     }
 
-    /// Takes the peers to query now. `others` counts a peer's other requests in flight. Peers
-    /// without a free slot stay queued.
-    pub(crate) fn take_due(&mut self, others: impl Fn(&P) -> usize) -> BTreeSet<P> {
-        let asked = &self.asked;
-        self.due
-            .extract_if(.., |peer| {
-                answering(asked, peer) + others(peer) < QUESTIONS_PER_PEER
-            })
-            .collect()
+    /// Takes the peers to query now. Peers without a free slot stay queued.
+    pub(crate) fn take_due(&mut self, has_slot: impl Fn(&P) -> bool) -> Vec<P> {
+        self.due.extract_if(.., |peer| has_slot(peer)).collect()
     }
 
-    /// Returns the number of clock requests in flight to a peer.
-    pub(crate) fn under_way(&self, peer: &P) -> usize {
-        answering(&self.asked, peer)
-    }
-
-    pub(crate) fn asked(&mut self, request: RequestId, peer: P, at: u64) {
-        self.began.entry(peer.clone()).or_default();
-        self.asked.insert(request, ClockRequest { peer, at });
-    }
-
-    pub(crate) fn peer(&self, request: RequestId) -> Option<&P> {
-        self.asked.get(&request).map(|asked| &asked.peer)
+    pub(crate) fn set_queried(&mut self, peer: P) {
+        self.origins.entry(peer).or_default();
     }
 
     /// Records a peer's time, assuming it was read halfway through the round trip.
-    pub(crate) fn told(&mut self, request: RequestId, theirs: Timestamp, now: u64) {
-        let Some(ClockRequest { peer, at }) = self.asked.remove(&request) else {
-            return;
-        };
-        let shown_at = at + now.saturating_sub(at) / 2;
-        let began = seconds(theirs.as_seconds()).saturating_sub(seconds(shown_at / 1_000));
-        self.began.insert(peer, Some(began));
-    }
-
-    /// Ends a request without recording a sample.
-    pub(crate) fn end(&mut self, request: RequestId) -> Option<P> {
-        self.asked.remove(&request).map(|asked| asked.peer)
+    pub(crate) fn add_sample(&mut self, peer: P, theirs: Timestamp, sent_at: u64, now: u64) {
+        let read_at = sent_at + now.saturating_sub(sent_at) / 2;
+        let origin = seconds(theirs.as_seconds()).saturating_sub(seconds(read_at / 1_000));
+        self.origins.insert(peer, Some(origin));
     }
 
     /// Removes a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) {
         self.due.remove(peer);
-        self.began.remove(peer);
-        self.asked.retain(|_, asked| asked.peer != *peer);
+        self.origins.remove(peer);
     }
 
     /// Returns how many seconds the local clock is ahead of a peer's.
     fn ahead_of(&self, peer: &P, now: Moment) -> Option<i64> {
-        let theirs = (*self.began.get(peer)?)?;
+        let theirs = (*self.origins.get(peer)?)?;
         Some(
             seconds(now.wall.as_seconds())
                 .saturating_sub(seconds(now.millis / 1_000))
@@ -115,13 +81,13 @@ impl<P: Clone + Ord> Clocks<P> {
         counts: impl Fn(&PublisherId) -> bool,
         now: Moment,
     ) -> Option<ClockDifference> {
-        let told = self
-            .began
+        let sampled = self
+            .origins
             .iter()
-            .filter(|(_, began)| began.is_some())
+            .filter(|(_, origins)| origins.is_some())
             .map(|(peer, _)| peer);
-        let voices = owners.voices(told, counts);
-        let mut ahead: Vec<i64> = voices
+        let voters = owners.voters(sampled, counts);
+        let mut ahead: Vec<i64> = voters
             .into_values()
             .filter_map(|peer| self.ahead_of(peer, now))
             .collect();
@@ -138,28 +104,6 @@ impl<P: Clone + Ord> Clocks<P> {
             members: ahead.len(),
         })
     }
-
-    /// Returns the requests that have timed out.
-    pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
-        self.asked
-            .iter()
-            .filter(|(_, asked)| asked.at + IDLE_MS_MAX <= now)
-            .map(|(request, _)| *request)
-            .collect()
-    }
-
-    /// Returns the time of the next timeout.
-    pub(crate) fn deadline(&self) -> u64 {
-        self.asked
-            .values()
-            .map(|asked| asked.at + IDLE_MS_MAX)
-            .min()
-            .unwrap_or(u64::MAX)
-    }
-}
-
-fn answering<P: PartialEq>(asked: &BTreeMap<RequestId, ClockRequest<P>>, peer: &P) -> usize {
-    asked.values().filter(|asked| asked.peer == *peer).count()
 }
 
 fn seconds(count: u64) -> i64 {
@@ -200,9 +144,8 @@ mod tests {
             ("uelzen", 5_000),
             ("mallory", 1),
         ];
-        for (number, (peer, shown)) in (0..).map(RequestId).zip(shown) {
-            clocks.asked(number, peer, 1_000);
-            clocks.told(number, Timestamp::from_seconds(shown), 3_000);
+        for (peer, shown) in shown {
+            clocks.add_sample(peer, Timestamp::from_seconds(shown), 1_000, 3_000);
         }
         assert_eq!(
             clocks.difference(&owners, |_| true, at(2_000, 5_001)),
@@ -218,14 +161,13 @@ mod tests {
             Some(-61)
         );
         clocks.forget(&"uelzen");
-        assert!(!clocks.has_asked(&"uelzen") && clocks.has_asked(&"lörrach"));
+        assert!(!clocks.is_queried(&"uelzen") && clocks.is_queried(&"lörrach"));
     }
 
     #[test]
     fn extreme_timestamp_saturates() {
         let mut clocks = Clocks::new();
-        clocks.asked(RequestId(1), "mallory", 0);
-        clocks.told(RequestId(1), Timestamp::from_seconds(u64::MAX), 0);
+        clocks.add_sample("mallory", Timestamp::from_seconds(u64::MAX), 0, 0);
         assert!(
             clocks
                 .ahead_of(&"mallory", at(0, 5_000))

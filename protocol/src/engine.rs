@@ -2,15 +2,17 @@
 //! their outputs.
 
 mod announcements;
-mod answers;
-mod asking;
 mod batches;
 mod changes;
 mod charters;
 mod clocks;
 mod fallback;
+mod fetching;
 mod forks;
+mod inquiries;
 mod later_versions;
+mod reconciling;
+mod responses;
 mod scheduling;
 mod serving;
 mod stored;
@@ -29,21 +31,22 @@ use crate::catch_up::CatchUp;
 use crate::clocks::Clocks;
 use crate::fetch::Fetches;
 use crate::followed::Followed;
-use crate::inquiries::Inquiries;
+use crate::head_validator::HeadValidator;
+use crate::inquiries::InquiryQueue;
 use crate::intake::Intake;
-use crate::judge::Judge;
-use crate::limits::{KNOCK_MS_MIN, PEERS_MAX};
+use crate::limits::{PEERS_MAX, SELF_ANNOUNCE_MS_MIN};
 use crate::losers::{LoserPulls, Offers};
 use crate::newcomers::Newcomers;
+use crate::parked_requests::ParkedRequests;
 use crate::reconcile::{ReconcileStep, Reconciles};
 use crate::relays::Relays;
+use crate::requests::Requests;
 use crate::session::Sessions;
 use crate::unknown_identities::UnknownIdentities;
 use crate::verdict_cache::VerdictCache;
-use crate::waiting_requests::WaitingRequests;
 use crate::{
-    ClockDifference, Config, Frontier, Hello, Input, Knowledge, Moment, NodeOwners, Notice,
-    Offence, Output, Patience, Reason, RequestId, Response,
+    BackoffState, ClockDifference, Config, Frontier, Hello, Input, Knowledge, Moment, NodeOwners,
+    Notice, Offence, Output, Reason,
 };
 
 /// Progress towards [`Output::CaughtUp`].
@@ -83,23 +86,23 @@ pub struct Engine<P> {
     /// members.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
-    inquiries: Inquiries<P>,
+    inquiries: InquiryQueue<P>,
     unknown_identities: UnknownIdentities<P>,
     newcomers: Newcomers,
     unreadable: later_versions::Unreadable,
     intake: Intake,
     /// Time of the next self-announcement while this node is not a member.
-    next_knock: u64,
+    next_self_announcement: u64,
     /// Number of self-announcements since a peer last connected.
-    knocks: u32,
-    waiting_requests: WaitingRequests,
+    self_announcements: u32,
+    parked_requests: ParkedRequests,
     followed: Followed<P>,
     offers: Offers,
     loser_pulls: LoserPulls<P>,
     startup: Startup,
     /// Whether pulling catalogs is enabled.
-    pulls: bool,
-    next_request: u64,
+    is_pulling_enabled: bool,
+    requests: Requests<P>,
     entropy: ChaCha8Rng,
 }
 
@@ -110,7 +113,7 @@ impl<P: Clone + Ord> Engine<P> {
         config: Config,
         admission: Arc<Admission>,
         mut knowledge: Knowledge,
-        patience: Vec<Patience<P>>,
+        backoff_states: Vec<BackoffState<P>>,
         now: Moment,
     ) -> Self {
         knowledge.sort(|publisher| admission.membership(publisher).is_member());
@@ -134,25 +137,25 @@ impl<P: Clone + Ord> Engine<P> {
             fetches: Fetches::new(),
             fallbacks: BTreeMap::new(),
             next_fallback_comparison: 0,
-            inquiries: Inquiries::new(),
+            inquiries: InquiryQueue::new(),
             unknown_identities: UnknownIdentities::new(),
             newcomers: Newcomers::default(),
             unreadable: later_versions::Unreadable::default(),
             intake: Intake::new(config.intake_bytes_per_day),
-            next_knock: now.millis,
-            knocks: 0,
-            waiting_requests: WaitingRequests::default(),
+            next_self_announcement: now.millis,
+            self_announcements: 0,
+            parked_requests: ParkedRequests::default(),
             followed: Followed::new(),
             offers: Offers::default(),
             loser_pulls: LoserPulls::new(),
             startup: Startup::Comparing,
-            pulls: true,
-            next_request: 0,
+            is_pulling_enabled: true,
+            requests: Requests::new(),
             entropy: ChaCha8Rng::seed_from_u64(config.seed),
             config,
         };
-        engine.backoff.restore(patience, now.millis);
-        engine.know_newcomers();
+        engine.backoff.restore(backoff_states, now.millis);
+        engine.restore_newcomers();
         engine.count_members();
         engine
     }
@@ -196,7 +199,7 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Followed { nodes } => self.follow(nodes),
             Input::ReconcileNow { peer } => self.reconciles.plan(&peer, ReconcileStep::List),
             Input::Unannounced => self.greet_all(),
-            Input::Intake { is_open } => self.pulls = is_open,
+            Input::Intake { is_open } => self.is_pulling_enabled = is_open,
             Input::ReconcileEvery { millis } => {
                 self.config.reconcile_every_ms = millis;
                 self.reconciles.begin_round_by(self.now.millis + millis);
@@ -214,29 +217,22 @@ impl<P: Clone + Ord> Engine<P> {
     /// Returns when [`Input::DeadlineReached`] is next due, in [`Moment`] milliseconds.
     #[must_use]
     pub fn deadline(&self) -> u64 {
-        let waiting = self
-            .backoff
-            .deadline(self.now.millis)
-            .min(self.inquiries.deadline())
-            .min(self.waiting_requests.deadline());
-        let waiting = waiting
-            .min(self.unknown_identities.deadline())
+        let startup = match self.startup {
+            Startup::Pulling(deadline) => deadline,
+            Startup::Comparing | Startup::Done => u64::MAX,
+        };
+        startup
+            .min(self.requests.deadline())
+            .min(self.backoff.deadline(self.now.millis))
+            .min(self.fetches.deadline(self.now.millis))
+            .min(self.reconciles.deadline())
+            .min(self.parked_requests.deadline())
             .min(self.offers.deadline())
-            .min(self.charters.deadline())
-            .min(self.loser_pulls.deadline())
-            .min(self.knock_deadline())
-            .min(self.fallback_deadline())
             .min(self.relays.deadline())
             .min(self.catch_up.deadline())
-            .min(self.clocks.deadline());
-        self.fetches
-            .deadline(self.now.millis)
-            .min(self.reconciles.deadline())
-            .min(waiting)
-            .min(match self.startup {
-                Startup::Pulling(deadline) => deadline,
-                Startup::Comparing | Startup::Done => u64::MAX,
-            })
+            .min(self.charter_deadline())
+            .min(self.self_announcement_deadline())
+            .min(self.fallback_deadline())
     }
 
     /// Returns the newest stored head of each member.
@@ -253,8 +249,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns the per-peer back-off state, to be persisted across restarts.
     #[must_use]
-    pub fn patience(&self) -> Vec<Patience<P>> {
-        self.backoff.patience(self.now.millis)
+    pub fn backoff_states(&self) -> Vec<BackoffState<P>> {
+        self.backoff.backoff_states(self.now.millis)
     }
 
     /// Returns the recorded conflict of a member.
@@ -292,8 +288,10 @@ impl<P: Clone + Ord> Engine<P> {
     fn connected(&mut self, peer: &P, outbound: bool) {
         self.sessions.connected(peer, self.now.millis);
         // The new peer has missed our earlier announcements.
-        self.knocks = 0;
-        self.next_knock = self.next_knock.min(self.now.millis + KNOCK_MS_MIN);
+        self.self_announcements = 0;
+        self.next_self_announcement = self
+            .next_self_announcement
+            .min(self.now.millis + SELF_ANNOUNCE_MS_MIN);
         self.clocks.plan(peer);
         for owner in self.owners.of(peer) {
             self.offers.restart(*owner, self.now.millis);
@@ -316,25 +314,26 @@ impl<P: Clone + Ord> Engine<P> {
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
         self.fetches
-            .hurry(self.followed.publishers().copied().collect());
-        self.ask_followed();
+            .set_urgent(self.followed.publishers().copied().collect());
+        self.reconcile_with_followed();
     }
 
     fn disconnected(&mut self, peer: &P) {
         self.sessions.disconnected(peer, self.now.millis);
+        self.drop_requests(peer);
         self.reconciles.forget(peer);
-        self.fetches.forget(peer, self.now.millis);
+        self.fetches.forget(peer);
         self.unknown_identities.forget(peer);
         self.clocks.forget(peer);
         self.charters.forget(peer);
         self.loser_pulls.forget(peer);
-        for inquiry in self.inquiries.forget(peer) {
-            self.inquiry_over(&inquiry);
+        for inquiry in self.inquiries.remove_peer(peer) {
+            self.inquiry_ended(inquiry);
         }
     }
 
-    fn judge(&self) -> Judge<'_> {
-        Judge {
+    fn validator(&self) -> HeadValidator<'_> {
+        HeadValidator {
             config: &self.config,
             admission: &self.admission,
             knowledge: &self.knowledge,
@@ -370,8 +369,8 @@ impl<P: Clone + Ord> Engine<P> {
         let lapsed = self.admission.lapsed_in(&admission);
         self.admission = admission;
         for publisher in &lapsed {
-            if !self.judge().accepts(publisher) {
-                self.unwant(publisher);
+            if !self.validator().accepts(publisher) {
+                self.cancel_fetch(publisher);
             }
         }
         self.count_members();
@@ -384,7 +383,7 @@ impl<P: Clone + Ord> Engine<P> {
     fn catalog_deleted(&mut self, publisher: &PublisherId) {
         self.knowledge.forget_catalog(publisher);
         self.announced.remove(publisher);
-        self.unwant(publisher);
+        self.cancel_fetch(publisher);
         if self.is_member(publisher) {
             self.greet_all();
         }
@@ -424,12 +423,12 @@ impl<P: Clone + Ord> Engine<P> {
     ) {
         if self.held(&publisher) >= Some(target)
             || self.config.is_former_epoch(&publisher, target.epoch)
-            || !self.judge().accepts(&publisher)
+            || !self.validator().accepts(&publisher)
             || self.skips_unreadable(publisher, target, peer)
         {
             return;
         }
-        let not_before = not_before.max(self.intake.open_from(
+        let not_before = not_before.max(self.intake.available_at_unverified(
             &publisher,
             target.epoch,
             self.now.millis,
@@ -466,15 +465,10 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Cancels any pending or active pull for a publisher.
-    fn unwant(&mut self, publisher: &PublisherId) {
+    fn cancel_fetch(&mut self, publisher: &PublisherId) {
         if let Some(request) = self.fetches.drop_want(publisher) {
-            self.out(Output::Cancel { request });
+            self.cancel(request);
         }
-    }
-
-    const fn next_request(&mut self) -> RequestId {
-        self.next_request += 1;
-        RequestId(self.next_request)
     }
 
     fn out(&mut self, output: Output<P>) {
@@ -499,13 +493,4 @@ impl<P: Clone + Ord> Engine<P> {
             });
         }
     }
-}
-
-/// Decodes a response frame, mapping errors to a rejection reason.
-fn decode(frame: &[u8]) -> Result<Response, Reason> {
-    use crate::MessageError;
-    Response::decode(frame).map_err(|error| match error {
-        MessageError::UnknownType(_) => Reason::UnknownVersion,
-        MessageError::Malformed(_) => Reason::Malformed,
-    })
 }

@@ -8,30 +8,25 @@ use kreisnetz_catalog::{Delta, Rank, Since};
 use kreisnetz_identity::PublisherId;
 
 use crate::RequestId;
-use crate::backoff::doubled;
+use crate::backoff::exponential;
 use crate::limits::{
-    BATCH_CATALOGS_MAX, IDLE_MS_MAX, LATE_MS, PULL_BYTES_IN_FLIGHT, REQUEST_MS_MAX, RETRY_MS_MAX,
-    RETRY_MS_MIN, SOURCES_MAX, TRANSFER_RATE_MIN, TRIES_MAX, WANTS_MAX,
+    BATCH_CATALOGS_MAX, LATE_MS, PULL_BYTES_IN_FLIGHT, RETRY_MS_MAX, RETRY_MS_MIN, SOURCES_MAX,
+    TRIES_MAX, WANTS_MAX,
 };
-use crate::pull::Pull;
-use crate::sources::{Coming, Sources};
+use crate::requests::Sent;
+use crate::sources::{Reservation, Sources};
 use crate::window::Window;
-pub(crate) use batches::Batch;
 
 /// Wanted catalogs.
 #[derive(Debug)]
 pub(crate) struct Fetches<P> {
     wants: BTreeMap<PublisherId, Want<P>>,
-    requests: BTreeMap<RequestId, PublisherId>,
-    batches: BTreeMap<RequestId, Batch<P>>,
     /// Current maximum number of catalogs per batch. Shrinks after a timeout, since the link may be
     /// slow.
     batch_size: usize,
     sources: Sources<P>,
     /// Wanted catalogs with no known source.
     orphans: BTreeSet<PublisherId>,
-    /// Deadlines of the requests in flight.
-    due: BTreeSet<(u64, PublisherId)>,
     /// Entry bytes in flight or being stored.
     bytes: u64,
     /// Publishers whose catalogs have priority.
@@ -46,7 +41,7 @@ struct Want<P> {
     /// Whether the inception must be fetched before the catalog.
     identity_first: bool,
     /// Whether to request the full catalog, after a delta failed to match the root.
-    whole: bool,
+    full: bool,
     /// Whether the catalog is excluded from batches.
     alone: bool,
     by_gossip: bool,
@@ -60,16 +55,9 @@ struct Want<P> {
 #[derive(Debug)]
 enum Phase<P> {
     Waiting,
-    Batched(RequestId),
-    Identity {
-        answer: Answering<P>,
-    },
-    /// `bytes` is the expected size. For a full catalog it is `None` until the head arrives.
-    Delta {
-        answer: Answering<P>,
-        pull: Option<Box<Pull>>,
-        bytes: Option<u64>,
-    },
+    Batched(Sent<P>),
+    /// The catalog or its inception has its own request.
+    Requested(Sent<P>, Reservation),
     Storing {
         peer: P,
         since: Since,
@@ -81,57 +69,28 @@ enum Phase<P> {
     },
 }
 
-#[derive(Clone, Debug)]
-struct Answering<P> {
-    peer: P,
-    request: RequestId,
-    /// Deadline for the complete response.
-    end: u64,
-    /// Deadline for the next frame.
-    due: u64,
-    /// Time after which the first frame counts as late.
-    late: u64,
-    /// Time until which the bytes received so far satisfy [`TRANSFER_RATE_MIN`]. Set by the first
-    /// frame.
-    paid_until: Option<u64>,
-}
-
 /// A request that is ready to be sent.
 #[derive(Debug)]
 pub(crate) struct Start<P> {
     pub(crate) publisher: PublisherId,
     pub(crate) peer: P,
-    pub(crate) what: What,
+    pub(crate) kind: FetchKind,
 }
 
 /// Kind of fetch request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum What {
+pub(crate) enum FetchKind {
     Identity,
-    Delta { whole: bool },
-}
-
-/// Progress of an outbound request.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Stage {
-    /// Waiting for an inception.
-    Identity,
-    /// Waiting for the head of a delta.
-    Head,
-    /// Collecting leaves and entries.
-    Body,
+    Delta { full: bool },
 }
 
 impl<P: Ord + Clone> Fetches<P> {
     pub(crate) const fn new() -> Self {
         Self {
             wants: BTreeMap::new(),
-            requests: BTreeMap::new(),
-            batches: BTreeMap::new(),
             batch_size: BATCH_CATALOGS_MAX,
             sources: Sources::new(),
             orphans: BTreeSet::new(),
-            due: BTreeSet::new(),
             bytes: 0,
             urgent: BTreeSet::new(),
             window: Window::new(),
@@ -156,7 +115,7 @@ impl<P: Ord + Clone> Fetches<P> {
             target,
             tries: 0,
             identity_first: false,
-            whole: false,
+            full: false,
             alone: false,
             by_gossip,
             guesses: BTreeSet::new(),
@@ -172,14 +131,13 @@ impl<P: Ord + Clone> Fetches<P> {
         // Take the catalog out of its batch. Otherwise one silent peer could delay the updates of
         // many publishers.
         if by_gossip
-            && let Phase::Batched(request) = want.phase
-            && let Some(batch) = self.batches.get(&request)
+            && let Phase::Batched(batch) = &want.phase
             && batch.peer != *source
         {
-            (want.phase, want.alone) = (Phase::Waiting, true);
             self.sources
-                .put_off(&publisher, batch.due, Some(&batch.peer));
+                .defer(&publisher, batch.first_frame_deadline(), Some(&batch.peer));
             self.sources.resume(&publisher);
+            (want.phase, want.alone) = (Phase::Waiting, true);
         }
         let is_waiting = matches!(want.phase, Phase::Waiting);
         self.sources.add(publisher, source, not_before);
@@ -199,15 +157,13 @@ impl<P: Ord + Clone> Fetches<P> {
         is_guess: bool,
         now: u64,
     ) -> Option<RequestId> {
-        let request = match &self.wants.get(&publisher)?.phase {
-            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
-            Phase::Waiting | Phase::Batched(_) => None,
-            Phase::Storing { .. } => return None,
-        };
-        request.and_then(|request| self.end(request));
+        if matches!(self.wants.get(&publisher)?.phase, Phase::Storing { .. }) {
+            return None;
+        }
+        let request = self.end(&publisher).map(|sent| sent.id);
         let want = self.wants.get_mut(&publisher)?;
         (want.phase, want.tries) = (Phase::Waiting, 0);
-        self.sources.put_off(&publisher, now + LATE_MS, None);
+        self.sources.defer(&publisher, now + LATE_MS, None);
         for member in members {
             want.failed.remove(member);
             if self.sources.add_member(publisher, member, now) && is_guess {
@@ -224,14 +180,28 @@ impl<P: Ord + Clone> Fetches<P> {
         self.sources.of(publisher)
     }
 
-    /// Removes a request from the congestion window, so that a slow response neither occupies a
-    /// slot nor shrinks the window.
-    pub(crate) fn exempt_from_window(&mut self, request: RequestId, now: u64) {
-        self.window.ended(request, now + LATE_MS);
+    /// Counts a request against the congestion window.
+    pub(crate) fn enter_window(&mut self, sent: &Sent<P>) {
+        self.window.sent(sent.id, sent.at);
+    }
+
+    /// Grows the congestion window if this was a request's first frame and it arrived in time.
+    pub(crate) fn frame_received(&mut self, sent: &Sent<P>) {
+        self.window.responded(sent.id, sent.late_at());
+    }
+
+    /// Shrinks the congestion window for each request that has become late.
+    pub(crate) fn expire_window(&mut self, now: u64) {
+        self.window.expire(now);
+    }
+
+    /// Whether entries are being received or stored.
+    pub(crate) const fn has_bytes_in_flight(&self) -> bool {
+        self.bytes > 0
     }
 
     /// Replaces the set of publishers whose catalogs have priority.
-    pub(crate) fn hurry(&mut self, publishers: BTreeSet<PublisherId>) {
+    pub(crate) fn set_urgent(&mut self, publishers: BTreeSet<PublisherId>) {
         self.urgent = publishers;
     }
 
@@ -264,7 +234,7 @@ impl<P: Ord + Clone> Fetches<P> {
         P: 'a,
     {
         // Urgent pulls are few, so they bypass the byte limit and the window.
-        let is_full = self.bytes >= PULL_BYTES_IN_FLIGHT || !self.window.has_room();
+        let is_full = self.bytes >= PULL_BYTES_IN_FLIGHT || !self.window.has_capacity();
         if self.wants.is_empty()
             || is_full
                 && !self
@@ -276,8 +246,8 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         self.adopt_orphans(now, peers.clone());
         for peer in peers.clone() {
-            while let Some(publisher) = self.sources.take_of(&self.urgent, peer, now) {
-                if !self.yield_turn(&publisher, peer, now) {
+            while let Some(publisher) = self.sources.take_urgent(&self.urgent, peer, now) {
+                if !self.skip_failed_source(&publisher, peer, now) {
                     return self.start(publisher, peer);
                 }
             }
@@ -287,7 +257,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         for peer in peers {
             while let Some(publisher) = self.sources.take(peer, now) {
-                if !self.yield_turn(&publisher, peer, now) {
+                if !self.skip_failed_source(&publisher, peer, now) {
                     return self.start(publisher, peer);
                 }
             }
@@ -297,7 +267,7 @@ impl<P: Ord + Clone> Fetches<P> {
 
     /// Requeues a catalog if `peer` has already failed and another source is still untried.
     /// Otherwise two hostile sources could alternate forever.
-    fn yield_turn(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
+    fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
         let want = self.wants.get_mut(publisher);
         let Some(want) = want.filter(|want| want.failed.contains(peer)) else {
             return false;
@@ -308,24 +278,24 @@ impl<P: Ord + Clone> Fetches<P> {
             return false;
         }
         drop(due);
-        self.sources.freed(peer, Coming::Nothing);
+        self.sources.release(peer, Reservation::Nothing);
         self.sources
-            .put_off(publisher, now + RETRY_MS_MIN, Some(peer));
+            .defer(publisher, now + RETRY_MS_MIN, Some(peer));
         self.sources.resume(publisher);
         true
     }
 
     fn start(&self, publisher: PublisherId, peer: &P) -> Option<Start<P>> {
         let want = self.wants.get(&publisher)?;
-        let what = if want.identity_first {
-            What::Identity
+        let kind = if want.identity_first {
+            FetchKind::Identity
         } else {
-            What::Delta { whole: want.whole }
+            FetchKind::Delta { full: want.full }
         };
         Some(Start {
             publisher,
             peer: peer.clone(),
-            what,
+            kind,
         })
     }
 
@@ -344,130 +314,54 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Records a sent request. `is_whole` is set if it asks for the full catalog rather than a
-    /// delta.
+    /// Records a sent request.
     pub(crate) fn started(
         &mut self,
-        start: Start<P>,
-        request: RequestId,
-        is_whole: bool,
-        now: u64,
+        publisher: &PublisherId,
+        sent: Sent<P>,
+        reserved: Reservation,
     ) {
-        let Some(want) = self.wants.get_mut(&start.publisher) else {
-            return;
-        };
-        let late = self.window.sent(request, now);
-        let answer = Answering {
-            peer: start.peer,
-            request,
-            end: now + REQUEST_MS_MAX,
-            due: now + IDLE_MS_MAX,
-            late,
-            paid_until: None,
-        };
-        self.due.insert((answer.due, start.publisher));
-        want.phase = match start.what {
-            What::Identity => Phase::Identity { answer },
-            What::Delta { .. } if is_whole => {
-                self.sources.expect(&answer.peer);
-                Phase::Delta {
-                    answer,
-                    pull: None,
-                    bytes: None,
-                }
+        if let Some(want) = self.wants.get_mut(publisher) {
+            if matches!(reserved, Reservation::Unknown) {
+                self.sources.expect(&sent.peer);
             }
-            What::Delta { .. } => Phase::Delta {
-                answer,
-                pull: None,
-                bytes: Some(0),
-            },
-        };
-        self.requests.insert(request, start.publisher);
-    }
-
-    /// Returns the publisher that a request refers to.
-    pub(crate) fn subject(&self, request: RequestId) -> Option<PublisherId> {
-        self.requests.get(&request).copied()
-    }
-
-    /// Returns the publisher, peer and stage of a request, and extends its deadline in proportion
-    /// to `frame_bytes`.
-    pub(crate) fn stage(
-        &mut self,
-        request: RequestId,
-        frame_bytes: usize,
-        now: u64,
-    ) -> Option<(PublisherId, P, Stage)> {
-        let publisher = *self.requests.get(&request)?;
-        let (answer, stage) = match &mut self.wants.get_mut(&publisher)?.phase {
-            Phase::Identity { answer } => (answer, Stage::Identity),
-            Phase::Delta { answer, pull, .. } => (
-                answer,
-                if pull.is_some() {
-                    Stage::Body
-                } else {
-                    Stage::Head
-                },
-            ),
-            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => return None,
-        };
-        self.window.answered(request, answer.late);
-        self.due.remove(&(answer.due, publisher));
-        let paid_until = answer.paid_until.get_or_insert(now);
-        *paid_until += frame_bytes as u64 * 1_000 / TRANSFER_RATE_MIN;
-        answer.due = (now.min(*paid_until) + IDLE_MS_MAX).min(answer.end);
-        self.due.insert((answer.due, publisher));
-        Some((publisher, answer.peer.clone(), stage))
+            want.phase = Phase::Requested(sent, reserved);
+        }
     }
 
     /// Completes an inception request and requeues the catalog.
-    pub(crate) fn identity_answered(&mut self, request: RequestId) {
-        if let Some((publisher, _)) = self.end(request) {
-            self.sources.resume(&publisher);
+    pub(crate) fn identity_received(&mut self, publisher: &PublisherId) {
+        if self.end(publisher).is_some() {
+            self.sources.resume(publisher);
         }
     }
 
-    /// Takes a publisher's pull state out to process a frame.
-    pub(crate) fn take_pull(&mut self, publisher: &PublisherId) -> Option<Pull> {
-        match &mut self.wants.get_mut(publisher)?.phase {
-            Phase::Delta { pull, .. } => pull.take().map(|pull| *pull),
-            _ => None,
-        }
-    }
-
-    /// Stores a new or updated pull state and adjusts the bytes in flight.
-    pub(crate) fn keep_pull(&mut self, publisher: &PublisherId, kept: Pull) {
-        if let Some(Want {
-            phase:
-                Phase::Delta {
-                    answer,
-                    pull,
-                    bytes,
-                },
-            ..
-        }) = self.wants.get_mut(publisher)
+    /// Sets the entry bytes that a pull counts towards the limits on bytes in flight.
+    pub(crate) fn reserve(&mut self, publisher: &PublisherId, bytes: u64) {
+        if let Some(want) = self.wants.get_mut(publisher)
+            && let Phase::Requested(sent, reserved) = &mut want.phase
         {
-            let (before, now) = (bytes.unwrap_or(0), kept.bytes_held());
-            match bytes {
-                None => self.sources.begun(&answer.peer, now),
-                Some(before) => self.sources.grown(&answer.peer, *before, now),
+            if let Reservation::Bytes(before) =
+                std::mem::replace(reserved, Reservation::Bytes(bytes))
+            {
+                self.sources.resize(&sent.peer, before, bytes);
+                self.bytes -= before;
+            } else {
+                self.sources.size_known(&sent.peer, bytes);
             }
-            self.bytes = self.bytes - before + now;
-            *bytes = Some(now);
-            *pull = Some(Box::new(kept));
+            self.bytes += bytes;
         }
     }
 
     /// Completes a request whose catalog has been fully received and passed to the store.
-    pub(crate) fn storing(&mut self, request: RequestId, delta: &Delta) {
-        let bytes = delta.head.bytes;
-        let Some((publisher, Phase::Delta { answer, .. })) = self.end(request) else {
-            return;
-        };
-        if let Some(want) = self.wants.get_mut(&publisher) {
+    pub(crate) fn storing(&mut self, delta: &Delta) {
+        let (publisher, bytes) = (&delta.head.publisher, delta.head.bytes);
+        if let Some(sent) = self.end(publisher)
+            && let Some(want) = self.wants.get_mut(publisher)
+        {
             self.bytes += bytes;
             want.phase = Phase::Storing {
-                peer: answer.peer,
+                peer: sent.peer,
                 since: delta.since,
                 bytes,
                 entry_bytes: delta.entry_bytes(),
@@ -508,16 +402,16 @@ impl<P: Ord + Clone> Fetches<P> {
         let Some(want) = self.wants.get_mut(publisher) else {
             return (false, None);
         };
-        let was_storing = leave_store(&mut want.phase, &mut self.bytes);
+        let was_storing = release_stored(&mut want.phase, &mut self.bytes);
         let announce = !want.by_gossip && was_storing;
-        let mut useless = None;
+        let mut redundant = None;
         if want.target <= rank {
-            useless = self.drop_want(publisher);
+            redundant = self.drop_want(publisher);
         } else if was_storing {
-            (want.tries, want.whole) = (0, false);
+            (want.tries, want.full) = (0, false);
             self.wait(publisher);
         }
-        (announce, useless)
+        (announce, redundant)
     }
 
     /// Stops wanting a catalog that was obtained by other means, unless a request for it is already
@@ -559,35 +453,27 @@ impl<P: Ord + Clone> Fetches<P> {
         else {
             return None;
         };
-        let (peer, was_whole) = (peer.clone(), *since == Since::Nothing);
+        let (peer, was_full) = (peer.clone(), *since == Since::Nothing);
         // A small bogus message must not trigger a full download.
-        want.whole |= !is_small;
+        want.full |= !is_small;
         want.alone = true;
-        leave_store(&mut want.phase, &mut self.bytes);
+        release_stored(&mut want.phase, &mut self.bytes);
         self.retry(publisher, &peer, now);
-        Some((peer, was_whole))
+        Some((peer, was_full))
     }
 
     /// Ends a failed or empty request and schedules a delayed retry, preferring another source.
-    /// Returns the request's peer.
-    pub(crate) fn failed(&mut self, request: RequestId, now: u64) -> Option<P> {
-        let (publisher, phase) = self.end(request)?;
-        let (Phase::Identity { answer } | Phase::Delta { answer, .. }) = phase else {
-            return None;
-        };
-        self.retry(&publisher, &answer.peer, now);
-        Some(answer.peer)
+    pub(crate) fn failed(&mut self, publisher: &PublisherId, now: u64) {
+        if let Some(sent) = self.end(publisher) {
+            self.retry(publisher, &sent.peer, now);
+        }
     }
 
     /// Stops fetching a publisher's catalog. Returns the request to cancel, if any.
     pub(crate) fn drop_want(&mut self, publisher: &PublisherId) -> Option<RequestId> {
         let want = self.wants.get_mut(publisher)?;
-        leave_store(&mut want.phase, &mut self.bytes);
-        let request = match &want.phase {
-            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
-            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
-        };
-        request.and_then(|request| self.end(request));
+        release_stored(&mut want.phase, &mut self.bytes);
+        let request = self.end(publisher).map(|sent| sent.id);
         self.wants.remove(publisher);
         self.sources.drop_publisher(publisher);
         self.orphans.remove(publisher);
@@ -595,32 +481,12 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 
     /// Delays the next attempt at a peer until the given time.
-    pub(crate) fn put_off(&mut self, publisher: &PublisherId, peer: &P, until: u64) {
-        self.sources.put_off(publisher, until, Some(peer));
+    pub(crate) fn defer(&mut self, publisher: &PublisherId, peer: &P, until: u64) {
+        self.sources.defer(publisher, until, Some(peer));
     }
 
-    /// Removes a disconnected peer and fails its requests.
-    pub(crate) fn forget(&mut self, peer: &P, now: u64) {
-        let gone: Vec<RequestId> = self
-            .requests
-            .iter()
-            .filter(|(_, id)| self.answering(id) == Some(peer))
-            .map(|(id, _)| *id)
-            .collect();
-        for request in &gone {
-            self.failed(*request, now);
-        }
-        let batches: Vec<RequestId> = self
-            .batches
-            .iter()
-            .filter(|(_, batch)| batch.peer == *peer)
-            .map(|(request, _)| *request)
-            .collect();
-        for request in batches {
-            if let Some(batch) = self.end_batch(request) {
-                self.batch_failed(&batch, now);
-            }
-        }
+    /// Removes a disconnected peer as a source. Its requests must have ended.
+    pub(crate) fn forget(&mut self, peer: &P) {
         let orphans = self.sources.drop_peer(peer);
         self.orphans.extend(orphans.into_iter().filter(|publisher| {
             self.wants
@@ -629,29 +495,9 @@ impl<P: Ord + Clone> Fetches<P> {
         }));
     }
 
-    /// Returns the requests that have timed out. Requests that are merely late only affect the
-    /// window.
-    pub(crate) fn overdue(&mut self, now: u64) -> Vec<RequestId> {
-        self.window.expire(now);
-        let late = self.due.iter().take_while(|(due, _)| *due <= now);
-        let batches = self.batches.iter().filter(|(_, batch)| batch.due <= now);
-        late.filter_map(|(_, publisher)| match &self.wants.get(publisher)?.phase {
-            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(answer.request),
-            Phase::Waiting | Phase::Batched(_) | Phase::Storing { .. } => None,
-        })
-        .chain(batches.map(|(request, _)| *request))
-        .collect()
-    }
-
-    /// Returns the time of the next timeout or retry.
+    /// Returns when the next retry is due or the next request becomes late.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
-        let overdue = self.due.first().map_or(u64::MAX, |(due, _)| *due);
-        self.batches
-            .values()
-            .map(|batch| batch.due)
-            .fold(overdue, u64::min)
-            .min(self.sources.deadline(now))
-            .min(self.window.deadline())
+        self.sources.deadline(now).min(self.window.deadline())
     }
 
     /// Returns the number of wanted catalogs.
@@ -659,30 +505,20 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends a request and resets the wanted catalog to `Waiting`, without requeueing the catalog.
-    fn end(&mut self, request: RequestId) -> Option<(PublisherId, Phase<P>)> {
-        let publisher = self.requests.remove(&request)?;
-        let want = self.wants.get_mut(&publisher)?;
-        let phase = std::mem::replace(&mut want.phase, Phase::Waiting);
-        if let Phase::Identity { answer } | Phase::Delta { answer, .. } = &phase {
-            self.due.remove(&(answer.due, publisher));
-            self.window.ended(request, answer.late);
-            let coming = match &phase {
-                Phase::Delta {
-                    bytes: Some(bytes), ..
-                } => Coming::Bytes(*bytes),
-                Phase::Delta { bytes: None, .. } => Coming::Unknown,
-                _ => Coming::Nothing,
-            };
-            self.sources.freed(&answer.peer, coming);
-        }
-        if let Phase::Delta {
-            bytes: Some(bytes), ..
-        } = &phase
-        {
+    /// Ends a catalog's own request, if it has one, without requeueing the catalog.
+    fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
+        let want = self.wants.get_mut(publisher)?;
+        let Phase::Requested(sent, reserved) = &want.phase else {
+            return None;
+        };
+        self.window.ended(sent.id, sent.late_at());
+        self.sources.release(&sent.peer, *reserved);
+        if let Reservation::Bytes(bytes) = reserved {
             self.bytes -= bytes;
         }
-        Some((publisher, phase))
+        let sent = sent.clone();
+        want.phase = Phase::Waiting;
+        Some(sent)
     }
 
     fn retry(&mut self, publisher: &PublisherId, peer: &P, now: u64) {
@@ -694,7 +530,7 @@ impl<P: Ord + Clone> Fetches<P> {
             self.sources.remove(publisher, peer);
             return self.wait(publisher);
         }
-        let wait = doubled(RETRY_MS_MIN, want.tries, RETRY_MS_MAX);
+        let wait = exponential(RETRY_MS_MIN, want.tries, RETRY_MS_MAX);
         want.tries += 1;
         want.failed
             .retain(|failed| self.sources.of(publisher).any(|source| source == failed));
@@ -709,12 +545,12 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         // Retry the failed source last, but only slightly later than the others, since it may be
         // the only source.
-        self.sources.put_off(publisher, now + RETRY_MS_MIN, None);
+        self.sources.defer(publisher, now + RETRY_MS_MIN, None);
         for failed in &want.failed {
-            self.sources.put_off(publisher, now + wait, Some(failed));
+            self.sources.defer(publisher, now + wait, Some(failed));
         }
         self.sources
-            .put_off(publisher, now + wait + wait / 2, Some(peer));
+            .defer(publisher, now + wait + wait / 2, Some(peer));
         self.wait(publisher);
     }
 
@@ -726,17 +562,16 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 
     /// Returns the peer from which a catalog or its inception is being requested.
-    pub(crate) fn answering(&self, publisher: &PublisherId) -> Option<&P> {
+    pub(crate) fn active_source(&self, publisher: &PublisherId) -> Option<&P> {
         match &self.wants.get(publisher)?.phase {
-            Phase::Identity { answer } | Phase::Delta { answer, .. } => Some(&answer.peer),
-            Phase::Batched(request) => Some(&self.batches.get(request)?.peer),
+            Phase::Requested(sent, _) | Phase::Batched(sent) => Some(&sent.peer),
             Phase::Waiting | Phase::Storing { .. } => None,
         }
     }
 }
 
 /// Leaves the `Storing` phase and releases its bytes. Returns `false` in any other phase.
-fn leave_store<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
+fn release_stored<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
     let Phase::Storing { bytes, .. } = phase else {
         return false;
     };

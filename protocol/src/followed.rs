@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_identity::PublisherId;
 
-use crate::limits::FOLLOWED_ASKED_MAX;
+use crate::limits::FOLLOWED_PER_ROUND_MAX;
 
 /// Nodes to reconcile with in addition to the random peers.
 #[derive(Debug)]
@@ -36,7 +36,7 @@ impl<P: Clone + Ord> Followed<P> {
         self.nodes.values().any(|nodes| nodes.contains(peer))
     }
 
-    /// Returns the nodes of the next [`FOLLOWED_ASKED_MAX`] publishers, in round-robin order.
+    /// Returns the nodes of the next [`FOLLOWED_PER_ROUND_MAX`] publishers, in round-robin order.
     pub(crate) fn round(&mut self) -> Vec<P> {
         let after = self
             .nodes
@@ -47,7 +47,7 @@ impl<P: Clone + Ord> Followed<P> {
             .iter()
             .filter(|(publisher, _)| self.last.is_some_and(|last| **publisher <= last));
         let chosen: Vec<(&PublisherId, &BTreeSet<P>)> =
-            after.chain(before).take(FOLLOWED_ASKED_MAX).collect();
+            after.chain(before).take(FOLLOWED_PER_ROUND_MAX).collect();
         let peers = chosen
             .iter()
             .flat_map(|(_, nodes)| nodes.iter().cloned())
@@ -68,7 +68,7 @@ mod tests {
     #[test]
     fn rotates_through_publishers() {
         let mut followed = Followed::new();
-        let most = u8::try_from(FOLLOWED_ASKED_MAX).unwrap_or(u8::MAX);
+        let most = u8::try_from(FOLLOWED_PER_ROUND_MAX).unwrap_or(u8::MAX);
         followed.set(
             (0..=most)
                 .map(|number| (publisher(number), BTreeSet::from([number])))
@@ -77,7 +77,7 @@ mod tests {
         let first = followed.round();
         assert_eq!(
             (first.len(), first.contains(&most)),
-            (FOLLOWED_ASKED_MAX, false)
+            (FOLLOWED_PER_ROUND_MAX, false)
         );
         assert_eq!(followed.round()[..2], [most, 0]);
     }

@@ -18,7 +18,7 @@ use crate::limits::BUCKETS;
 pub struct Frontier {
     buckets: Vec<Arc<Bucket>>,
     count: usize,
-    whole: OnceLock<Fingerprint>,
+    fingerprint: OnceLock<Fingerprint>,
 }
 
 /// Publishers whose IDs share the same first byte.
@@ -56,7 +56,7 @@ impl Default for Frontier {
         Self {
             buckets: vec![Arc::default(); BUCKETS],
             count: 0,
-            whole: OnceLock::new(),
+            fingerprint: OnceLock::new(),
         }
     }
 }
@@ -69,7 +69,7 @@ impl Frontier {
             return false;
         }
         let conflict = held.filter(|held| held.head.epoch == head.epoch);
-        self.put(Row::new(
+        self.insert(Row::new(
             head,
             conflict.and_then(|held| held.conflict.clone()),
         ));
@@ -88,7 +88,7 @@ impl Frontier {
         }) else {
             return false;
         };
-        self.put(Row::new(
+        self.insert(Row::new(
             Arc::clone(&row.head),
             Some(Arc::new(conflict.clone())),
         ));
@@ -107,8 +107,8 @@ impl Frontier {
             .filter(is_moved)
             .collect();
         for publisher in moved {
-            if let Ok(place) = self.bucket(&publisher).place(&publisher) {
-                other.put(self.change(&publisher).rows.remove(place));
+            if let Ok(index) = self.bucket(&publisher).search(&publisher) {
+                other.insert(self.bucket_mut(&publisher).rows.remove(index));
                 self.count -= 1;
             }
         }
@@ -170,7 +170,7 @@ impl Frontier {
     /// Returns the fingerprint over the fingerprints of all buckets.
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
-            .whole
+            .fingerprint
             .get_or_init(|| fingerprint_of(&self.fingerprints()))
     }
 
@@ -188,18 +188,18 @@ impl Frontier {
     fn row(&self, publisher: &PublisherId) -> Option<&Row> {
         let bucket = self.bucket(publisher);
         bucket
-            .place(publisher)
+            .search(publisher)
             .ok()
-            .map(|place| &*bucket.rows[place])
+            .map(|index| &*bucket.rows[index])
     }
 
-    fn put(&mut self, row: Arc<Row>) {
+    fn insert(&mut self, row: Arc<Row>) {
         let publisher = row.item.publisher;
-        let bucket = self.change(&publisher);
-        match bucket.place(&publisher) {
-            Ok(place) => bucket.rows[place] = row,
-            Err(place) => {
-                bucket.rows.insert(place, row);
+        let bucket = self.bucket_mut(&publisher);
+        match bucket.search(&publisher) {
+            Ok(index) => bucket.rows[index] = row,
+            Err(index) => {
+                bucket.rows.insert(index, row);
                 self.count += 1;
             }
         }
@@ -211,8 +211,8 @@ impl Frontier {
 
     /// Returns a bucket for mutation, cloning it if shared and invalidating the cached
     /// fingerprints.
-    fn change(&mut self, publisher: &PublisherId) -> &mut Bucket {
-        self.whole = OnceLock::new();
+    fn bucket_mut(&mut self, publisher: &PublisherId) -> &mut Bucket {
+        self.fingerprint = OnceLock::new();
         let bucket = Arc::make_mut(&mut self.buckets[usize::from(bucket_of(publisher))]);
         bucket.fingerprint = OnceLock::new();
         bucket
@@ -220,7 +220,7 @@ impl Frontier {
 }
 
 impl Bucket {
-    fn place(&self, publisher: &PublisherId) -> Result<usize, usize> {
+    fn search(&self, publisher: &PublisherId) -> Result<usize, usize> {
         self.rows
             .binary_search_by(|row| row.item.publisher.cmp(publisher))
     }

@@ -6,7 +6,11 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Admission, Chain, Conflict, Head};
 use kreisnetz_identity::{Identity, PublisherId, Signed, Verified};
 
-use crate::{NodeOwners, RequestId, SmallDelta};
+use crate::{NodeOwners, SmallDelta};
+
+/// Identifies an outbound request within one engine. Never sent on the wire.
+#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+pub struct RequestId(pub(crate) u64);
 
 /// Identifies an inbound stream that awaits a response. Assigned by the driver.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]

@@ -51,7 +51,7 @@ impl Intake {
 
     /// Charges the bytes of a verified catalog. Returns whether this call exhausted the daily
     /// quota.
-    pub(crate) fn took(
+    pub(crate) fn charge(
         &mut self,
         publisher: PublisherId,
         epoch: u64,
@@ -77,13 +77,18 @@ impl Intake {
     }
 
     /// Returns the earliest time at which a verified head's catalog may be pulled.
-    pub(crate) fn open_for(&mut self, head: &Head, now: u64) -> u64 {
+    pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
         self.quota(head.publisher, head.epoch, now);
-        self.open_from(&head.publisher, head.epoch, now)
+        self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
     /// Returns the earliest time at which a catalog may be requested for an unverified epoch.
-    pub(crate) fn open_from(&self, publisher: &PublisherId, epoch: u64, now: u64) -> u64 {
+    pub(crate) fn available_at_unverified(
+        &self,
+        publisher: &PublisherId,
+        epoch: u64,
+        now: u64,
+    ) -> u64 {
         let quota = self
             .quotas
             .get(publisher)
@@ -130,32 +135,35 @@ mod tests {
     #[test]
     fn exhausted_quota_lasts_a_day() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        assert!(!intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
-        assert_eq!(intake.open_from(&LOUD, 1, 6), 6);
+        assert!(!intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
+        assert_eq!(intake.available_at_unverified(&LOUD, 1, 6), 6);
         assert!(
-            intake.took(LOUD, 1, 1, 7) && !intake.took(LOUD, 1, 1, 8),
+            intake.charge(LOUD, 1, 1, 7) && !intake.charge(LOUD, 1, 1, 8),
             "reported once"
         );
-        assert_eq!(intake.open_from(&LOUD, 1, 9), 5 + DAY_MS);
-        assert_eq!(intake.open_from(&QUIET, 1, 9), 9);
-        assert!(!intake.took(LOUD, 1, 1, 6 + DAY_MS));
-        assert_eq!(intake.open_from(&LOUD, 1, 7 + DAY_MS), 7 + DAY_MS);
+        assert_eq!(intake.available_at_unverified(&LOUD, 1, 9), 5 + DAY_MS);
+        assert_eq!(intake.available_at_unverified(&QUIET, 1, 9), 9);
+        assert!(!intake.charge(LOUD, 1, 1, 6 + DAY_MS));
+        assert_eq!(
+            intake.available_at_unverified(&LOUD, 1, 7 + DAY_MS),
+            7 + DAY_MS
+        );
     }
 
     #[test]
     fn thief_cannot_use_the_next_epochs_quota() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
-        intake.took(LOUD, 2, 1, 1);
-        intake.took(LOUD, 1, INTAKE_BYTES_PER_DAY, 2);
-        assert_eq!(intake.open_from(&LOUD, 1, 3), DAY_MS);
-        assert_eq!(intake.open_from(&LOUD, 2, 3), 3);
+        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
+        intake.charge(LOUD, 2, 1, 1);
+        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 2);
+        assert_eq!(intake.available_at_unverified(&LOUD, 1, 3), DAY_MS);
+        assert_eq!(intake.available_at_unverified(&LOUD, 2, 3), 3);
     }
 
     #[test]
     fn limits_quota_renewals() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        let fresh = (1..100).filter(|epoch| intake.took(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
+        let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);
     }
 }

@@ -20,7 +20,7 @@ pub struct Knowledge {
 impl Knowledge {
     /// Creates the state of an empty node.
     #[must_use]
-    pub fn nothing(network: NetworkId) -> Self {
+    pub fn empty(network: NetworkId) -> Self {
         Self::new(network, [], [], [])
     }
 

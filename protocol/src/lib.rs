@@ -1,17 +1,45 @@
 //! The replication engine, which decides what a node requests from its peers, what it accepts, and
 //! how it responds.
 //!
+//! # Algorithm
+//!
+//! Each catalog has a single writer and is authenticated by a signed Merkle root, its *head*. Heads
+//! are totally ordered and a node keeps the highest, so the replicated state is a map of
+//! max-registers: a state-based CRDT ([Shapiro et al. 2011][crdt]) that converges regardless of the
+//! order of delivery. It spreads by the two epidemic algorithms of [Demers et al. 1987][demers]:
+//!
+//! - **Rumour mongering.** A new head is broadcast over [gossipsub]. Small changes travel with it
+//!   (eager push). For larger ones the head is only an announcement, and receivers pull the delta
+//!   (lazy push, as in [Plumtree]). See `engine/announcements.rs` and `engine/changes.rs`.
+//! - **Anti-entropy.** On connecting, and periodically with random peers, two nodes compare their
+//!   version vectors ([`Frontier`]) and pull the missing deltas, as in [Scuttlebutt]. A two-level
+//!   hash tree over the vector keeps this cheap: equal vectors cost one fingerprint, and large ones
+//!   exchange only the buckets that differ. See `reconcile.rs` and `engine/reconciling.rs`.
+//!
+//! Peers are untrusted. Every delta is verified against its head, and inbound requests are limited
+//! by token buckets (`session.rs`). Pulls share a congestion window with additive increase and
+//! multiplicative decrease (`window.rs`), and are retried at other sources with exponential
+//! back-off (`fetch.rs`). Two heads with the same sequence number prove equivocation. The proof is
+//! replicated, and the losing catalog is returned to its publisher to be merged
+//! (`engine/forks.rs`). Asset files are downloaded rarest-first, as in BitTorrent ([`Download`]).
+//!
+//! # Structure
+//!
 //! [`Engine`] is a deterministic state machine without I/O, clock, entropy source or store. The
 //! caller passes each [`Input`] to [`Engine::handle`], executes each [`Output`] from
 //! [`Engine::next_output`], and calls again at [`Engine::deadline`]. The same inputs and seed
 //! produce the same outputs, which lets the simulator run this code with thousands of nodes. The
 //! peer identifier is a type parameter. Real nodes use libp2p's peer ID.
 //!
-//! The crate depends on `kreisnetz-catalog` and the crates below it, never on a store or a network
-//! library.
-//!
 //! Start with [`Input`] and [`Output`], then read `engine.rs`, which routes each input to its
-//! handler. Limits are in [`limits`] and wire messages in `message.rs`.
+//! handler. `message.rs` declares the wire messages, `requests.rs` tracks the outstanding requests,
+//! and [`limits`] lists the limits. The specification is docs/protocol.md.
+//!
+//! [crdt]: https://doi.org/10.1007/978-3-642-24550-3_29
+//! [demers]: https://doi.org/10.1145/41840.41841
+//! [gossipsub]: https://github.com/libp2p/specs/tree/master/pubsub/gossipsub
+//! [Plumtree]: https://doi.org/10.1109/SRDS.2007.27
+//! [Scuttlebutt]: https://doi.org/10.1145/1529974.1529983
 
 mod backoff;
 mod buckets;
@@ -23,10 +51,10 @@ mod engine;
 mod fetch;
 mod followed;
 mod frontier;
+mod head_validator;
 mod input;
 mod inquiries;
 mod intake;
-mod judge;
 mod knowledge;
 pub mod limits;
 mod losers;
@@ -34,10 +62,12 @@ mod message;
 mod newcomers;
 mod output;
 mod owners;
+mod parked_requests;
 mod pull;
 mod quota;
 mod reconcile;
 mod relays;
+mod requests;
 mod serve;
 mod session;
 mod small_delta;
@@ -46,28 +76,27 @@ mod time;
 mod transfer;
 mod unknown_identities;
 mod verdict_cache;
-mod waiting_requests;
 mod window;
 
-pub use backoff::{Backoff, Patience};
+pub use backoff::{Backoff, BackoffState};
 pub use buckets::Buckets;
 pub use check::{HeadCheck, UncachedHeadCheck};
 pub use clocks::ClockDifference;
 pub use config::Config;
 pub use engine::Engine;
 pub use frontier::Frontier;
-pub use input::{Failure, Input, StoreOutcome, StreamToken};
+pub use input::{Failure, Input, RequestId, StoreOutcome, StreamToken};
 pub use knowledge::Knowledge;
 pub use message::{
-    Announcement, BatchPart, DialledBack, Hello, MessageError, Request, RequestId, Response,
+    Announcement, BatchPart, DialBackResult, Hello, MessageError, Request, Response,
 };
-pub use output::{BatchReading, Notice, Offence, Output, Reading, Reason, Verdict};
+pub use output::{BatchRead, Notice, Offence, Output, Reason, StoreRead, Verdict};
 pub use owners::NodeOwners;
 pub use pull::{Progress, Pull};
 pub use quota::{Bucket, Taken};
-pub use serve::{Answer, DeltaFrames};
+pub use serve::{DeltaFrames, ResponseFrames};
 pub use small_delta::SmallDelta;
 pub use time::Moment;
 pub use transfer::{
-    Download, DownloadInput, DownloadOutput, Have, TransferAnswer, TransferId, TransferRequest,
+    Download, DownloadInput, DownloadOutput, Have, TransferId, TransferRequest, TransferResponse,
 };

@@ -58,16 +58,17 @@ pub const PLAIN_LIST_MAX: usize = 500;
 /// Per-peer rate limit on checking heads against the stored history.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Maximum number of addresses tried in a dial-back.
-pub const DIALLED_BACK_MAX: usize = 8;
-/// Maximum size of a received witness, allowing for later protocol versions.
-pub const WITNESS_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
+pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
+/// Maximum size of a received witness. Larger than [`kreisnetz_catalog::WITNESS_BYTES_MAX`], so that
+/// a witness of a later protocol version is not an offence.
+pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
 /// Maximum number of small requests in flight per peer, shared by conflicts, offers, witnesses,
 /// clocks and non-member inceptions.
-pub const QUESTIONS_PER_PEER: usize = 2;
+pub const SMALL_REQUESTS_PER_PEER: usize = 2;
 /// Maximum number of queued inquiries. Dropped ones are picked up by the next reconciliation.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
 /// Maximum number of peers asked for a witness of one publisher.
-pub const WITNESSES_ASKED_MAX: usize = 64;
+pub const WITNESS_PEERS_MAX: usize = 64;
 /// Maximum number of vouched-for non-members whose inceptions are sought in one round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
 /// Maximum number of concurrent requests for non-member inceptions.
@@ -75,17 +76,17 @@ pub const STRANGERS_AT_ONCE: usize = 8;
 /// Maximum number of peers asked for one non-member's inception per reconciliation round.
 pub const STRANGER_PEERS_MAX: usize = 8;
 /// Maximum number of self-announced non-members queued for an inception request.
-pub const KNOCKS_MAX: usize = 16;
+pub const SELF_ANNOUNCED_MAX: usize = 16;
 /// Per-peer rate limit on announcements of unknown non-members.
-pub const KNOCKS_PER_MINUTE: u32 = 4;
+pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
 /// Maximum number of stored identities of self-announced non-members. Further ones evict an older
 /// one. Vouched-for and locally requested identities do not count.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member re-announces its head, so that peers fetch its identity.
 /// Doubles each time, and resets when a peer connects.
-pub const KNOCK_MS_MIN: u64 = 30_000;
-/// Upper bound for the interval that starts at [`KNOCK_MS_MIN`].
-pub const KNOCK_MS_MAX: u64 = 60 * 60 * 1_000;
+pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
+/// Upper bound for the interval that starts at [`SELF_ANNOUNCE_MS_MIN`].
+pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 /// Per-peer rate limit on inbound inquiries.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
 /// Maximum number of frontier items in a frame.
@@ -106,7 +107,7 @@ pub const DELTAS_PER_PEER: usize = 4;
 ///
 /// Each uses its own stream. The transport must allow this many, since a refused stream loses its
 /// request.
-pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + QUESTIONS_PER_PEER + 2;
+pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
 /// Maximum entry bytes in flight from one peer before further pulls wait.
 ///
 /// Large catalogs are thus pulled sequentially, and one is verified and stored while the next
@@ -187,9 +188,9 @@ pub const COMPARISONS_MAX: usize = 8;
 pub const RECONCILE_PEERS: usize = 3;
 /// Maximum number of followed publishers contacted per round. The rest follow in later rounds. A
 /// county typically adopts a few dozen entries from fewer publishers than that.
-pub const FOLLOWED_ASKED_MAX: usize = 32;
+pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
 /// Minimum interval between frontier requests triggered by a peer's over-quota greetings.
-pub const RETURN_MS_MIN: u64 = 5_000;
+pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of inbound requests parked while their catalog is still being pulled.
 pub const PARKED_MAX: usize = 512;
 /// Maximum time a request stays parked before it gets an `Absent` response.
@@ -230,7 +231,7 @@ pub const TRANSFER_STALLED_MS: u64 = 5_000;
 /// so that two slow holders do not steal from each other forever.
 pub const TRANSFER_STEAL_MS: u64 = 2_000;
 /// Initial back-off for a failed holder. Doubles each time.
-pub const TRANSFER_REST_MS: u64 = 1_000;
+pub const TRANSFER_BACKOFF_MS: u64 = 1_000;
 /// Number of consecutive failures after which a holder is dropped.
 pub const TRANSFER_FAILURES_MAX: u32 = 5;
 /// Minimum rate of a file or catalog transfer, in bytes per second.
@@ -242,47 +243,47 @@ pub const TRANSFER_LISTS_PER_TEN_SECONDS: u32 = 40;
 
 const _: () = assert!(
     HEAD_BYTES_MAX + 16 <= GOSSIP_RECEIVED_BYTES_MAX && HEAD_BYTES_MAX + 16 <= REQUEST_BYTES_MAX,
-    "a head fits a gossip message and an offer"
+    "a head must fit in a gossip message and in an offer"
 );
 const _: () = assert!(
     ENTRY_BYTES_PER_FRAME + ENTRY_BYTES_MAX + 64 * 1024 / 2 <= FRAME_BYTES_MAX,
-    "the entry that fills a frame still fits"
+    "the last entry of a frame must fit"
 );
 const _: () = assert!(
     FRONTIER_ITEMS_PER_FRAME * FRONTIER_ITEM_BYTES_MAX + 16 <= FRAME_BYTES_MAX,
-    "a part of the frontier fits a frame"
+    "a frontier chunk must fit in a frame"
 );
 const _: () = assert!(
     BUCKETS * 16 + 16 <= FRAME_BYTES_MAX && BUCKETS / 8 + 8 <= REQUEST_BYTES_MAX,
-    "fingerprints fit a frame, buckets a request"
+    "fingerprints must fit in a frame, and a bucket set in a request"
 );
 const _: () = assert!(
     CONFLICT_BYTES_MAX + 16 <= FRAME_BYTES_MAX && INCEPTION_BYTES_MAX + 16 <= FRAME_BYTES_MAX,
-    "a conflict and an inception each fit a frame"
+    "a conflict and an inception must each fit in a frame"
 );
 const _: () = assert!(
     LEAVES_PER_FRAME * LEAF_BYTES_MAX + 16 <= FRAME_BYTES_MAX,
-    "a part of the leaves fits a frame"
+    "a chunk of leaves must fit in a frame"
 );
 const _: () = assert!(
     LEAVES_MAX <= 1 << 20,
-    "what a pull collects is counted in small numbers"
+    "the leaves of a pull must fit in memory"
 );
 const _: () = assert!(
     PARKED_MS_MAX < LATE_MS && LATE_MS < IDLE_MS_MAX / 2,
-    "who is let wait does not take it for a sign of load, and nobody who is late for silent"
+    "a parked request must not count as late, nor a late one as timed out"
 );
 const _: () = assert!(
     WINDOW_MIN <= WINDOW_START && WINDOW_START <= WINDOW_MAX && WINDOW_MAX <= 1 << 20,
-    "places are counted in parts"
+    "the window size must fit its fixed-point representation"
 );
 const _: () = assert!(
     HAVE_BYTES_MAX <= FRAME_BYTES_MAX && TRANSFER_REQUEST_BYTES_MAX <= FRAME_BYTES_MAX,
-    "heads of answers are frames"
+    "transfer messages must fit in a frame"
 );
 const _: () = assert!(
     46 + GROUPS_PER_REQUEST as usize * (5 + 1) + 16 <= TRANSFER_REQUEST_BYTES_MAX,
-    "groups that lie apart, each a number of five bytes and a 1, fit a request"
+    "a request for non-adjacent groups must fit, at six bytes per group"
 );
 const _: () = assert!(TRANSFER_STEAL_MS < TRANSFER_STALLED_MS && TRANSFER_STALLED_MS < IDLE_MS_MAX);
 const _: () = assert!(
@@ -291,7 +292,7 @@ const _: () = assert!(
 const _: () = assert!(
     BATCH_CATALOGS_MAX * (34 * 2 + 9 * 2 + 2) + 8 <= REQUEST_BYTES_MAX
         && 2 * (BATCH_CATALOG_BYTES_MAX + INCEPTION_BYTES_MAX) <= ENTRY_BYTES_PER_FRAME,
-    "a batch fits a request, and its first part always fits the answer"
+    "a batch must fit in a request, and its first part in the response"
 );
 
 /// Maximum number of known charter versions listed in a request.

@@ -6,9 +6,8 @@ use std::collections::{BTreeMap, VecDeque};
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 
-use crate::backoff::doubled;
+use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
-use crate::{Pull, RequestId};
 
 /// Offer schedule for the stored losing catalogs. Each catalog is offered until it is deleted,
 /// because the publisher's node may merge it and then be restored from a backup again.
@@ -20,7 +19,7 @@ struct Offer {
     head: Vec<u8>,
     tries: u32,
     /// Number of times a node of the publisher has acknowledged the offer.
-    answers: u32,
+    acknowledgements: u32,
     due: u64,
 }
 
@@ -32,7 +31,7 @@ impl Offers {
             let new = || Offer {
                 head: head.bytes().to_vec(),
                 tries: 0,
-                answers: 0,
+                acknowledgements: 0,
                 due: now,
             };
             self.0.insert(key, before.remove(&key).unwrap_or_else(new));
@@ -45,9 +44,9 @@ impl Offers {
             .map(|offer| offer.head.as_slice())
     }
 
-    pub(crate) fn answered(&mut self, publisher: PublisherId, head: Digest) {
+    pub(crate) fn acknowledged(&mut self, publisher: PublisherId, head: Digest) {
         if let Some(offer) = self.0.get_mut(&(publisher, head)) {
-            offer.answers = offer.answers.saturating_add(1);
+            offer.acknowledgements = offer.acknowledgements.saturating_add(1);
         }
     }
 
@@ -55,7 +54,7 @@ impl Offers {
     pub(crate) fn needs_dial(&self, publisher: PublisherId, head: Digest) -> bool {
         self.0
             .get(&(publisher, head))
-            .is_some_and(|offer| offer.answers < OFFER_DIALS_MAX)
+            .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
     /// Restarts the schedule for a publisher whose node has connected.
@@ -69,7 +68,7 @@ impl Offers {
     pub(crate) fn take_due(&mut self, now: u64) -> Vec<(PublisherId, Digest)> {
         let due = self.0.iter_mut().filter(|(_, offer)| offer.due <= now);
         due.map(|(key, offer)| {
-            offer.due = now + doubled(OFFER_MS_MIN, offer.tries, DAY_MS);
+            offer.due = now + exponential(OFFER_MS_MIN, offer.tries, DAY_MS);
             offer.tries = offer.tries.saturating_add(1);
             *key
         })
@@ -90,28 +89,14 @@ impl Offers {
 #[derive(Debug)]
 pub(crate) struct LoserPulls<P> {
     queue: VecDeque<(P, Verified<Head>)>,
-    pub(crate) active: Option<LoserPull<P>>,
     /// Sender, head and entry bytes of the catalog being merged.
     pub(crate) merging: Option<(P, Verified<Head>, u64)>,
-}
-
-#[derive(Debug)]
-pub(crate) struct LoserPull<P> {
-    pub(crate) request: RequestId,
-    pub(crate) peer: P,
-    pub(crate) head: Verified<Head>,
-    /// `None` until the first frame.
-    pub(crate) pull: Option<Pull>,
-    /// Deadlines for the next frame and for the whole response.
-    pub(crate) due: u64,
-    pub(crate) end: u64,
 }
 
 impl<P: Clone + Eq> LoserPulls<P> {
     pub(crate) const fn new() -> Self {
         Self {
             queue: VecDeque::new(),
-            active: None,
             merging: None,
         }
     }
@@ -125,8 +110,13 @@ impl<P: Clone + Eq> LoserPulls<P> {
         }
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.queue.is_empty()
+    }
+
+    /// Takes the next catalog to pull, unless one is being merged.
     pub(crate) fn next(&mut self) -> Option<(P, Verified<Head>)> {
-        let is_idle = self.active.is_none() && self.merging.is_none();
+        let is_idle = self.merging.is_none();
         is_idle.then(|| self.queue.pop_front()).flatten()
     }
 
@@ -135,22 +125,7 @@ impl<P: Clone + Eq> LoserPulls<P> {
         self.queue.retain(|(_, queued)| queued.digest() != head);
     }
 
-    /// Ends the active pull if it matches `request`.
-    pub(crate) fn end(&mut self, request: RequestId) -> Option<LoserPull<P>> {
-        self.active.take_if(|active| active.request == request)
-    }
-
     pub(crate) fn forget(&mut self, peer: &P) {
         self.queue.retain(|(other, _)| other != peer);
-        self.active.take_if(|active| active.peer == *peer);
-    }
-
-    pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
-        let overdue = self.active.iter().filter(|active| active.due <= now);
-        overdue.map(|active| active.request).collect()
-    }
-
-    pub(crate) fn deadline(&self) -> u64 {
-        self.active.as_ref().map_or(u64::MAX, |active| active.due)
     }
 }

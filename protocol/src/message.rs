@@ -2,6 +2,11 @@
 //!
 //! Each message is a deterministic CBOR array `[type, body]`. The transport adds a length prefix to
 //! each frame. Unknown types and extra array elements are not an offence.
+//!
+//! To add a message, add a row to [`Request`] and one to [`Response`], serve the request in
+//! `engine/serving.rs`, and describe it under "Messages" in docs/protocol.md.
+
+mod codec;
 
 use std::io::Write;
 
@@ -12,21 +17,149 @@ use kreisnetz_catalog::{
 };
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 use kreisnetz_identity::{Digest, NetworkId, PublisherId, Timestamp};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
+pub use self::codec::MessageError;
+use self::codec::{Field, Plain, fields, malformed, messages, require};
+pub(crate) use self::codec::{body, peek};
 use crate::buckets::Buckets;
 use crate::limits::{
     BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, CHARTER_DIGESTS_MAX, CHARTERS_PER_FRAME,
-    DIALLED_BACK_MAX, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX,
-    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX, WITNESS_BYTES_MAX,
+    DIAL_BACK_ADDRESSES_MAX, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX,
+    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX, WITNESS_RECEIVED_BYTES_MAX,
 };
+use crate::session::RateClass;
 use crate::small_delta::SmallDelta;
 
-/// Identifies a request within one engine. Never sent on the wire.
-#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
-pub struct RequestId(pub(crate) u64);
+/// The peers that a request is served to. Others get [`Response::Absent`].
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Access {
+    /// Members' nodes and guests.
+    Anyone,
+    NodesOf(PublisherId),
+}
+
+messages! {
+    /// A sync protocol request.
+    #[derive(Clone, Debug, Eq, PartialEq)]
+    pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
+        /// Starts a reconciliation. The peer responds with a `Hello`, followed by its frontier or
+        /// bucket fingerprints if the frontiers differ.
+        0 => Hello(hello: Hello),
+            policy = (RateClass::Hello, Access::Anyone);
+        /// Requests the full frontier.
+        1 => Frontier,
+            policy = (RateClass::Frontier, Access::Anyone);
+        /// Requests the changes to a catalog since a given head.
+        2 => Delta {
+            publisher: PublisherId,
+            /// The requester's current head, or `None` for the full catalog.
+            since: Option<Rank>,
+        },
+            policy = (RateClass::Delta, Access::Anyone);
+        /// Requests a publisher's inception.
+        3 => Identity { publisher: PublisherId },
+            policy = (RateClass::Identity, Access::Anyone);
+        /// Requests the fingerprint of each frontier bucket.
+        9 => Fingerprints,
+            policy = (RateClass::Frontier, Access::Anyone);
+        /// Requests the frontier items in the given buckets.
+        10 => Lists(buckets: Buckets),
+            policy = (RateClass::Frontier, Access::Anyone);
+        /// Notifies a publisher's node that the sender has one of its losing catalogs. Carries the
+        /// signed head of that catalog.
+        11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
+            policy = (RateClass::Inquiry, Access::Anyone);
+        /// Requests the conflict recorded for a publisher.
+        12 => Conflict { publisher: PublisherId },
+            policy = (RateClass::Inquiry, Access::Anyone);
+        /// Requests one of the responder's own heads that witnesses this publisher's head, with the
+        /// proof path.
+        13 => Witness { publisher: PublisherId },
+            policy = (RateClass::Inquiry, Access::Anyone);
+        /// Requests the peer's wall-clock time.
+        14 => Clock,
+            policy = (RateClass::Inquiry, Access::Anyone);
+        /// Requests an offered losing catalog. Served only to the publisher's nodes, because it may
+        /// contain entries that were withdrawn later.
+        15 => Loser {
+            publisher: PublisherId,
+            /// Digest of the losing head.
+            head: Digest,
+        },
+            policy = (RateClass::Inquiry, Access::NodesOf(*publisher));
+        /// Asks the peer to dial the addresses in the requester's node entry.
+        16 => DialBack,
+            policy = (RateClass::Inquiry, Access::Anyone);
+        /// Requests deltas for several catalogs.
+        17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
+            if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
+            policy = (RateClass::Delta, Access::Anyone);
+        /// Requests the charter versions that follow those with the given digests.
+        20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
+            policy = (RateClass::Frontier, Access::Anyone);
+    }
+}
+
+messages! {
+    /// One frame of a response.
+    #[derive(Clone, Debug, PartialEq)]
+    pub enum Response, bytes <= FRAME_BYTES_MAX {
+        /// Response to `Hello`.
+        0 => Hello(hello: Hello), bytes <= REQUEST_BYTES_MAX;
+        /// A chunk of the frontier. Items are sorted by publisher across all chunks.
+        1 => Frontier(items: Vec<FrontierItem>), if items.len() <= FRONTIER_ITEMS_PER_FRAME;
+        /// The first frame of a delta.
+        2 => Head {
+            /// The signed head.
+            head: Vec<u8>,
+            /// Base `seq` of the delta: only leaves with a higher `rev` follow. 0 for a full
+            /// catalog.
+            since: u64,
+        };
+        /// A signed inception.
+        3 => Inception(inception: Vec<u8>), if inception.len() <= STATEMENT_BYTES_MAX;
+        /// A chunk of a delta's leaves, sorted by slug across all chunks.
+        4 => Leaves(leaves: Vec<Leaf>), if leaves.len() <= LEAVES_PER_FRAME;
+        /// A chunk of a delta's encoded entries.
+        5 => Entries(entries: Vec<Vec<u8>>);
+        /// The responder does not have the requested data, or has nothing newer.
+        6 => Absent, bytes <= REQUEST_BYTES_MAX;
+        /// Retry after this many milliseconds.
+        7 => Busy(millis: u64), bytes <= REQUEST_BYTES_MAX;
+        /// Marks the end of a response. Without it, the response was truncated.
+        8 => End, bytes <= REQUEST_BYTES_MAX;
+        /// The fingerprints of all 256 frontier buckets.
+        9 => Fingerprints(fingerprints: Vec<Fingerprint>), if fingerprints.len() == BUCKETS;
+        /// An encoded conflict.
+        12 => Conflict(conflict: Vec<u8>), if conflict.len() <= CONFLICT_BYTES_MAX;
+        /// An encoded witness.
+        13 => Witness(witness: Vec<u8>), if witness.len() <= WITNESS_RECEIVED_BYTES_MAX;
+        /// The responder's wall-clock time.
+        14 => Clock(time: Timestamp), bytes <= REQUEST_BYTES_MAX;
+        /// The dial-back result for each address.
+        16 => DialBack(results: Vec<DialBackResult>), if results.len() <= DIAL_BACK_ADDRESSES_MAX;
+        /// The complete response to a batch. Contains one part per publisher, in request order, and
+        /// may be truncated.
+        17 => Batch(parts: Vec<BatchPart>), if parts.len() <= BATCH_CATALOGS_MAX;
+        /// Signed versions of the charter.
+        20 => Charters(versions: Vec<Vec<u8>>), if versions.len() <= CHARTERS_PER_FRAME;
+    }
+}
+
+impl Plain for BatchPart {}
+impl Plain for Buckets {}
+impl Plain for DialBackResult {}
+impl Plain for Hello {}
+
+impl Response {
+    /// Whether a frame has a type that this version does not know. Readers skip such frames.
+    #[must_use]
+    pub fn is_unknown(frame: &[u8]) -> bool {
+        peek(frame, FRAME_BYTES_MAX).is_ok_and(|code| !Self::TYPES.contains(&code))
+    }
+}
 
 /// The greeting, encoded as `[network prefix, frontier fingerprint, count, charter]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -82,93 +215,6 @@ impl Hello {
     }
 }
 
-/// A sync protocol request.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Request {
-    /// Starts a reconciliation. The peer responds with a `Hello`, followed by its frontier or
-    /// bucket fingerprints if the frontiers differ.
-    Hello(Hello),
-    /// Requests the full frontier.
-    Frontier,
-    /// Requests the fingerprint of each frontier bucket.
-    Fingerprints,
-    /// Requests the frontier items in the given buckets.
-    Lists(Buckets),
-    /// Requests the changes to a catalog since a given head.
-    Delta {
-        publisher: PublisherId,
-        /// The requester's current head, or `None` for the full catalog.
-        since: Option<Rank>,
-    },
-    /// Requests deltas for 1 to [`BATCH_CATALOGS_MAX`] catalogs.
-    Batch(Vec<(PublisherId, Option<Rank>)>),
-    /// Requests a publisher's inception.
-    Identity { publisher: PublisherId },
-    /// Requests the conflict recorded for a publisher.
-    Conflict { publisher: PublisherId },
-    /// Notifies a publisher's node that the sender has one of its losing catalogs. Carries the
-    /// signed head of that catalog.
-    Offer(Vec<u8>),
-    /// Requests an offered losing catalog. Served only to the publisher's nodes.
-    Loser {
-        publisher: PublisherId,
-        /// Digest of the losing head.
-        head: Digest,
-    },
-    /// Requests one of the responder's own heads that witnesses this publisher's head, with the
-    /// proof path.
-    Witness { publisher: PublisherId },
-    /// Requests the peer's wall-clock time.
-    Clock,
-    /// Asks the peer to dial the addresses in the requester's node entry.
-    DialBack,
-    /// Requests the charter versions that follow those with the given digests.
-    Charter(Vec<Digest>),
-}
-
-/// One frame of a response.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Response {
-    /// Response to `Hello`.
-    Hello(Hello),
-    /// A chunk of the frontier. Items are sorted by publisher across all chunks.
-    Frontier(Vec<FrontierItem>),
-    /// The first frame of a delta.
-    Head {
-        /// The signed head.
-        head: Vec<u8>,
-        /// Base `seq` of the delta: only leaves with a higher `rev` follow. 0 for a full catalog.
-        since: u64,
-    },
-    /// The complete response to a batch. Contains one part per publisher, in request order, and may
-    /// be truncated.
-    Batch(Vec<BatchPart>),
-    /// A chunk of a delta's leaves, sorted by slug across all chunks.
-    Leaves(Vec<Leaf>),
-    /// A chunk of a delta's encoded entries.
-    Entries(Vec<Vec<u8>>),
-    /// A signed inception.
-    Inception(Vec<u8>),
-    /// The fingerprints of all 256 frontier buckets.
-    Fingerprints(Vec<Fingerprint>),
-    /// An encoded conflict.
-    Conflict(Vec<u8>),
-    /// Signed versions of the charter.
-    Charters(Vec<Vec<u8>>),
-    /// An encoded witness.
-    Witness(Vec<u8>),
-    /// The responder's wall-clock time.
-    Clock(Timestamp),
-    /// The dial-back result for each address.
-    DialledBack(Vec<DialledBack>),
-    /// The responder does not have the requested data, or has nothing newer.
-    Absent,
-    /// Retry after this many milliseconds.
-    Busy(u64),
-    /// Marks the end of a response. Without it, the response was truncated.
-    End,
-}
-
 /// One publisher's part of a batch response, encoded as `[[inception], [delta]]`. Omitted items
 /// must be requested separately.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
@@ -216,7 +262,7 @@ impl<'a> Announcement<'a> {
         match self {
             Self::Head(head) => head.to_vec(),
             Self::Change(change) => {
-                kreisnetz_canonical::encode(&(kind::CHANGE, ByteBuf::from(deflate(change))))
+                kreisnetz_canonical::encode(&(CHANGE, ByteBuf::from(deflate(change))))
             }
         }
     }
@@ -241,7 +287,7 @@ impl<'a> Announcement<'a> {
         }
         match peek(bytes, GOSSIP_RECEIVED_BYTES_MAX)? {
             // Later versions may gossip larger changes. We get those through reconciliation.
-            kind::CHANGE if bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX => {
+            CHANGE if bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX => {
                 inflate(&body::<ByteBuf>(bytes, GOSSIP_MESSAGE_BYTES_MAX)?).map(Self::Change)
             }
             unknown => Err(MessageError::UnknownType(unknown)),
@@ -271,7 +317,7 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
             kreisnetz_canonical::decode_extensible(&plain, CHANGE_BYTES_MAX).map_err(malformed)
         }
         _ => Err(MessageError::Malformed(format!(
-            "a change is one DEFLATE stream of at most {CHANGE_BYTES_MAX} bytes"
+            "expected one DEFLATE stream of up to {CHANGE_BYTES_MAX} bytes"
         ))),
     }
 }
@@ -279,331 +325,30 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
 /// Dial-back result for one address.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "(String, String)", into = "(String, String)")]
-pub struct DialledBack {
+pub struct DialBackResult {
     /// The address as listed in the node's entry.
     pub address: String,
     /// One-word failure reason, or empty on success.
     pub failure: String,
 }
 
-impl From<(String, String)> for DialledBack {
+impl From<(String, String)> for DialBackResult {
     fn from((address, failure): (String, String)) -> Self {
         Self { address, failure }
     }
 }
 
-impl From<DialledBack> for (String, String) {
-    fn from(DialledBack { address, failure }: DialledBack) -> Self {
+impl From<DialBackResult> for (String, String) {
+    fn from(DialBackResult { address, failure }: DialBackResult) -> Self {
         (address, failure)
     }
-}
-
-/// Error decoding a message.
-#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum MessageError {
-    /// The message type is unknown to this version. Not an offence.
-    #[error("a message of type {0}, which needs a newer kreisnetz")]
-    UnknownType(u64),
-    /// The message is not valid deterministic CBOR for its type, or exceeds a limit.
-    #[error("malformed: {0}")]
-    Malformed(String),
 }
 
 /// RFC 8949 §3.1.
 const MAJOR_TYPE_ARRAY: u8 = 4;
 
-mod kind {
-    pub(super) const HELLO: u64 = 0;
-    pub(super) const FRONTIER: u64 = 1;
-    pub(super) const DELTA: u64 = 2;
-    pub(super) const IDENTITY: u64 = 3;
-    pub(super) const LEAVES: u64 = 4;
-    pub(super) const ENTRIES: u64 = 5;
-    pub(super) const ABSENT: u64 = 6;
-    pub(super) const BUSY: u64 = 7;
-    pub(super) const END: u64 = 8;
-    pub(super) const FINGERPRINTS: u64 = 9;
-    pub(super) const LISTS: u64 = 10;
-    pub(super) const OFFER: u64 = 11;
-    pub(super) const CONFLICT: u64 = 12;
-    pub(super) const WITNESS: u64 = 13;
-    pub(super) const CLOCK: u64 = 14;
-    pub(super) const LOSER: u64 = 15;
-    pub(super) const DIAL_BACK: u64 = 16;
-    pub(super) const BATCH: u64 = 17;
-    pub(super) const CHANGE: u64 = 19;
-    pub(super) const CHARTER: u64 = 20;
-}
-
-impl Request {
-    #[must_use]
-    pub fn encode(&self) -> Vec<u8> {
-        match self {
-            Self::Hello(hello) => kreisnetz_canonical::encode(&(kind::HELLO, hello)),
-            Self::Frontier => kreisnetz_canonical::encode(&(kind::FRONTIER, NOTHING)),
-            Self::Delta { publisher, since } => {
-                kreisnetz_canonical::encode(&(kind::DELTA, (publisher, OptionalRank::from(*since))))
-            }
-            Self::Batch(wanted) => {
-                let rows: Vec<_> = wanted
-                    .iter()
-                    .map(|(publisher, since)| (publisher, OptionalRank::from(*since)))
-                    .collect();
-                kreisnetz_canonical::encode(&(kind::BATCH, rows))
-            }
-            Self::Identity { publisher } => {
-                kreisnetz_canonical::encode(&(kind::IDENTITY, publisher))
-            }
-            Self::Fingerprints => kreisnetz_canonical::encode(&(kind::FINGERPRINTS, NOTHING)),
-            Self::Lists(buckets) => kreisnetz_canonical::encode(&(kind::LISTS, buckets)),
-            Self::Offer(head) => encode_bytes(kind::OFFER, head),
-            Self::Conflict { publisher } => {
-                kreisnetz_canonical::encode(&(kind::CONFLICT, publisher))
-            }
-            Self::Loser { publisher, head } => {
-                kreisnetz_canonical::encode(&(kind::LOSER, (publisher, head)))
-            }
-            Self::Witness { publisher } => kreisnetz_canonical::encode(&(kind::WITNESS, publisher)),
-            Self::Clock => kreisnetz_canonical::encode(&(kind::CLOCK, NOTHING)),
-            Self::Charter(held) => kreisnetz_canonical::encode(&(kind::CHARTER, held)),
-            Self::DialBack => kreisnetz_canonical::encode(&(kind::DIAL_BACK, NOTHING)),
-        }
-    }
-
-    /// Decodes a request of up to [`REQUEST_BYTES_MAX`] bytes.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`MessageError`] if the request is malformed or of an unknown type.
-    pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
-        match peek(bytes, REQUEST_BYTES_MAX)? {
-            kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
-            kind::FRONTIER => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Frontier),
-            kind::DELTA => {
-                let (publisher, since): (PublisherId, OptionalRank) =
-                    body(bytes, REQUEST_BYTES_MAX)?;
-                Ok(Self::Delta {
-                    publisher,
-                    since: since.into(),
-                })
-            }
-            kind::BATCH => {
-                let rows: Vec<(PublisherId, OptionalRank)> = list(bytes, BATCH_CATALOGS_MAX)?;
-                if rows.is_empty() {
-                    return Err(MessageError::Malformed("an empty batch".into()));
-                }
-                let wanted = rows
-                    .into_iter()
-                    .map(|(publisher, since)| (publisher, since.into()));
-                Ok(Self::Batch(wanted.collect()))
-            }
-            kind::IDENTITY => {
-                body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Identity { publisher })
-            }
-            kind::FINGERPRINTS => {
-                body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Fingerprints)
-            }
-            kind::CHARTER => list(bytes, CHARTER_DIGESTS_MAX).map(Self::Charter),
-            kind::LISTS => body(bytes, REQUEST_BYTES_MAX).map(Self::Lists),
-            kind::OFFER => decode_bytes(bytes, HEAD_BYTES_MAX).map(Self::Offer),
-            kind::CONFLICT => {
-                body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Conflict { publisher })
-            }
-            kind::LOSER => body(bytes, REQUEST_BYTES_MAX)
-                .map(|(publisher, head)| Self::Loser { publisher, head }),
-            kind::WITNESS => {
-                body(bytes, REQUEST_BYTES_MAX).map(|publisher| Self::Witness { publisher })
-            }
-            kind::CLOCK => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Clock),
-            kind::DIAL_BACK => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::DialBack),
-            unknown => Err(MessageError::UnknownType(unknown)),
-        }
-    }
-}
-
-/// CBOR `[]` or `[epoch, seq, digest]`.
-#[derive(Deserialize, Serialize)]
-#[serde(untagged, try_from = "RankRow")]
-enum OptionalRank {
-    None([u64; 0]),
-    Some(Rank),
-}
-
-#[derive(Deserialize)]
-struct RankRow(
-    #[serde(default)] Option<u64>,
-    #[serde(default)] Option<u64>,
-    #[serde(default)] Option<Digest>,
-);
-
-impl TryFrom<RankRow> for OptionalRank {
-    type Error = &'static str;
-
-    fn try_from(row: RankRow) -> Result<Self, Self::Error> {
-        match row {
-            RankRow(None, ..) => Ok(Self::None([])),
-            RankRow(Some(epoch), Some(seq), Some(digest)) => {
-                Ok(Self::Some(Rank { epoch, seq, digest }))
-            }
-            _ => Err("an incomplete rank"),
-        }
-    }
-}
-
-impl From<Option<Rank>> for OptionalRank {
-    fn from(rank: Option<Rank>) -> Self {
-        rank.map_or(Self::None([]), Self::Some)
-    }
-}
-
-impl From<OptionalRank> for Option<Rank> {
-    fn from(rank: OptionalRank) -> Self {
-        match rank {
-            OptionalRank::None(_) => None,
-            OptionalRank::Some(rank) => Some(rank),
-        }
-    }
-}
-
-const NOTHING: [u64; 0] = [];
-
-impl Response {
-    #[must_use]
-    pub fn encode(&self) -> Vec<u8> {
-        match self {
-            Self::Hello(hello) => kreisnetz_canonical::encode(&(kind::HELLO, hello)),
-            Self::Frontier(items) => kreisnetz_canonical::encode(&(kind::FRONTIER, items)),
-            Self::Head { head, since } => {
-                kreisnetz_canonical::encode(&(kind::DELTA, (serde_bytes::Bytes::new(head), since)))
-            }
-            Self::Batch(parts) => kreisnetz_canonical::encode(&(kind::BATCH, parts)),
-            Self::Leaves(leaves) => kreisnetz_canonical::encode(&(kind::LEAVES, leaves)),
-            Self::Entries(entries) => {
-                kreisnetz_canonical::encode(&(kind::ENTRIES, byte_strings(entries)))
-            }
-            Self::Charters(versions) => {
-                kreisnetz_canonical::encode(&(kind::CHARTER, byte_strings(versions)))
-            }
-            Self::Inception(inception) => encode_bytes(kind::IDENTITY, inception),
-            Self::Fingerprints(fingerprints) => {
-                kreisnetz_canonical::encode(&(kind::FINGERPRINTS, fingerprints))
-            }
-            Self::Conflict(conflict) => encode_bytes(kind::CONFLICT, conflict),
-            Self::Witness(witness) => encode_bytes(kind::WITNESS, witness),
-            Self::Clock(shows) => kreisnetz_canonical::encode(&(kind::CLOCK, shows.as_seconds())),
-            Self::DialledBack(places) => kreisnetz_canonical::encode(&(kind::DIAL_BACK, places)),
-            Self::Absent => kreisnetz_canonical::encode(&(kind::ABSENT, NOTHING)),
-            Self::Busy(millis) => kreisnetz_canonical::encode(&(kind::BUSY, millis)),
-            Self::End => kreisnetz_canonical::encode(&(kind::END, NOTHING)),
-        }
-    }
-
-    /// Whether a frame has a type that this version does not know. Readers skip such frames.
-    #[must_use]
-    pub fn is_unknown(frame: &[u8]) -> bool {
-        // Decoding the type alone avoids reading a large frame twice.
-        peek(frame, FRAME_BYTES_MAX).is_ok_and(|kind| {
-            let bare = kreisnetz_canonical::encode(&[kind]);
-            matches!(Self::decode(&bare), Err(MessageError::UnknownType(_)))
-        })
-    }
-
-    /// Decodes a frame of up to [`FRAME_BYTES_MAX`] bytes.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`MessageError`] if the frame is malformed or of an unknown type.
-    pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
-        match peek(bytes, FRAME_BYTES_MAX)? {
-            kind::HELLO => body(bytes, REQUEST_BYTES_MAX).map(Self::Hello),
-            kind::FRONTIER => list(bytes, FRONTIER_ITEMS_PER_FRAME).map(Self::Frontier),
-            kind::DELTA => {
-                let (head, since): (ByteBuf, u64) = body(bytes, FRAME_BYTES_MAX)?;
-                Ok(Self::Head {
-                    head: head.into_vec(),
-                    since,
-                })
-            }
-            kind::BATCH => list(bytes, BATCH_CATALOGS_MAX).map(Self::Batch),
-            kind::CHARTER => {
-                list(bytes, CHARTERS_PER_FRAME).map(|versions| Self::Charters(vectors(versions)))
-            }
-            kind::LEAVES => list(bytes, LEAVES_PER_FRAME).map(Self::Leaves),
-            kind::ENTRIES => {
-                list(bytes, FRAME_BYTES_MAX).map(|entries| Self::Entries(vectors(entries)))
-            }
-            kind::IDENTITY => decode_bytes(bytes, STATEMENT_BYTES_MAX).map(Self::Inception),
-            kind::FINGERPRINTS => match list(bytes, BUCKETS)? {
-                fingerprints if fingerprints.len() == BUCKETS => {
-                    Ok(Self::Fingerprints(fingerprints))
-                }
-                _ => Err(MessageError::Malformed(format!(
-                    "there are {BUCKETS} buckets"
-                ))),
-            },
-            kind::CONFLICT => decode_bytes(bytes, CONFLICT_BYTES_MAX).map(Self::Conflict),
-            kind::WITNESS => decode_bytes(bytes, WITNESS_BYTES_MAX).map(Self::Witness),
-            kind::CLOCK => body(bytes, REQUEST_BYTES_MAX)
-                .map(|seconds| Self::Clock(Timestamp::from_seconds(seconds))),
-            kind::DIAL_BACK => list(bytes, DIALLED_BACK_MAX).map(Self::DialledBack),
-            kind::ABSENT => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::Absent),
-            kind::BUSY => body(bytes, REQUEST_BYTES_MAX).map(Self::Busy),
-            kind::END => body::<[u64; 0]>(bytes, REQUEST_BYTES_MAX).map(|_| Self::End),
-            unknown => Err(MessageError::UnknownType(unknown)),
-        }
-    }
-}
-
-fn byte_strings(items: &[Vec<u8>]) -> Vec<&serde_bytes::Bytes> {
-    items
-        .iter()
-        .map(|item| serde_bytes::Bytes::new(item))
-        .collect()
-}
-
-fn vectors(items: Vec<ByteBuf>) -> Vec<Vec<u8>> {
-    items.into_iter().map(ByteBuf::into_vec).collect()
-}
-
-/// Returns the type of a message without reading its body.
-pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
-    kreisnetz_canonical::leading_number(bytes)
-        .filter(|_| bytes.len() <= limit)
-        .ok_or_else(|| MessageError::Malformed(format!("not a message of at most {limit} bytes")))
-}
-
-pub(crate) fn body<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
-    let (_, body): (u64, T) =
-        kreisnetz_canonical::decode_extensible(bytes, limit).map_err(malformed)?;
-    Ok(body)
-}
-
-fn list<T: DeserializeOwned>(bytes: &[u8], most: usize) -> Result<Vec<T>, MessageError> {
-    let items: Vec<T> = body(bytes, FRAME_BYTES_MAX)?;
-    if items.len() <= most {
-        Ok(items)
-    } else {
-        Err(MessageError::Malformed(format!(
-            "more than {most} items in a frame"
-        )))
-    }
-}
-
-fn encode_bytes(kind: u64, body: &[u8]) -> Vec<u8> {
-    kreisnetz_canonical::encode(&(kind, serde_bytes::Bytes::new(body)))
-}
-
-/// Decodes a message whose body is a byte string of at most `limit` bytes.
-fn decode_bytes(bytes: &[u8], limit: usize) -> Result<Vec<u8>, MessageError> {
-    match body::<ByteBuf>(bytes, FRAME_BYTES_MAX)? {
-        body if body.len() <= limit => Ok(body.into_vec()),
-        _ => Err(MessageError::Malformed(format!("more than {limit} bytes"))),
-    }
-}
-
-fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
-    MessageError::Malformed(error.to_string())
-}
+/// Message type of [`Announcement::Change`].
+const CHANGE: u64 = 19;
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
@@ -623,10 +368,10 @@ mod tests {
     }
 
     #[test]
-    fn two_greetings_with_their_lengths_stay_under_a_hundred_bytes() {
+    fn greeting_exchange_fits_100_bytes() {
         let request = Request::Hello(hello()).encode().len() + 4;
-        let answer = Response::Hello(hello()).encode().len() + 4;
-        assert!(request + answer <= 100, "{request} + {answer}");
+        let response = Response::Hello(hello()).encode().len() + 4;
+        assert!(request + response <= 100, "{request} + {response}");
     }
 
     #[test]
@@ -679,7 +424,7 @@ mod tests {
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX]),
             Response::Witness(vec![5; 4096]),
             Response::Clock(Timestamp::from_seconds(1_795_000_000)),
-            Response::DialledBack(vec![DialledBack {
+            Response::DialBack(vec![DialBackResult {
                 address: "/ip4/84.10.0.1/tcp/4480".into(),
                 failure: "refused".into(),
             }]),
@@ -699,7 +444,7 @@ mod tests {
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS - 1]),
             Response::Inception(vec![2; STATEMENT_BYTES_MAX + 1]),
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX + 1]),
-            Response::Witness(vec![5; WITNESS_BYTES_MAX + 1]),
+            Response::Witness(vec![5; WITNESS_RECEIVED_BYTES_MAX + 1]),
         ];
         for frame in frames {
             assert!(
@@ -715,7 +460,7 @@ mod tests {
     #[test]
     fn distinguishes_unknown_from_malformed() {
         assert_eq!(
-            Request::decode(&kreisnetz_canonical::encode(&(99, NOTHING))),
+            Request::decode(&kreisnetz_canonical::encode(&(99, [0; 0]))),
             Err(MessageError::UnknownType(99))
         );
         assert!(matches!(
@@ -728,13 +473,13 @@ mod tests {
     fn ignores_extra_elements() {
         let (publisher, rank) = (PublisherId::from_bytes([7; 32]), (1, 2, Digest::of(b"")));
         let longer_rank = (rank.0, rank.1, rank.2, "new");
-        let delta = (kind::DELTA, (publisher, longer_rank, "new"), "new");
+        let delta = (2, (publisher, longer_rank, "new"), "new");
         let since = Some(rank.into());
         assert_eq!(
             Request::decode(&kreisnetz_canonical::encode(&delta)),
             Ok(Request::Delta { publisher, since })
         );
-        let end = kreisnetz_canonical::encode(&(kind::END, ["new"], "new"));
+        let end = kreisnetz_canonical::encode(&(8, ["new"], "new"));
         assert_eq!(Response::decode(&end), Ok(Response::End));
         assert!(!Response::is_unknown(&end));
         assert!(Response::is_unknown(&kreisnetz_canonical::encode(&(

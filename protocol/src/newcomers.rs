@@ -12,7 +12,7 @@ pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
     /// Publishers that are vouched for or locally requested, whether or not their identity is
     /// known.
-    spoken_for: BTreeSet<PublisherId>,
+    pinned: BTreeSet<PublisherId>,
     arrivals: u64,
 }
 
@@ -27,7 +27,7 @@ impl Newcomers {
     /// Adds a newcomer. At capacity, evicts and returns the oldest newcomer of the most populated
     /// address block.
     pub(crate) fn arrived(&mut self, publisher: PublisherId, block: u64) -> Option<PublisherId> {
-        if self.spoken_for.contains(&publisher) {
+        if self.pinned.contains(&publisher) {
             return None;
         }
         self.arrivals += 1;
@@ -46,11 +46,11 @@ impl Newcomers {
             *blocks.entry(arrival.block).or_default() += 1;
         }
         let most = blocks.values().copied().max().unwrap_or_default();
-        let of_fullest = self
+        let candidates = self
             .known
             .iter()
             .filter(|(_, arrival)| blocks.get(&arrival.block) == Some(&most));
-        let first = of_fullest
+        let first = candidates
             .min_by_key(|(_, arrival)| arrival.number)
             .map(|(publisher, _)| *publisher)?;
         self.known.remove(&first);
@@ -59,15 +59,15 @@ impl Newcomers {
 
     /// Replaces the set of publishers that are exempt from eviction. Returns those that lost the
     /// exemption.
-    pub(crate) fn speak_for(&mut self, publishers: BTreeSet<PublisherId>) -> Vec<PublisherId> {
+    pub(crate) fn set_pinned(&mut self, publishers: BTreeSet<PublisherId>) -> Vec<PublisherId> {
         self.known
             .retain(|publisher, _| !publishers.contains(publisher));
-        let before = std::mem::replace(&mut self.spoken_for, publishers);
-        before.difference(&self.spoken_for).copied().collect()
+        let before = std::mem::replace(&mut self.pinned, publishers);
+        before.difference(&self.pinned).copied().collect()
     }
 
-    pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
-        self.spoken_for.contains(publisher)
+    pub(crate) fn is_pinned(&self, publisher: &PublisherId) -> bool {
+        self.pinned.contains(publisher)
     }
 
     /// Removes newcomers that have become members.
@@ -93,16 +93,16 @@ mod tests {
         for number in 1..most {
             assert_eq!(newcomers.arrived(stranger(number), 2), None);
         }
-        newcomers.speak_for([stranger(1)].into());
+        newcomers.set_pinned([stranger(1)].into());
         assert_eq!(
             newcomers.arrived(stranger(most), 2),
             None,
-            "there is room again"
+            "pinning frees a slot"
         );
         assert_eq!(
             newcomers.arrived(stranger(most + 1), 2),
             Some(stranger(2)),
-            "not the only one from elsewhere"
+            "evicts from the fullest block"
         );
         assert_eq!(newcomers.arrived(stranger(most + 2), 3), Some(stranger(3)));
     }

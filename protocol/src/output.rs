@@ -9,9 +9,9 @@ use crate::{RequestId, StreamToken};
 
 /// Data to read from the store for a peer.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Reading {
-    /// Several small deltas, as [`Answer::batch`](crate::Answer::batch).
-    Batch(Vec<BatchReading>),
+pub enum StoreRead {
+    /// Several small deltas, as [`ResponseFrames::batch`](crate::ResponseFrames::batch).
+    Batch(Vec<BatchRead>),
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         publisher: PublisherId,
@@ -25,13 +25,13 @@ pub enum Reading {
         head: Digest,
     },
     /// Our newest head that witnesses a head of this publisher, as
-    /// [`Answer::witness`](crate::Answer::witness).
+    /// [`ResponseFrames::witness`](crate::ResponseFrames::witness).
     Witness { publisher: PublisherId },
 }
 
 /// One publisher's part of a batch to be served.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct BatchReading {
+pub struct BatchRead {
     pub(crate) publisher: PublisherId,
     pub(crate) inception: Option<Vec<u8>>,
     /// Base of the delta, or `None` if no delta is sent.
@@ -43,7 +43,7 @@ pub struct BatchReading {
 pub enum Output<P> {
     /// Report the verdict on a gossip message. For a change, this is emitted after the store has
     /// responded.
-    Judge {
+    Verdict {
         /// The token that came with the message.
         token: u64,
         /// The peer that forwarded the message.
@@ -77,7 +77,7 @@ pub enum Output<P> {
     /// Respond with data from the store.
     Serve {
         stream: StreamToken,
-        reading: Reading,
+        reading: StoreRead,
     },
     /// Dial a peer back to test its reachability, and respond with the results.
     DialBack { peer: P, stream: StreamToken },
@@ -106,7 +106,8 @@ pub enum Output<P> {
         peer: P,
         /// The publisher whose head is witnessed.
         publisher: PublisherId,
-        /// The witness, at most [`WITNESS_BYTES_MAX`](crate::limits::WITNESS_BYTES_MAX) bytes.
+        /// The witness, of up to
+        /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes.
         bytes: Vec<u8>,
     },
     /// All peers that were asked for a witness have responded or disconnected.
@@ -170,7 +171,7 @@ pub enum Reason {
     /// The inception is invalid, or belongs to another publisher.
     BadIdentity,
     /// The response does not match the request.
-    BrokenPromise,
+    UnexpectedResponse,
     /// The publisher exceeded its rate limit.
     Rate,
     /// The peer exceeded its request quota.
@@ -197,7 +198,7 @@ impl Reason {
             Self::BadSignature => "bad_signature",
             Self::BadCatalog => "bad_catalog",
             Self::BadIdentity => "bad_identity",
-            Self::BrokenPromise => "broken_promise",
+            Self::UnexpectedResponse => "broken_promise",
             Self::Rate => "rate",
             Self::Quota => "quota",
             Self::Timeout => "timeout",
@@ -226,7 +227,7 @@ impl Offence {
             | Reason::WrongNetwork
             | Reason::BadCatalog
             | Reason::WrongGroup => 20,
-            Reason::Quota | Reason::BrokenPromise => 5,
+            Reason::Quota | Reason::UnexpectedResponse => 5,
             Reason::Timeout => 2,
             _ => 0,
         };
@@ -262,12 +263,12 @@ pub enum Notice<P> {
         position: Position,
     },
     /// A publisher exhausted its daily quota. Its further heads wait until the day ends.
-    MuchChanged { publisher: PublisherId },
+    QuotaExhausted { publisher: PublisherId },
     /// A newer head arrived by gossip and is being relayed. Its catalog is not stored yet.
-    Heard {
+    HeadReceived {
         publisher: PublisherId,
         /// Epoch and sequence number of the head.
-        place: Position,
+        position: Position,
     },
     /// A newer catalog was stored.
     Replicated {

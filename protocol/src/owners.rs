@@ -51,21 +51,21 @@ impl<P: Clone + Ord> NodeOwners<P> {
 
     /// Matches peers to publishers one-to-one, so that each publisher and each peer gets at most
     /// one vote.
-    pub(crate) fn voices<'a>(
+    pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,
         counts: impl Fn(&PublisherId) -> bool,
     ) -> BTreeMap<PublisherId, &'a P> {
-        let mut voices = BTreeMap::new();
+        let mut voters = BTreeMap::new();
         for peer in peers {
             if let Some(owner) = self
                 .of(peer)
-                .find(|owner| counts(owner) && !voices.contains_key(*owner))
+                .find(|owner| counts(owner) && !voters.contains_key(*owner))
             {
-                voices.insert(*owner, peer);
+                voters.insert(*owner, peer);
             }
         }
-        voices
+        voters
     }
 }
 
@@ -86,9 +86,9 @@ mod tests {
         ]
         .into_iter()
         .collect();
-        let voices = owners.voices(&["first", "second", "third", "stranger"], |_| true);
+        let voters = owners.voters(&["first", "second", "third", "stranger"], |_| true);
         assert_eq!(
-            voices.into_keys().collect::<Vec<_>>(),
+            voters.into_keys().collect::<Vec<_>>(),
             [county(1), county(2)]
         );
     }
@@ -102,11 +102,11 @@ mod tests {
         ]
         .into_iter()
         .collect();
-        assert_eq!(owners.voices(&["coesfeld", "uelzen"], |_| true).len(), 2);
-        assert_eq!(owners.voices(&["coesfeld"], |_| true).len(), 1);
+        assert_eq!(owners.voters(&["coesfeld", "uelzen"], |_| true).len(), 2);
+        assert_eq!(owners.voters(&["coesfeld"], |_| true).len(), 1);
         assert_eq!(
             owners
-                .voices(&["coesfeld"], |owner| *owner == county(5))
+                .voters(&["coesfeld"], |owner| *owner == county(5))
                 .len(),
             1
         );

@@ -21,9 +21,9 @@ pub enum Progress {
     /// More frames are expected.
     More,
     /// The delta is complete.
-    Whole(Box<Delta>),
+    Complete(Box<Delta>),
     /// The frame is unexpected or exceeds the sizes declared in the head.
-    Broken,
+    Invalid,
 }
 
 impl Pull {
@@ -57,7 +57,7 @@ impl Pull {
                 self.leaves.extend(leaves);
                 (Some(self), Progress::More)
             }
-            Response::Entries(entries) if self.has_room(&entries) => {
+            Response::Entries(entries) if self.has_capacity(&entries) => {
                 self.bytes += entries.iter().map(|entry| entry.len() as u64).sum::<u64>();
                 self.entries.extend(entries);
                 (Some(self), Progress::More)
@@ -72,7 +72,7 @@ impl Pull {
                 } = self;
                 (
                     None,
-                    Progress::Whole(Box::new(Delta {
+                    Progress::Complete(Box::new(Delta {
                         head,
                         since,
                         leaves,
@@ -80,12 +80,12 @@ impl Pull {
                     })),
                 )
             }
-            _ => (None, Progress::Broken),
+            _ => (None, Progress::Invalid),
         }
     }
 
     /// Whether adding `entries` stays within the head's declared size and the number of leaves.
-    fn has_room(&self, entries: &[Vec<u8>]) -> bool {
+    fn has_capacity(&self, entries: &[Vec<u8>]) -> bool {
         let more: u64 = entries.iter().map(|entry| entry.len() as u64).sum();
         self.bytes + more <= self.head.bytes
             && self.entries.len() + entries.len() <= self.leaves.len()

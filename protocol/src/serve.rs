@@ -1,17 +1,17 @@
 //! Splits responses into frames. Shared by the node and the simulator.
 
 use kreisnetz_catalog::{Fingerprint, FrontierItem, Leaf, Since};
-use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_identity::PublisherId;
 
 use crate::limits::{
     ENTRY_BYTES_PER_FRAME, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, LEAVES_PER_FRAME,
 };
-use crate::{BatchPart, BatchReading, Response, SmallDelta};
+use crate::{BatchPart, BatchRead, Response, SmallDelta};
 
 /// Constructors for complete in-memory responses.
-pub enum Answer {}
+pub enum ResponseFrames {}
 
-impl Answer {
+impl ResponseFrames {
     /// Returns the frames of a frontier.
     #[must_use]
     pub fn frontier(items: &[FrontierItem]) -> Vec<Vec<u8>> {
@@ -24,12 +24,12 @@ impl Answer {
     /// Returns the frame of a batch, with as many parts as fit. `read` returns a delta of at most
     /// [`BATCH_CATALOG_BYTES_MAX`](crate::limits::BATCH_CATALOG_BYTES_MAX) bytes, if there is one.
     pub fn batch(
-        readings: Vec<BatchReading>,
+        reads: Vec<BatchRead>,
         mut read: impl FnMut(&PublisherId, Since) -> Option<SmallDelta>,
     ) -> Vec<Vec<u8>> {
         // A long list needs one more byte for its length.
         let mut bytes = Response::Batch(Vec::new()).encode().len() + 1;
-        let parts = readings.into_iter().map(|reading| BatchPart {
+        let parts = reads.into_iter().map(|reading| BatchPart {
             inception: reading.inception,
             delta: reading
                 .since
@@ -54,12 +54,6 @@ impl Answer {
         witness.map_or_else(Self::absent, |witness| {
             vec![Response::Witness(witness).encode()]
         })
-    }
-
-    /// Returns the frame for a wall-clock time.
-    #[must_use]
-    pub fn clock(shows: Timestamp) -> Vec<Vec<u8>> {
-        vec![Response::Clock(shows).encode()]
     }
 
     /// Returns the frames for the bucket fingerprints.

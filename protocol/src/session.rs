@@ -4,20 +4,29 @@ use std::collections::BTreeMap;
 
 use crate::limits::{
     DELTAS_PER_TEN_SECONDS, EXAMINATIONS_PER_MINUTE, HELLOS_PER_MINUTE, IDENTITIES_PER_TEN_SECONDS,
-    INQUIRIES_PER_TEN_SECONDS, KNOCKS_PER_MINUTE, LISTS_PER_TEN_SECONDS, PEERS_MAX,
-    QUOTA_OFFENCE_FACTOR, RETURN_MS_MIN,
+    INQUIRIES_PER_TEN_SECONDS, LISTS_PER_TEN_SECONDS, PEERS_MAX, QUOTA_OFFENCE_FACTOR,
+    REVERSE_SYNC_MS_MIN, SELF_ANNOUNCEMENTS_PER_MINUTE,
 };
 use crate::quota::{Bucket, Taken};
 
-/// Class of requests that share a quota.
+/// Class of requests that share a rate limit.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum RequestClass {
+pub(crate) enum RateClass {
     Hello,
     Frontier,
     Delta,
     Identity,
     Inquiry,
 }
+
+/// Number of requests and period in milliseconds, indexed by [`RateClass`].
+const RATES: [(u32, u64); 5] = [
+    (HELLOS_PER_MINUTE, 60_000),
+    (LISTS_PER_TEN_SECONDS, 10_000),
+    (DELTAS_PER_TEN_SECONDS, 10_000),
+    (IDENTITIES_PER_TEN_SECONDS, 10_000),
+    (INQUIRIES_PER_TEN_SECONDS, 10_000),
+];
 
 /// Result of a quota check.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -43,55 +52,29 @@ struct Session {
     owes_greeting: bool,
     /// The peer's address block, or 0 if unknown.
     block: u64,
-    hello: Bucket,
-    frontier: Bucket,
-    delta: Bucket,
-    identity: Bucket,
-    inquiry: Bucket,
+    requests: [Bucket; RATES.len()],
     /// Limits fork checks on the peer's heads.
     examinations: Bucket,
     /// Limits the peer's announcements of unknown non-members.
-    knocks: Bucket,
+    self_announcements: Bucket,
     /// Limits how often we request the peer's frontier after it sends a greeting that exceeds its
     /// quota.
-    in_return: Bucket,
+    reverse_syncs: Bucket,
     last_seen: u64,
 }
 
 impl Session {
-    const fn new(now: u64) -> Self {
+    fn new(now: u64) -> Self {
+        let bucket =
+            |(count, period): (u32, u64)| Bucket::full(count, period / u64::from(count), now);
         Self {
             connected: false,
             owes_greeting: false,
             block: 0,
-            hello: Bucket::full(HELLOS_PER_MINUTE, 60_000 / HELLOS_PER_MINUTE as u64, now),
-            frontier: Bucket::full(
-                LISTS_PER_TEN_SECONDS,
-                10_000 / LISTS_PER_TEN_SECONDS as u64,
-                now,
-            ),
-            delta: Bucket::full(
-                DELTAS_PER_TEN_SECONDS,
-                10_000 / DELTAS_PER_TEN_SECONDS as u64,
-                now,
-            ),
-            identity: Bucket::full(
-                IDENTITIES_PER_TEN_SECONDS,
-                10_000 / IDENTITIES_PER_TEN_SECONDS as u64,
-                now,
-            ),
-            inquiry: Bucket::full(
-                INQUIRIES_PER_TEN_SECONDS,
-                10_000 / INQUIRIES_PER_TEN_SECONDS as u64,
-                now,
-            ),
-            examinations: Bucket::full(
-                EXAMINATIONS_PER_MINUTE,
-                60_000 / EXAMINATIONS_PER_MINUTE as u64,
-                now,
-            ),
-            knocks: Bucket::full(KNOCKS_PER_MINUTE, 60_000 / KNOCKS_PER_MINUTE as u64, now),
-            in_return: Bucket::full(1, RETURN_MS_MIN, now),
+            requests: RATES.map(bucket),
+            examinations: bucket((EXAMINATIONS_PER_MINUTE, 60_000)),
+            self_announcements: bucket((SELF_ANNOUNCEMENTS_PER_MINUTE, 60_000)),
+            reverse_syncs: bucket((1, REVERSE_SYNC_MS_MIN)),
             last_seen: now,
         }
     }
@@ -146,15 +129,9 @@ impl<P: Ord + Clone> Sessions<P> {
     }
 
     /// Counts a request against the peer's quota.
-    pub(crate) fn allow(&mut self, peer: &P, asked: RequestClass, now: u64) -> Allowance {
-        let session = self.session(peer, now);
-        let (bucket, quota) = match asked {
-            RequestClass::Hello => (&mut session.hello, HELLOS_PER_MINUTE),
-            RequestClass::Frontier => (&mut session.frontier, LISTS_PER_TEN_SECONDS),
-            RequestClass::Delta => (&mut session.delta, DELTAS_PER_TEN_SECONDS),
-            RequestClass::Identity => (&mut session.identity, IDENTITIES_PER_TEN_SECONDS),
-            RequestClass::Inquiry => (&mut session.inquiry, INQUIRIES_PER_TEN_SECONDS),
-        };
+    pub(crate) fn allow(&mut self, peer: &P, class: RateClass, now: u64) -> Allowance {
+        let bucket = &mut self.session(peer, now).requests[class as usize];
+        let (quota, _) = RATES[class as usize];
         match bucket.take(now) {
             Taken::Yes => Allowance::Granted,
             Taken::Wait(millis) if bucket.refused() > quota * QUOTA_OFFENCE_FACTOR => {
@@ -165,24 +142,24 @@ impl<P: Ord + Clone> Sessions<P> {
     }
 
     /// Rate-limits fork checks, per peer.
-    pub(crate) fn may_be_examined(&mut self, peer: &P, now: u64) -> bool {
+    pub(crate) fn allow_examination(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
 
     /// Rate-limits heads of unknown non-members, per peer.
-    pub(crate) fn may_knock(&mut self, peer: &P, now: u64) -> bool {
-        self.session(peer, now).knocks.take(now) == Taken::Yes
+    pub(crate) fn allow_self_announcement(&mut self, peer: &P, now: u64) -> bool {
+        self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
     /// Whether we may request the frontier of a rate-limited peer, which may have just restarted
     /// with new data.
-    pub(crate) fn may_ask_in_return(&mut self, peer: &P, now: u64) -> bool {
-        self.session(peer, now).in_return.take(now) == Taken::Yes
+    pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
+        self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }
 
     fn session(&mut self, peer: &P, now: u64) -> &mut Session {
         if self.peers.len() >= PEERS_MAX && !self.peers.contains_key(peer) {
-            self.forget_longest_gone();
+            self.evict_oldest_disconnected();
         }
         let session = self
             .peers
@@ -192,7 +169,7 @@ impl<P: Ord + Clone> Sessions<P> {
         session
     }
 
-    fn forget_longest_gone(&mut self) {
+    fn evict_oldest_disconnected(&mut self) {
         let gone = self.peers.iter().filter(|(_, session)| !session.connected);
         if let Some(peer) = gone
             .min_by_key(|(_, session)| session.last_seen)
@@ -213,13 +190,13 @@ mod tests {
         for _ in 0..HELLOS_PER_MINUTE {
             sessions.connected(&"coesfeld", 0);
             assert_eq!(
-                sessions.allow(&"coesfeld", RequestClass::Hello, 0),
+                sessions.allow(&"coesfeld", RateClass::Hello, 0),
                 Allowance::Granted
             );
             sessions.disconnected(&"coesfeld", 0);
         }
         assert!(matches!(
-            sessions.allow(&"coesfeld", RequestClass::Hello, 1),
+            sessions.allow(&"coesfeld", RateClass::Hello, 1),
             Allowance::Busy(_)
         ));
     }
@@ -228,7 +205,7 @@ mod tests {
     fn tenfold_excess_is_abuse() {
         let mut sessions = Sessions::new();
         let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_MINUTE)
-            .map(|_| sessions.allow(&"coesfeld", RequestClass::Hello, 0))
+            .map(|_| sessions.allow(&"coesfeld", RateClass::Hello, 0))
             .collect();
         assert!(
             verdicts

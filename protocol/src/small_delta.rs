@@ -35,10 +35,10 @@ impl SmallDelta {
         bytes_max: usize,
         mut entry: impl FnMut(&Digest) -> Option<Vec<u8>>,
     ) -> Option<Self> {
-        let mut room = bytes_max.checked_sub(head.bytes().len())? as u64;
+        let mut budget = bytes_max.checked_sub(head.bytes().len())? as u64;
         for leaf in leaves {
-            room = room.checked_sub(leaf.encode().len() as u64)?;
-            room = room.checked_sub(leaf.entry().map_or(0, |(_, length)| length))?;
+            budget = budget.checked_sub(leaf.encode().len() as u64)?;
+            budget = budget.checked_sub(leaf.entry().map_or(0, |(_, length)| length))?;
         }
         let live = leaves.iter().filter_map(Leaf::entry);
         Some(Self {
@@ -102,12 +102,12 @@ impl TryFrom<Row> for SmallDelta {
     type Error = &'static str;
 
     fn try_from((head, since, leaves, entries): Row) -> Result<Self, Self::Error> {
-        let named = leaves
+        let digests = leaves
             .iter()
             .filter_map(Leaf::entry)
             .map(|(digest, _)| digest);
-        if !named.eq(entries.iter().map(|entry| Digest::of(entry))) {
-            return Err("the entries are not those of the leaves");
+        if !digests.eq(entries.iter().map(|entry| Digest::of(entry))) {
+            return Err("entries do not match the leaves");
         }
         Ok(Self {
             head,

@@ -15,12 +15,12 @@ pub(crate) struct Sources<P> {
     publishers: BTreeMap<PublisherId, BTreeMap<P, u64>>,
 }
 
-/// Bytes that were reserved for a request that has ended.
+/// Entry bytes reserved for a request.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Coming {
-    /// None: the request was not for a single catalog.
+pub(crate) enum Reservation {
+    /// None: the request is not for a single catalog.
     Nothing,
-    /// The response had not started, so its size was unknown.
+    /// The response for a full catalog has not started, so its size is unknown.
     Unknown,
     /// Expected entry bytes, including those already received.
     Bytes(u64),
@@ -30,13 +30,13 @@ pub(crate) enum Coming {
 struct Peer {
     queue: BTreeSet<(u64, PublisherId)>,
     /// Number of requests in flight.
-    answering: usize,
+    in_flight: usize,
     /// Number of in-flight requests whose catalog size is still unknown.
     unknown: u64,
     /// Expected entry bytes of the in-flight requests of known size.
-    coming: u64,
+    reserved: u64,
     /// Size of the most recent catalog, used as an estimate for the next.
-    usual: u64,
+    estimate: u64,
 }
 
 impl Peer {
@@ -44,22 +44,22 @@ impl Peer {
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
-            answering: 0,
+            in_flight: 0,
             unknown: 0,
-            coming: 0,
-            usual: PULL_BYTES_PER_PEER,
+            reserved: 0,
+            estimate: PULL_BYTES_PER_PEER,
         }
     }
 
-    const fn has_place(&self) -> bool {
-        self.answering < DELTAS_PER_PEER
+    const fn has_free_slot(&self) -> bool {
+        self.in_flight < DELTAS_PER_PEER
     }
 
-    const fn has_room(&self) -> bool {
+    const fn has_capacity(&self) -> bool {
         let expected = self
-            .coming
-            .saturating_add(self.usual.saturating_mul(self.unknown + 1));
-        self.answering == 0 || self.has_place() && expected <= PULL_BYTES_PER_PEER
+            .reserved
+            .saturating_add(self.estimate.saturating_mul(self.unknown + 1));
+        self.in_flight == 0 || self.has_free_slot() && expected <= PULL_BYTES_PER_PEER
     }
 }
 
@@ -123,7 +123,7 @@ impl<P: Ord + Clone> Sources<P> {
     }
 
     /// Delays requests for a catalog to `peer`, or to all sources if `peer` is `None`.
-    pub(crate) fn put_off(&mut self, publisher: &PublisherId, not_before: u64, peer: Option<&P>) {
+    pub(crate) fn defer(&mut self, publisher: &PublisherId, not_before: u64, peer: Option<&P>) {
         let known = self.publishers.get(publisher).into_iter().flatten();
         let later: Vec<P> = known
             .filter(|(other, since)| **since < not_before && peer.is_none_or(|peer| peer == *other))
@@ -137,9 +137,12 @@ impl<P: Ord + Clone> Sources<P> {
     /// Takes the next due catalog from a peer's queue, if the peer has a free slot and is within
     /// its byte limit.
     pub(crate) fn take(&mut self, peer: &P, now: u64) -> Option<PublisherId> {
-        let queued = self.peers.get_mut(peer).filter(|peer| peer.has_room())?;
+        let queued = self
+            .peers
+            .get_mut(peer)
+            .filter(|peer| peer.has_capacity())?;
         let (_, publisher) = *queued.queue.first().filter(|(due, _)| *due <= now)?;
-        queued.answering += 1;
+        queued.in_flight += 1;
         self.suspend(&publisher);
         Some(publisher)
     }
@@ -154,13 +157,16 @@ impl<P: Ord + Clone> Sources<P> {
 
     /// Takes an urgent catalog if it is due and the peer has a free slot. Ignores the queue order
     /// and the byte limit.
-    pub(crate) fn take_of(
+    pub(crate) fn take_urgent(
         &mut self,
         urgent: &BTreeSet<PublisherId>,
         peer: &P,
         now: u64,
     ) -> Option<PublisherId> {
-        let queued = self.peers.get_mut(peer).filter(|peer| peer.has_place())?;
+        let queued = self
+            .peers
+            .get_mut(peer)
+            .filter(|peer| peer.has_free_slot())?;
         let is_due = |publisher: &&PublisherId| {
             let since = self
                 .publishers
@@ -170,7 +176,7 @@ impl<P: Ord + Clone> Sources<P> {
                 .is_some_and(|since| *since <= now && queued.queue.contains(&(*since, **publisher)))
         };
         let publisher = *urgent.iter().find(is_due)?;
-        queued.answering += 1;
+        queued.in_flight += 1;
         self.suspend(&publisher);
         Some(publisher)
     }
@@ -183,29 +189,29 @@ impl<P: Ord + Clone> Sources<P> {
     }
 
     /// Records the size of a catalog whose response has started.
-    pub(crate) fn begun(&mut self, peer: &P, bytes: u64) {
+    pub(crate) fn size_known(&mut self, peer: &P, bytes: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
             peer.unknown = peer.unknown.saturating_sub(1);
-            peer.usual = bytes;
-            peer.coming += bytes;
+            peer.estimate = bytes;
+            peer.reserved += bytes;
         }
     }
 
     /// Updates the expected size of a response from `before` to `now` bytes.
-    pub(crate) fn grown(&mut self, peer: &P, before: u64, now: u64) {
+    pub(crate) fn resize(&mut self, peer: &P, before: u64, now: u64) {
         if let Some(peer) = self.peers.get_mut(peer) {
-            peer.coming = (peer.coming + now).saturating_sub(before);
+            peer.reserved = (peer.reserved + now).saturating_sub(before);
         }
     }
 
     /// Releases the slot and the reserved bytes of a finished or failed request.
-    pub(crate) fn freed(&mut self, peer: &P, coming: Coming) {
+    pub(crate) fn release(&mut self, peer: &P, reserved: Reservation) {
         if let Some(peer) = self.peers.get_mut(peer) {
-            peer.answering = peer.answering.saturating_sub(1);
-            match coming {
-                Coming::Nothing => {}
-                Coming::Unknown => peer.unknown = peer.unknown.saturating_sub(1),
-                Coming::Bytes(bytes) => peer.coming = peer.coming.saturating_sub(bytes),
+            peer.in_flight = peer.in_flight.saturating_sub(1);
+            match reserved {
+                Reservation::Nothing => {}
+                Reservation::Unknown => peer.unknown = peer.unknown.saturating_sub(1),
+                Reservation::Bytes(bytes) => peer.reserved = peer.reserved.saturating_sub(bytes),
             }
         }
     }
@@ -257,7 +263,7 @@ impl<P: Ord + Clone> Sources<P> {
 
     /// Returns when the next catalog becomes due at a peer with free capacity.
     pub(crate) fn deadline(&self, now: u64) -> u64 {
-        let free = self.peers.values().filter(|peer| peer.has_room());
+        let free = self.peers.values().filter(|peer| peer.has_capacity());
         free.filter_map(|peer| peer.queue.first())
             .map(|(due, _)| *due)
             .filter(|due| *due > now)
@@ -291,7 +297,7 @@ mod tests {
 
     const MIB: u64 = 1 << 20;
 
-    fn uelzen_has_ten() -> Sources<&'static str> {
+    fn ten_queued() -> Sources<&'static str> {
         let mut sources = Sources::new();
         for number in 0..10_u8 {
             sources.add(
@@ -304,51 +310,55 @@ mod tests {
     }
 
     /// Starts as many requests as allowed and returns their number.
-    fn ask(sources: &mut Sources<&'static str>) -> usize {
-        let mut asked = 0;
+    fn start_requests(sources: &mut Sources<&'static str>) -> usize {
+        let mut started = 0;
         while sources.take(&"uelzen", 0).is_some() {
             sources.expect(&"uelzen");
-            asked += 1;
+            started += 1;
         }
-        asked
+        started
     }
 
     #[test]
     fn pulls_first_catalog_alone() {
-        let mut sources = uelzen_has_ten();
-        assert_eq!(ask(&mut sources), 1);
-        sources.begun(&"uelzen", MIB / 8);
-        assert_eq!(ask(&mut sources), DELTAS_PER_PEER - 1);
-        sources.freed(&"uelzen", Coming::Bytes(MIB / 8));
-        assert_eq!(ask(&mut sources), 1, "the place that is free again");
+        let mut sources = ten_queued();
+        assert_eq!(start_requests(&mut sources), 1);
+        sources.size_known(&"uelzen", MIB / 8);
+        assert_eq!(start_requests(&mut sources), DELTAS_PER_PEER - 1);
+        sources.release(&"uelzen", Reservation::Bytes(MIB / 8));
+        assert_eq!(start_requests(&mut sources), 1, "one slot was released");
     }
 
     #[test]
     fn pulls_large_catalogs_sequentially() {
-        let mut sources = uelzen_has_ten();
+        let mut sources = ten_queued();
         for _ in 0..3 {
-            assert_eq!(ask(&mut sources), 1);
-            sources.begun(&"uelzen", 12 * MIB);
-            assert_eq!(ask(&mut sources), 0);
-            sources.freed(&"uelzen", Coming::Bytes(12 * MIB));
+            assert_eq!(start_requests(&mut sources), 1);
+            sources.size_known(&"uelzen", 12 * MIB);
+            assert_eq!(start_requests(&mut sources), 0);
+            sources.release(&"uelzen", Reservation::Bytes(12 * MIB));
         }
-        assert_eq!(ask(&mut sources), 1);
-        sources.begun(&"uelzen", MIB);
-        assert_eq!(ask(&mut sources), 3, "small ones come together again");
+        assert_eq!(start_requests(&mut sources), 1);
+        sources.size_known(&"uelzen", MIB);
+        assert_eq!(
+            start_requests(&mut sources),
+            3,
+            "small catalogs are pulled in parallel"
+        );
     }
 
     #[test]
     fn identity_request_reserves_no_bytes() {
-        let mut sources = uelzen_has_ten();
+        let mut sources = ten_queued();
         assert!(sources.take(&"uelzen", 0).is_some());
         assert!(sources.take(&"uelzen", 0).is_some());
-        sources.freed(&"uelzen", Coming::Nothing);
-        assert_eq!(ask(&mut sources), 1);
-        sources.freed(&"uelzen", Coming::Unknown);
+        sources.release(&"uelzen", Reservation::Nothing);
+        assert_eq!(start_requests(&mut sources), 1);
+        sources.release(&"uelzen", Reservation::Unknown);
         assert_eq!(
-            ask(&mut sources),
+            start_requests(&mut sources),
             1,
-            "what was not answered is expected no more"
+            "a failed request releases its reservation"
         );
     }
 }

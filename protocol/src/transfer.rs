@@ -10,4 +10,4 @@ mod message;
 
 pub use download::{Download, DownloadInput, DownloadOutput};
 pub use holder::TransferId;
-pub use message::{Have, TransferAnswer, TransferRequest};
+pub use message::{Have, TransferRequest, TransferResponse};

@@ -5,13 +5,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kreisnetz_identity::PublisherId;
 
-use crate::RequestId;
 use crate::limits::{
-    IDLE_MS_MAX, KNOCKS_MAX, QUESTIONS_PER_PEER, STRANGER_PEERS_MAX, STRANGERS_AT_ONCE,
-    STRANGERS_WANTED_MAX,
+    SELF_ANNOUNCED_MAX, STRANGER_PEERS_MAX, STRANGERS_AT_ONCE, STRANGERS_WANTED_MAX,
 };
 
-/// Wanted non-member inceptions and the requests in flight.
+/// Wanted non-member inceptions.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
     /// Vouched-for publishers, with the peers already tried in this round.
@@ -19,17 +17,9 @@ pub(crate) struct UnknownIdentities<P> {
     /// Queue of vouched-for publishers that exceed the limit of [`STRANGERS_WANTED_MAX`] per round.
     backlog: VecDeque<PublisherId>,
     /// Self-announced publishers, with the peer to query.
-    knocking: BTreeMap<PublisherId, P>,
-    asked: BTreeMap<RequestId, Asking<P>>,
+    self_announced: BTreeMap<PublisherId, P>,
     /// Rotates the peer order, so that every peer is eventually tried.
     round: usize,
-}
-
-#[derive(Debug)]
-struct Asking<P> {
-    publisher: PublisherId,
-    peer: P,
-    due: u64,
 }
 
 impl<P: Clone + Ord> UnknownIdentities<P> {
@@ -37,8 +27,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         Self {
             vouched: BTreeMap::new(),
             backlog: VecDeque::new(),
-            knocking: BTreeMap::new(),
-            asked: BTreeMap::new(),
+            self_announced: BTreeMap::new(),
             round: 0,
         }
     }
@@ -61,19 +50,20 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
     }
 
     /// Queues a non-member whose head a peer announced. Returns `false` if the queue is full.
-    pub(crate) fn knock(&mut self, publisher: PublisherId, peer: &P) -> bool {
-        let has_room = self.knocking.len() < KNOCKS_MAX || self.knocking.contains_key(&publisher);
-        if has_room {
-            self.knocking
+    pub(crate) fn add_self_announced(&mut self, publisher: PublisherId, peer: &P) -> bool {
+        let has_capacity = self.self_announced.len() < SELF_ANNOUNCED_MAX
+            || self.self_announced.contains_key(&publisher);
+        if has_capacity {
+            self.self_announced
                 .entry(publisher)
                 .or_insert_with(|| peer.clone());
         }
-        has_room
+        has_capacity
     }
 
     /// Whether no inception is wanted.
     pub(crate) fn is_empty(&self) -> bool {
-        self.vouched.is_empty() && self.knocking.is_empty()
+        self.vouched.is_empty() && self.self_announced.is_empty()
     }
 
     /// Starts a new round, in which all peers may be tried again.
@@ -85,67 +75,42 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         self.refill();
     }
 
-    /// Takes the next request to send. The caller must send it and call [`Self::asked`]. `others`
-    /// counts a peer's other requests in flight.
+    /// Takes the next request to send. `in_flight` lists the inceptions already being requested.
     pub(crate) fn next(
         &mut self,
         peers: &[P],
-        others: impl Fn(&P) -> usize,
+        in_flight: &BTreeSet<PublisherId>,
+        has_slot: impl Fn(&P) -> bool,
     ) -> Option<(PublisherId, P)> {
-        if self.asked.len() >= STRANGERS_AT_ONCE {
+        if in_flight.len() >= STRANGERS_AT_ONCE {
             return None;
         }
-        let asking: BTreeSet<PublisherId> =
-            self.asked.values().map(|asking| asking.publisher).collect();
-        let asked = &self.asked;
-        let has_place = |peer: &P| answering(asked, peer) + others(peer) < QUESTIONS_PER_PEER;
-        self.knocking
-            .retain(|publisher, peer| peers.contains(peer) && !asking.contains(publisher));
-        let knocking = self
-            .knocking
-            .iter()
-            .find(|(_, peer)| has_place(peer))
-            .map(|(publisher, peer)| (*publisher, peer.clone()));
-        if let Some((publisher, peer)) = knocking {
-            self.knocking.remove(&publisher);
-            return Some((publisher, peer));
+        self.self_announced
+            .retain(|publisher, peer| peers.contains(peer) && !in_flight.contains(publisher));
+        let announced = self
+            .self_announced
+            .extract_if(.., |_, peer| has_slot(peer))
+            .next();
+        if announced.is_some() {
+            return announced;
         }
         if peers.is_empty() {
             return None;
         }
-        let turn = self.round.wrapping_mul(STRANGER_PEERS_MAX);
+        let offset = self.round.wrapping_mul(STRANGER_PEERS_MAX);
         for (publisher, tried) in self
             .vouched
             .iter_mut()
-            .filter(|(id, tried)| tried.len() < STRANGER_PEERS_MAX && !asking.contains(id))
+            .filter(|(id, tried)| tried.len() < STRANGER_PEERS_MAX && !in_flight.contains(id))
         {
-            let first = turn.wrapping_add(usize::from(publisher.as_bytes()[1])) % peers.len();
-            let mut turned = peers[first..].iter().chain(&peers[..first]);
-            if let Some(peer) = turned.find(|peer| !tried.contains(peer) && has_place(peer)) {
+            let first = offset.wrapping_add(usize::from(publisher.as_bytes()[1])) % peers.len();
+            let mut rotated = peers[first..].iter().chain(&peers[..first]);
+            if let Some(peer) = rotated.find(|peer| !tried.contains(peer) && has_slot(peer)) {
                 tried.insert(peer.clone());
                 return Some((*publisher, peer.clone()));
             }
         }
         None
-    }
-
-    pub(crate) fn asked(&mut self, request: RequestId, publisher: PublisherId, peer: P, now: u64) {
-        let due = now + IDLE_MS_MAX;
-        self.asked.insert(
-            request,
-            Asking {
-                publisher,
-                peer,
-                due,
-            },
-        );
-    }
-
-    /// Ends a request, and returns its publisher and peer.
-    pub(crate) fn end(&mut self, request: RequestId) -> Option<(PublisherId, P)> {
-        self.asked
-            .remove(&request)
-            .map(|asking| (asking.publisher, asking.peer))
     }
 
     /// Stops requesting an inception that is now known.
@@ -154,46 +119,21 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
             self.backlog.retain(|waiting| waiting != publisher);
         }
         self.refill();
-        self.knocking.remove(publisher);
+        self.self_announced.remove(publisher);
     }
 
     /// Removes a disconnected peer.
     pub(crate) fn forget(&mut self, peer: &P) {
-        self.asked.retain(|_, asking| asking.peer != *peer);
-        self.knocking.retain(|_, knocking| knocking != peer);
+        self.self_announced
+            .retain(|_, self_announced| self_announced != peer);
     }
-
-    /// Returns the number of inception requests in flight to a peer.
-    pub(crate) fn under_way(&self, peer: &P) -> usize {
-        answering(&self.asked, peer)
-    }
-
-    /// Returns the requests that have timed out.
-    pub(crate) fn overdue(&self, now: u64) -> Vec<RequestId> {
-        self.asked
-            .iter()
-            .filter(|(_, asking)| asking.due <= now)
-            .map(|(request, _)| *request)
-            .collect()
-    }
-
-    /// Returns the time of the next timeout.
-    pub(crate) fn deadline(&self) -> u64 {
-        self.asked
-            .values()
-            .map(|asking| asking.due)
-            .min()
-            .unwrap_or(u64::MAX)
-    }
-}
-
-fn answering<P: PartialEq>(asked: &BTreeMap<RequestId, Asking<P>>, peer: &P) -> usize {
-    asked.values().filter(|asking| asking.peer == *peer).count()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::limits::SMALL_REQUESTS_PER_PEER;
+    use crate::requests::{Purpose, Requests};
 
     const PEERS: [&str; 3] = ["coesfeld", "loerrach", "uelzen"];
 
@@ -201,17 +141,21 @@ mod tests {
         PublisherId::from_bytes([number; 32])
     }
 
-    /// Starts and returns all requests that can be sent.
-    fn ask(
+    /// Starts all requests that can be in flight at once, and returns them.
+    fn start_requests(
         strangers: &mut UnknownIdentities<&'static str>,
         peers: &[&'static str],
     ) -> Vec<(PublisherId, &'static str)> {
-        let mut asked = Vec::new();
-        while let Some((publisher, peer)) = strangers.next(peers, |_| 0) {
-            strangers.asked(RequestId(asked.len() as u64), publisher, peer, 0);
-            asked.push((publisher, peer));
+        let (mut requests, mut started) = (Requests::new(), Vec::new());
+        while let Some((publisher, peer)) =
+            strangers.next(peers, &requests.unknown_identities(), |peer| {
+                requests.has_small_slot(peer)
+            })
+        {
+            requests.start(peer, Purpose::UnknownIdentity(publisher), 0);
+            started.push((publisher, peer));
         }
-        asked
+        started
     }
 
     #[test]
@@ -219,61 +163,55 @@ mod tests {
         let mut strangers = UnknownIdentities::new();
         strangers.want([stranger(1)]);
         for round in 0..2 {
-            let mut told = BTreeSet::new();
+            let mut tried = BTreeSet::new();
             for _ in PEERS {
-                assert_eq!(ask(&mut strangers, &PEERS).len(), 1, "round {round}");
-                told.extend(strangers.end(RequestId(0)).map(|(_, peer)| peer));
+                let started = start_requests(&mut strangers, &PEERS);
+                assert_eq!(started.len(), 1, "round {round}");
+                tried.insert(started[0].1);
                 strangers.want([stranger(1)]);
             }
-            assert_eq!(told, BTreeSet::from(PEERS));
+            assert_eq!(tried, BTreeSet::from(PEERS));
             assert_eq!(
-                ask(&mut strangers, &PEERS),
+                start_requests(&mut strangers, &PEERS),
                 [],
-                "nobody knows it, and nobody is asked twice"
+                "a peer was tried twice"
             );
             strangers.begin_round();
         }
         strangers.known(&stranger(1));
-        assert_eq!(ask(&mut strangers, &PEERS), []);
+        assert_eq!(start_requests(&mut strangers, &PEERS), []);
     }
 
     #[test]
     fn limits_concurrent_requests() {
-        let peers = [
-            "bernkastel-wittlich",
-            "coesfeld",
-            "loerrach",
-            "potsdam-mittelmark",
-            "uelzen",
-        ];
+        let peers = ["aurich", "coesfeld", "loerrach", "stade", "uelzen"];
         let mut strangers = UnknownIdentities::new();
         strangers.want((0..200).map(stranger));
-        let asked = ask(&mut strangers, &peers);
-        assert_eq!(asked.len(), STRANGERS_AT_ONCE);
-        assert!(
-            peers.iter().all(
-                |peer| asked.iter().filter(|(_, asked)| asked == peer).count()
-                    <= QUESTIONS_PER_PEER
-            ),
-            "{asked:?}"
-        );
-        peers.iter().for_each(|peer| strangers.forget(peer));
-        assert_eq!(
-            ask(&mut strangers, &peers).len(),
-            STRANGERS_AT_ONCE,
-            "who is gone holds nobody up"
-        );
+        let started = start_requests(&mut strangers, &peers);
+        assert_eq!(started.len(), STRANGERS_AT_ONCE);
+        for peer in peers {
+            let count = started
+                .iter()
+                .filter(|(_, started)| *started == peer)
+                .count();
+            assert!(count <= SMALL_REQUESTS_PER_PEER, "{started:?}");
+        }
     }
 
     #[test]
-    fn limits_knocks_and_queries_announcer() {
+    fn limits_self_announced_and_queries_sender() {
         let mut strangers = UnknownIdentities::new();
-        let let_in = (0..=u8::MAX)
-            .filter(|number| strangers.knock(stranger(*number), &"luechow-dannenberg"))
+        let accepted = (0..=u8::MAX)
+            .filter(|number| strangers.add_self_announced(stranger(*number), &"luechow-dannenberg"))
             .count();
-        assert_eq!(let_in, KNOCKS_MAX);
-        let asked = ask(&mut strangers, &["luechow-dannenberg", "uelzen"]);
-        assert!(asked.iter().all(|(_, peer)| *peer == "luechow-dannenberg") && !asked.is_empty());
+        assert_eq!(accepted, SELF_ANNOUNCED_MAX);
+        let started = start_requests(&mut strangers, &["luechow-dannenberg", "uelzen"]);
+        assert!(
+            started
+                .iter()
+                .all(|(_, peer)| *peer == "luechow-dannenberg")
+                && !started.is_empty()
+        );
     }
 
     #[test]
@@ -284,12 +222,14 @@ mod tests {
             PublisherId::from_bytes(bytes)
         };
         let mut unknown = UnknownIdentities::new();
-        let mut asked = BTreeSet::new();
+        let mut started = BTreeSet::new();
         for _ in 0..2 {
             unknown.want((0..=STRANGERS_WANTED_MAX).map(id));
-            asked.extend(std::iter::from_fn(|| unknown.next(&["uelzen"], |_| 0)));
+            started.extend(std::iter::from_fn(|| {
+                unknown.next(&["uelzen"], &BTreeSet::new(), |_| true)
+            }));
             unknown.begin_round();
         }
-        assert_eq!(asked.len(), STRANGERS_WANTED_MAX + 1);
+        assert_eq!(started.len(), STRANGERS_WANTED_MAX + 1);
     }
 }

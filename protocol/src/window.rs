@@ -36,7 +36,7 @@ impl Window {
     }
 
     /// Whether another request may be sent.
-    pub(crate) fn has_room(&self) -> bool {
+    pub(crate) fn has_capacity(&self) -> bool {
         self.waiting.len() < (self.size / PARTS) as usize
     }
 
@@ -48,7 +48,7 @@ impl Window {
     }
 
     /// Records a request's first frame, and grows the window unless it was late.
-    pub(crate) fn answered(&mut self, request: RequestId, late: u64) {
+    pub(crate) fn responded(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {
                 PARTS
@@ -88,15 +88,15 @@ impl Window {
 mod tests {
     use super::*;
 
-    /// Fills the window, answers the first `answered` requests in time and lets the rest expire.
-    fn round(window: &mut Window, next: &mut u64, now: u64, answered: usize) -> usize {
+    /// Fills the window, answers the first `responded` requests in time and lets the rest expire.
+    fn round(window: &mut Window, next: &mut u64, now: u64, responded: usize) -> usize {
         let mut sent = Vec::new();
-        while window.has_room() {
+        while window.has_capacity() {
             *next += 1;
             sent.push((RequestId(*next), window.sent(RequestId(*next), now)));
         }
-        for (request, late) in sent.iter().take(answered) {
-            window.answered(*request, *late);
+        for (request, late) in sent.iter().take(responded) {
+            window.responded(*request, *late);
         }
         window.expire(now + LATE_MS);
         sent.len()
@@ -106,7 +106,7 @@ mod tests {
     fn doubles_during_slow_start() {
         let (mut window, mut next) = (Window::new(), 0);
         let sent: Vec<usize> = (0..3)
-            .map(|turn| round(&mut window, &mut next, turn * LATE_MS, usize::MAX))
+            .map(|number| round(&mut window, &mut next, number * LATE_MS, usize::MAX))
             .collect();
         let start = WINDOW_START as usize;
         assert_eq!(sent, [start, 2 * start, 4 * start]);
@@ -116,7 +116,7 @@ mod tests {
     fn shrinks_to_minimum() {
         let (mut window, mut next) = (Window::new(), 0);
         let sent: Vec<usize> = (0..40)
-            .map(|turn| round(&mut window, &mut next, turn * LATE_MS, 0))
+            .map(|number| round(&mut window, &mut next, number * LATE_MS, 0))
             .collect();
         assert!(sent.windows(2).all(|two| two[1] <= two[0]), "{sent:?}");
         assert_eq!(sent.last(), Some(&(WINDOW_MIN as usize)));
@@ -125,9 +125,9 @@ mod tests {
     #[test]
     fn tolerates_some_silent_peers() {
         let (mut window, mut next, mut sent) = (Window::new(), 0, 0);
-        for turn in 0..200 {
-            let places = (window.size / PARTS) as usize;
-            sent = round(&mut window, &mut next, turn * LATE_MS, places - places / 10);
+        for number in 0..200 {
+            let slots = (window.size / PARTS) as usize;
+            sent = round(&mut window, &mut next, number * LATE_MS, slots - slots / 10);
         }
         assert!(sent >= 8, "{sent}");
     }
@@ -137,8 +137,8 @@ mod tests {
         let (mut window, mut next) = (Window::new(), 0);
         round(&mut window, &mut next, 0, WINDOW_START as usize - 1);
         let before = window.size / PARTS;
-        for turn in 1..=4 {
-            round(&mut window, &mut next, turn * LATE_MS, usize::MAX);
+        for number in 1..=4 {
+            round(&mut window, &mut next, number * LATE_MS, usize::MAX);
         }
         assert!(
             (before + 3..=before + 5).contains(&(window.size / PARTS)),

@@ -68,7 +68,7 @@ struct Attack {
 const ATTACKS: &[Attack] = &[
     Attack {
         name: "calm",
-        what: "nobody attacks: what the figures are on this machine",
+        what: "no attack: the baseline on this machine",
         run: calm::run,
     },
     Attack {
@@ -83,7 +83,7 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "private-flood",
-        what: "the same from a private range, whose guests are never shut out",
+        what: "the same from a private range, whose guests are never banned",
         run: strangers_heads::from_private_range,
     },
     Attack {
@@ -128,17 +128,17 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "invented-identities",
-        what: "more identities than there is room for",
+        what: "more identities than a node stores",
         run: invented_identities::run,
     },
     Attack {
         name: "idle-streams",
-        what: "strangers who take all places for files and ask for none",
+        what: "guests that fill all file stream slots with idle streams",
         run: idle_streams::run,
     },
     Attack {
         name: "false-addresses",
-        what: "a member that names another county's key with a false address",
+        what: "a member that lists another county's key with a false address",
         run: false_addresses::run,
     },
     Attack {
@@ -198,22 +198,22 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "idle-guests",
-        what: "32 silent strangers on two addresses",
+        what: "32 idle guests from two addresses",
         run: idle_guests::run,
     },
     Attack {
         name: "unread-downloads",
-        what: "700 downloads over the reading socket that nobody reads",
+        what: "700 unread downloads over the read-only socket",
         run: reading_socket::downloads,
     },
     Attack {
         name: "long-polls",
-        what: "64 questions for news over the reading socket",
+        what: "64 long polls for events over the read-only socket",
         run: reading_socket::polls,
     },
     Attack {
         name: "sparse-backup",
-        what: "a file of 4 KiB that is a backup of two gigabytes",
+        what: "a sparse 4 KiB backup that expands to 2 GiB",
         run: sparse_backup::run,
     },
 ];

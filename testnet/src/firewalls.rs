@@ -32,16 +32,13 @@ const CATALOGS: Duration = Duration::from_secs(30);
 const HEAD: Duration = Duration::from_secs(5);
 /// Number of heads published to measure the latency that `HEAD` limits.
 const HEADS: usize = 5;
-/// Time for connections to settle before idle requests are counted.
-const SETTLE: Duration = Duration::from_secs(3);
+/// Time for the nodes to confirm the copies of the new files before idle requests are counted.
+const SETTLE: Duration = Duration::from_secs(30);
 /// Length of the period in which idle requests are counted. Equals the duration of a long poll that
 /// returns no data.
 const IDLE: Duration = Duration::from_secs(25);
-/// Periods to wait for a quiet one. Nodes audit the copies of the new assets first.
-const IDLE_PERIODS_MAX: usize = 6;
-/// Keep-alives need about 30. The rest is for audits, which are repeated at doubling intervals
-/// while a steward cannot be reached.
-const REQUESTS_A_MINUTE: u64 = 400;
+/// Limit on idle requests per session. Keep-alives need about 10.
+const REQUESTS_A_MINUTE: u64 = 60;
 
 /// Arguments of the `firewalls` command.
 #[derive(Args, Clone, Copy, Debug)]
@@ -184,16 +181,10 @@ fn play(
     ));
 
     propagation::rest(terminal, "Settling", SETTLE)?;
-    let (mut requests, mut a_minute) = (scene.proxy.requests()?, u64::MAX);
-    for _ in 0..IDLE_PERIODS_MAX {
-        let before = requests;
-        propagation::rest(terminal, "Idle", IDLE)?;
-        requests = scene.proxy.requests()?;
-        a_minute = requests.since(&before) * 60 / IDLE.as_secs();
-        if a_minute <= REQUESTS_A_MINUTE {
-            break;
-        }
-    }
+    let before = scene.proxy.requests()?;
+    propagation::rest(terminal, "Idle", IDLE)?;
+    let requests = scene.proxy.requests()?;
+    let a_minute = requests.since(&before) * 60 / IDLE.as_secs();
     tell(Figure::done("requests through the proxy", requests.count()));
     tell(Figure::at_most(
         "idle requests a minute",

@@ -5,28 +5,28 @@
 //! wire messages, signatures and catalogs are real. Traffic accounting uses a nominal entry size.
 
 mod acknowledged;
-mod agreement;
 mod args;
 mod cast;
+mod catalog_cache;
 mod check;
 mod clock;
-mod cut;
-mod dice;
+mod control_run;
+mod convergence;
 mod entries;
 mod event;
 mod firewalls;
 mod hostile;
 mod invariants;
-mod ledger;
-mod library;
-mod matchmaking;
 mod messages;
 mod node;
+mod partition;
 mod propagation;
 mod queue;
 mod recall;
 mod report;
 mod reputation;
+mod requirements;
+mod rng;
 mod run;
 mod scenario;
 mod screen;
@@ -36,9 +36,9 @@ mod store;
 #[cfg(test)]
 mod tests;
 mod trace;
+mod traffic;
 mod trust;
-mod twin;
-mod verdict;
+mod vouch_schedule;
 mod vouches;
 mod world;
 
@@ -62,7 +62,7 @@ pub(crate) enum SimError {
     Scenario(#[from] ScenarioError),
     #[error(transparent)]
     Setup(#[from] SetupError),
-    #[error("scenario_failed: {name} did not hold with seed {seed}")]
+    #[error("scenario_failed: {name} failed with seed {seed}")]
     Violated { name: String, seed: u64 },
     #[error("interrupted")]
     Interrupted,

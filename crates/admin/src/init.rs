@@ -26,6 +26,7 @@ use kreisnetz_identity::{
 };
 
 use crate::sheet::NewSheet;
+use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_authoring::initial_drafts as draft;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
@@ -159,6 +160,7 @@ fn create(
     write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
     home.write_signer(&signer)?;
     Journal::end(home)?;
+    schema_files::refresh(&home.drafts());
     Ok(InitData {
         files: listed(home, files),
         sheets: displayed(&sheet_files),

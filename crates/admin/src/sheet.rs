@@ -220,7 +220,7 @@ fn escape(text: &str) -> String {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_identity::{Class, NetworkId};
+    use kreisnetz_identity::NetworkId;
 
     use super::*;
     use kreisnetz_home::system::entropy::Entropy;
@@ -228,19 +228,12 @@ mod tests {
     fn with_sheet(language: Language, test: impl FnOnce(NewSheet<'_>)) {
         let charter = Chain::unfounded(NetworkId::real(), "testnet");
         let key = RecoveryKey::generate(&mut Entropy::of_seed(b"1", "sheet"));
-        let roots = [&key.root_key()];
-        let identity = Identity::create(
-            charter.network(),
-            Class::Partner,
-            None,
-            "A <b> & C",
-            &roots,
-            1,
-        );
+        let identity =
+            kreisnetz_testkit::identity(charter.network(), "", "A <b> & C", &key.root_key());
         test(NewSheet {
             key: &key,
             number: 1,
-            identity: &identity.unwrap(),
+            identity: &identity,
             charter: &charter,
             created: "2026-11-23T13:00:00Z".parse().unwrap(),
             language,

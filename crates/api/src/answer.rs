@@ -13,9 +13,11 @@ pub(super) mod charter;
 pub(super) mod compare;
 pub(super) mod config;
 pub(super) mod costs;
+mod difference;
 pub(super) mod doctor;
 pub(super) mod draft;
 pub(super) mod events;
+pub(super) mod fact;
 pub(super) mod fetch;
 pub(super) mod inbox;
 pub(super) mod init;
@@ -38,9 +40,11 @@ pub(super) mod version;
 pub(super) mod web;
 
 use kreisnetz_entries::schema::Fault;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Moment, Problem};
+use crate::failure::Failure;
 use crate::i18n::{Args, Language};
 use crate::terminal;
 
@@ -51,7 +55,7 @@ pub trait Document {
 }
 
 /// Source of the data in a response.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
     /// The running node.
@@ -63,7 +67,7 @@ pub enum Source {
 }
 
 /// A warning attached to a response.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Warning {
     /// Identifies the Fluent message `warning-<slug>`.
     pub slug: String,
@@ -78,8 +82,11 @@ pub struct Warning {
 }
 
 /// The response envelope.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[schemars(rename = "{T}Document", bound = "T: Document + JsonSchema")]
 pub struct Answer<T> {
+    /// Name and version of the type of `data`.
+    #[schemars(extend("const" = T::SCHEMA))]
     schema: String,
     pub data: T,
     /// Time at which the data was current.
@@ -87,6 +94,9 @@ pub struct Answer<T> {
     pub source: Source,
     pub warnings: Vec<Warning>,
 }
+
+/// The result of a request that responds with a JSON document.
+pub type ApiResult<T> = Result<Answer<T>, Failure>;
 
 impl Warning {
     /// Creates a warning, looking up the English message by `slug`.

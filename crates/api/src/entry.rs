@@ -1,5 +1,7 @@
 //! Publisher, entry and file types shared by all responses.
 
+use kreisnetz_entries::schema;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Day, Foreign, Moment};
@@ -8,7 +10,7 @@ use super::{Day, Foreign, Moment};
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A publisher: an identity with a catalog.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Publisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
@@ -40,7 +42,9 @@ impl Publisher {
     }
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum PublisherKind {
     /// A Landkreis, Kreis or independent city.
@@ -52,7 +56,9 @@ pub enum PublisherKind {
 }
 
 /// The membership of a publisher in this node's view.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Admission {
     /// The node's own publisher.
@@ -69,7 +75,9 @@ pub enum Admission {
 }
 
 /// How up to date an entry is.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Freshness {
     /// None of the following applies.
@@ -85,7 +93,7 @@ pub enum Freshness {
 }
 
 /// Number of counties that use an entry, according to their signed adoptions.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCounts {
     /// In operation, confirmed within 12 months.
     pub confirmed: u64,
@@ -97,8 +105,16 @@ pub struct AdoptionCounts {
     pub ended: u64,
 }
 
+impl AdoptionCounts {
+    /// Number of counties that have the entry in operation.
+    #[must_use]
+    pub const fn running(self) -> u64 {
+        self.confirmed + self.unconfirmed
+    }
+}
+
 /// The number and size of an asset's files.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct FileCounts {
     pub count: u64,
     /// Size of all files in bytes.
@@ -108,7 +124,7 @@ pub struct FileCounts {
 }
 
 /// The result of this node's last audit of an asset's files.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Copies {
     /// Number of members that proved they have the files, including this node's publisher.
     pub confirmed: u64,
@@ -117,7 +133,7 @@ pub struct Copies {
 }
 
 /// Summary of an entry, as used in lists.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Entry {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
@@ -163,16 +179,16 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Whether the entry is an asset or a service.
+    /// Whether the entry is a solution, such as an asset or a service.
     #[must_use]
     pub fn is_solution(&self) -> bool {
-        matches!(self.kind.as_str(), "asset" | "service")
+        schema::named(&self.kind).is_some_and(|schema| schema.solution)
     }
 
     /// Whether entries of this kind can be adopted.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
-        self.is_solution() || matches!(self.kind.as_str(), "training" | "strategy")
+        schema::named(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether to suggest adopting the entry. True if it belongs to another publisher and is still
@@ -187,7 +203,7 @@ impl Entry {
 }
 
 /// The origin of an entry that was copied from a public directory.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Mirror {
     /// Name or URL of the directory, as given by the publisher.
     pub source: Foreign,
@@ -202,7 +218,7 @@ pub struct Mirror {
 }
 
 /// One file of an asset.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct File {
     /// Relative path in the asset.
     pub path: Foreign,

@@ -1,5 +1,6 @@
 //! Events: the lines of a JSON Lines stream (`--jsonl`, or `Accept: application/jsonl`).
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -7,7 +8,7 @@ use super::{EventItem, Moment, Warning};
 use crate::failure::Failure;
 
 /// The unit in which progress is counted.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Unit {
     /// Bytes of files.
@@ -18,7 +19,7 @@ pub enum Unit {
 
 /// One line of a stream. The last line is always `summary` or `error`, so truncation can be
 /// detected.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum Event {
     /// The first line of every stream.

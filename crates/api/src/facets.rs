@@ -1,14 +1,12 @@
 //! Search facets: names, values and localised labels.
 
+use std::sync::LazyLock;
+
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::Family;
-use kreisnetz_entries::vocabulary::{
-    ACTOR_TYPE, ASSET_TYPE, AUDIENCE, CHANNEL, COMPETENCE, CONNECTION, COURSE_FORMAT, COURSE_LEVEL,
-    CRITERION, DUTY, EVALUATION_TYPE, FUNDER_LEVEL, LEVEL, MEASURE_STATE, METHOD, OPERATING_MODEL,
-    PRIVACY, RECOMMENDATION, RURAL_TYPE, STAGE, STATE, SUPPORT_COST, SUPPORT_FORM, TARGET, TOPIC,
-    Term, Vocabulary,
-};
+use kreisnetz_entries::schema::{self, FacetValues};
+use kreisnetz_entries::vocabulary::{LEVEL, RURAL_TYPE, STATE, TOPIC, Term, Vocabulary};
 use kreisnetz_entries::{text::slug_of, typed};
 
 use crate::choice;
@@ -41,7 +39,7 @@ enum Values {
     Kinds,
     /// Two-digit Land codes.
     Laender,
-    Terms(&'static [&'static Vocabulary]),
+    Terms(Vec<&'static Vocabulary>),
     Families,
     Codes(&'static [&'static str]),
     /// Free text chosen by publishers.
@@ -50,75 +48,55 @@ enum Values {
 
 use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 
-const YES: Values = Codes(&["yes"]);
-
 /// The value of the facet `kind` for all kinds that this version does not know.
 pub const OTHER_KINDS: &str = "other";
 
-/// All facets, in the order in which they are shown.
-pub const FACETS: &[Facet] = &[
-    facet("kind", Kinds),
-    facet("topic", Terms(&[&TOPIC])),
-    facet("land", Laender),
-    facet("publisher", Open),
-    facet("level", Terms(&[&LEVEL])),
-    facet("state", Terms(&[&STATE])),
-    facet("lang", Open),
-    facet("year", Open),
-    facet("funding", Open),
-    facet("licence", Open),
-    facet("licence_family", Families),
-    facet("type", Terms(&[&ASSET_TYPE, &EVALUATION_TYPE])),
-    facet("operating_model", Terms(&[&OPERATING_MODEL])),
-    facet("privacy", Terms(&[&PRIVACY])),
-    facet("standard", Open),
-    facet("channel", Terms(&[&CHANNEL])),
-    facet("audience", Terms(&[&AUDIENCE])),
-    facet("leika", Open),
-    facet("ozg", Open),
-    facet("rural_type", Terms(&[&RURAL_TYPE])),
-    facet(
-        "population_class",
-        Codes(&[
-            "below-50000",
-            "50000-99999",
-            "100000-199999",
-            "200000-499999",
-            "from-500000",
-        ]),
-    ),
-    facet("criterion", Terms(&[&CRITERION])),
-    facet("score", Codes(&["1", "2", "3", "4", "5"])),
-    facet(
-        "evidence",
-        Codes(&["own-operation", "piloted", "adopted", "evaluated"]),
-    ),
-    facet("independent", Codes(&["yes", "no"])),
-    facet("recommendation", Terms(&[&RECOMMENDATION])),
-    facet("method", Terms(&[&METHOD])),
-    facet("stage", Terms(&[&STAGE])),
-    facet("connection", Terms(&[&CONNECTION])),
-    facet("measure_state", Terms(&[&MEASURE_STATE])),
-    facet("measure_topic", Terms(&[&TOPIC])),
-    facet("course_level", Terms(&[&COURSE_LEVEL])),
-    facet("course_format", Terms(&[&COURSE_FORMAT])),
-    facet("competence", Terms(&[&COMPETENCE])),
-    facet("date_ahead", YES),
-    facet("actor_type", Terms(&[&ACTOR_TYPE])),
-    facet("open_now", YES),
-    facet("support_form", Terms(&[&SUPPORT_FORM])),
-    facet("support_cost", Terms(&[&SUPPORT_COST])),
-    facet("deadline", Open),
-    facet("region", Laender),
-    facet("funder_level", Terms(&[&FUNDER_LEVEL])),
-    facet("target", Terms(&[&TARGET])),
-    facet("transfer", Terms(&[&DUTY])),
-    facet("open_source", Terms(&[&DUTY])),
-    facet("call_open", YES),
-];
+/// All facets: those that the index derives for any kind, then those that the schemas declare.
+pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
+    let common = [
+        ("kind", Kinds),
+        ("topic", Terms(vec![&TOPIC])),
+        ("land", Laender),
+        ("publisher", Open),
+        ("level", Terms(vec![&LEVEL])),
+        ("state", Terms(vec![&STATE])),
+        ("lang", Open),
+        ("year", Open),
+        ("funding", Open),
+        ("licence_family", Families),
+        ("rural_type", Terms(vec![&RURAL_TYPE])),
+        (
+            "evidence",
+            Codes(&["own-operation", "piloted", "adopted", "evaluated"]),
+        ),
+        ("independent", Codes(&["yes", "no"])),
+    ];
+    let mut facets = Vec::from(common.map(|(name, values)| Facet { name, values }));
+    for schema in schema::all() {
+        for declared in schema.facets {
+            add(&mut facets, declared.name, declared.values(schema));
+        }
+    }
+    facets
+});
 
-const fn facet(name: &'static str, values: Values) -> Facet {
-    Facet { name, values }
+/// Adds a facet. If kinds share a facet but not its vocabulary, the facet accepts all their terms.
+fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
+    if let Some(known) = facets.iter_mut().find(|facet| facet.name == name) {
+        if let (Terms(vocabularies), FacetValues::Terms(terms)) = (&mut known.values, values)
+            && !vocabularies.contains(&terms)
+        {
+            vocabularies.push(terms);
+        }
+        return;
+    }
+    let values = match values {
+        FacetValues::Terms(terms) => Terms(vec![terms]),
+        FacetValues::Laender => Laender,
+        FacetValues::Codes(codes) => Codes(codes),
+        FacetValues::Open => Open,
+    };
+    facets.push(Facet { name, values });
 }
 
 impl Facet {
@@ -201,9 +179,11 @@ impl Facet {
     /// Returns the error for an invalid `word`, listing the allowed values. Returns `None` if the
     /// facet is not backed by a single vocabulary.
     pub fn refusal(&self, flag: &str, word: &str) -> Option<Failure> {
-        match self.values {
+        match &self.values {
             Kinds => choice::kind(flag, word).err(),
-            Terms([vocabulary]) => choice::term(flag, word, vocabulary).err(),
+            Terms(vocabularies) if vocabularies.len() == 1 => {
+                choice::term(flag, word, vocabularies[0]).err()
+            }
             _ => None,
         }
     }
@@ -299,7 +279,7 @@ mod tests {
 
     #[test]
     fn labels_survive_comma_splitting() {
-        for facet in FACETS {
+        for facet in FACETS.iter() {
             for value in facet.values() {
                 for label in ["de", "en"]
                     .iter()

@@ -2,14 +2,21 @@
 
 use std::fmt;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Text from a catalog or a peer, exactly as it was signed.
 ///
 /// It has no `Display` on purpose: to print it, pass it to [`crate::terminal`], which removes
 /// control characters. In JSON the text stays unchanged.
-#[derive(Clone, Default, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Default, Deserialize, Eq, Hash, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(transparent)]
+#[schemars(
+    rename = "UntrustedText",
+    description = "Text from another county, exactly as signed. Escape it before display."
+)]
 pub struct Foreign(String);
 
 impl Foreign {

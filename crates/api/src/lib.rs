@@ -8,11 +8,13 @@
 //! It depends on `kreisnetz-entries` and `kreisnetz-identity` for vocabularies and ids, but not on
 //! the node.
 //!
-//! `request` has one type per request, and `answer` one module per response. [`failure`] defines
+//! `request` has the table of endpoints and their request types, [`endpoint`] explains the table,
+//! and `answer` has one module per response. [`failure`] defines
 //! the error type and codes, and [`i18n`] the German and English messages.
 
 mod answer;
 pub mod choice;
+pub mod endpoint;
 mod entry;
 mod event;
 pub mod facets;
@@ -20,70 +22,50 @@ pub mod failure;
 mod foreign;
 pub mod health;
 pub mod i18n;
+pub mod openapi;
 mod problem;
-mod query;
 mod request;
+mod schema;
 pub mod terminal;
 mod time;
+mod uri;
 
-pub use answer::acknowledge::AcknowledgeData;
-pub use answer::admission::{
-    LackNote, LackWhat, LocalRule, PendingData, PendingNote, PendingStanding, TrustData,
-    VouchCounts, VouchData, VouchGiven, VouchNote,
-};
-pub use answer::adopt::AdoptData;
-pub use answer::adopters::{AdopterCounts, AdopterItem, AdoptersData};
-pub use answer::adoptions::{AdoptionCost, AdoptionItem, AdoptionsData};
-pub use answer::backup::{BackupData, BackupListData, BackupNote};
-pub use answer::bundle::{
-    DerivedData, ExportData, ImportCounts, ImportData, ImportEnd, ImportOld, ImportRefused,
-    ImportStored, Skipped,
-};
-pub use answer::charter::{
-    CharterChange, CharterData, CharterEffect, CharterEntry, CharterOperation, CharterParty,
-    CharterPredecessor, CharterProposal, CharterRelation, CharterRequest, CharterTaking,
-    CharterTrustee, CharterVersion,
-};
-pub use answer::compare::{CompareData, CompareRow};
-pub use answer::config::{ConfigData, ConfigKey, ConfigOrigin};
-pub use answer::costs::{Amount, CostRange, CostSummary, Costs, MissingCosts, Sureness, UnitPrice};
-pub use answer::doctor::DoctorData;
-pub use answer::draft::{DraftData, DraftItem, DraftListData, DraftState, LintData};
-pub use answer::events::{EventItem, EventKind, EventsData};
-pub use answer::fetch::{FetchData, FetchProgress};
-pub use answer::inbox::{InboxData, InboxItem, InboxKind};
-pub use answer::init::{InitData, InitFile, InitNetwork};
-pub use answer::migrate::MigrateData;
-pub use answer::mirror::{MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData};
-pub use answer::overview::OverviewData;
-pub use answer::paper::{OpenPoint, PaperData, PaperItem};
-pub use answer::peers::{PeerItem, PeerPath, PeerState, PeerTransport, PeersData, Unreached};
-pub use answer::proof::{
-    Claim, DigitsState, FileState, ProofData, ProofFault, Shown, ShownHead, ShownPublisher,
-    ShownWitness, VerifiedFile, VerifyData,
-};
-pub use answer::proposal::{ProposalData, ProposalItem};
-pub use answer::publish::{Change, Operation, PlannedFile, PublishData};
-pub use answer::publisher::{
-    AdmissionPath, AdmissionRule, ConflictHead, ConflictNote, HeadLink, HeadNote, PublisherData,
-};
-pub use answer::reach::ReachData;
-pub use answer::recover::{CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry};
-pub use answer::search::{FacetValue, HitReason, SearchData, SearchHit, Substitute, quoted_words};
-pub use answer::show::{
-    Adopter, ContactNote, CountySize, Difference, EvaluationNote, Experience, JudgementNote, Link,
-    MatchNote, MeasureNote, RefNote, ReplyNote, SaidBy, SameNote, ShowData, Signed, SimilarCounty,
-    SimilarParts, StageDate, Usage, VersionNote,
-};
-pub use answer::stated::{Stated, StatedRange};
-pub use answer::status::{
-    BackupStatus, CatalogStatus, CharterStatus, Check, ForeignHead, ForeignHeads, Inbox,
-    KeysStatus, Level, Members, Network, NodeState, PeerCounts, Replica, StatusData, StoreStatus,
-    TrafficStatus,
-};
-pub use answer::version::VersionData;
-pub use answer::web::WebData;
-pub use answer::{Answer, Document, Source, Warning};
+pub use answer::acknowledge::*;
+pub use answer::admission::*;
+pub use answer::adopt::*;
+pub use answer::adopters::*;
+pub use answer::adoptions::*;
+pub use answer::backup::*;
+pub use answer::bundle::*;
+pub use answer::charter::*;
+pub use answer::compare::*;
+pub use answer::config::*;
+pub use answer::costs::*;
+pub use answer::doctor::*;
+pub use answer::draft::*;
+pub use answer::events::*;
+pub use answer::fact::*;
+pub use answer::fetch::*;
+pub use answer::inbox::*;
+pub use answer::init::*;
+pub use answer::migrate::*;
+pub use answer::mirror::*;
+pub use answer::overview::*;
+pub use answer::paper::*;
+pub use answer::peers::*;
+pub use answer::proof::*;
+pub use answer::proposal::*;
+pub use answer::publish::*;
+pub use answer::publisher::*;
+pub use answer::reach::*;
+pub use answer::recover::*;
+pub use answer::search::*;
+pub use answer::show::*;
+pub use answer::stated::*;
+pub use answer::status::*;
+pub use answer::version::*;
+pub use answer::web::*;
+pub use answer::{Answer, ApiResult, Document, Source, Warning};
 pub use entry::{
     Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
     Publisher, PublisherKind,
@@ -91,14 +73,6 @@ pub use entry::{
 pub use event::{Event, Unit};
 pub use foreign::Foreign;
 pub use problem::{Problem, ProblemLevel};
-pub use query::encode as encode_path;
-pub use query::{Query, path_of_entry};
-pub use request::{
-    AcknowledgeRequest, AdoptRequest, AdoptersRequest, AdoptionsRequest, CatalogueRequest,
-    CompareRequest, DialRequest, DraftImportRequest, DraftNewRequest, DraftText, EventsRequest,
-    Expected, ExportRequest, FetchRequest, ImportRequest, InboxRequest, LintRequest,
-    MirrorsRequest, OverviewRequest, PaperRequest, PeersRequest, PendingRequest, PubliccodeRequest,
-    PublishRequest, PublisherRequest, ReadRequest, SearchRequest, ShowRequest, StatusRequest,
-    TrustRequest, VouchRequest, VouchesRequest, WithdrawRequest,
-};
+pub use request::*;
 pub use time::{Day, Moment, NotATime};
+pub use uri::encode_path;

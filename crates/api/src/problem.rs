@@ -3,12 +3,15 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::schema::Fault;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::{Args, Language};
 
 /// The severity of a problem.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum ProblemLevel {
     /// The file is rejected.
@@ -20,7 +23,7 @@ pub enum ProblemLevel {
 }
 
 /// A diagnostic, displayed as `file:line: field: message`.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Problem {
     pub level: ProblemLevel,
     /// Display path, relative to the home directory if the file is inside it.

@@ -1,56 +1,193 @@
-//! Request types. Fields are named after the command's flags, with `-` replaced by `_`.
+//! The table of the control API's endpoints, and their request types.
 //!
-//! GET requests encode them as a query string ([`super::Query`]), POST requests as a JSON body.
+//! Fields are named after the command's flags, with `-` replaced by `_`. GET requests encode them
+//! as a query string, POST requests as a JSON body. Every field needs a default.
+//!
 //! Values are passed on unparsed. The receiver parses references and vocabulary values, and returns
-//! `usage` or `not_found` if they are invalid.
+//! `usage` or `not_found` if they are invalid. `#[schemars]` attributes only describe these rules in
+//! the OpenAPI document.
 
 use std::path::PathBuf;
 
+use kreisnetz_entries::vocabulary;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::endpoint::{Body, Bundle, Cbor, Download, Json, Rdf, Route, Yaml, endpoints};
 use crate::i18n::Language;
+use crate::schema::{entry_ref, like, one_of};
+use crate::{
+    AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, Answer, CharterData, CharterOperation,
+    CharterRequest, CompareData, EventsData, FetchData, ImportData, InboxData, MirrorsData,
+    OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData, ReachData,
+    SearchData, ShowData, StatusData, TrustData, VersionData, VouchData,
+};
 
-/// `GET /v1/search`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+// A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
+// GET routes are served on every socket, POST routes only on `control.sock`. The sections are
+// explained in `endpoint::kind`, and `check` in `Endpoint::check_command`.
+endpoints! {
+    Query {
+        /// Reports the state of the node and its health checks.
+        StatusRequest => Answer<StatusData>, Route::get("/v1/status");
+        /// Lists the members and the news.
+        OverviewRequest => Answer<OverviewData>, Route::get("/v1/overview");
+        /// Searches all catalogs.
+        SearchRequest => Answer<SearchData>, Route::get("/v1/search");
+        /// Returns an entry with its adopters, costs and evaluations.
+        ShowRequest => Answer<ShowData>, Route::get("/v1/entries/{county}/{slug}");
+        /// Lists the counties that use an entry.
+        AdoptersRequest => Answer<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
+        /// Returns an asset's publiccode.yml: the imported original if it is still current, or else
+        /// one generated from the entry.
+        PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
+        /// Compares entries field by field.
+        CompareRequest => Answer<CompareData>, Route::get("/v1/compare");
+        /// Returns the facts for a council paper.
+        PaperRequest => Answer<PaperData>, Route::get("/v1/paper");
+        /// Lists this county's adoptions.
+        AdoptionsRequest => Answer<AdoptionsData>, Route::get("/v1/adoptions");
+        /// Lists the unread messages.
+        InboxRequest => Answer<InboxData>, Route::get("/v1/inbox");
+        /// Lists the entries that this county mirrors.
+        MirrorsRequest => Answer<MirrorsData>, Route::get("/v1/mirrors");
+        /// Lists the known peers.
+        PeersRequest => Answer<PeersData>, Route::get("/v1/peers");
+        /// Lists this county's vouches.
+        VouchesRequest => Answer<VouchData>, Route::get("/v1/vouch");
+        /// Lists the publishers that wait for admission.
+        PendingRequest => Answer<PendingData>, Route::get("/v1/pending");
+        /// Explains why a publisher is or is not a member.
+        TrustRequest => Answer<TrustData>, Route::get("/v1/trust/{county}");
+        /// Describes the current charter.
+        CharterRequest => Answer<CharterData>, Route::get("/v1/charter");
+        /// Describes a publisher and its heads.
+        PublisherRequest => Answer<PublisherData>, Route::get("/v1/publishers/{county}");
+        /// Returns a publisher's signed head.
+        HeadRequest => Cbor, Route::get("/v1/publishers/{county}/head");
+        /// Returns the leaves under a publisher's head.
+        LeavesRequest => Cbor, Route::get("/v1/publishers/{county}/leaves");
+        /// Returns a publisher's signed inception.
+        InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
+        /// Returns two heads that a publisher signed with the same number, or `not_found`.
+        ConflictRequest => Cbor, Route::get("/v1/publishers/{county}/conflict");
+        /// Returns an entry exactly as it was hashed.
+        EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
+        /// Exports catalogs as RDF.
+        CatalogueRequest => Rdf, Route::get("/v1/export/dcat").long();
+    }
+    Operation {
+        /// Returns the version of the program.
+        VersionRequest => Answer<VersionData>, Route::get("/v1/version");
+        /// Returns the OpenAPI description of this API.
+        OpenApiRequest => Json, Route::get("/v1/openapi.json");
+        /// Lists changes to the catalogs, optionally waiting for the next one.
+        EventsRequest => Answer<EventsData>, Route::get("/v1/events").long();
+        /// Returns a proof file for `kreisnetz verify`.
+        ProofRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/proof");
+        /// Returns the list of an asset's files, exactly as it was hashed.
+        ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
+        /// Signs and publishes drafts.
+        PublishRequest => Answer<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
+            check: |request| unless(request.dry_run, &["draft", "list"]);
+        /// Withdraws an entry, or all entries of a mirror.
+        WithdrawRequest => Answer<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
+            check: WithdrawRequest::check;
+        /// Declares or updates an adoption, after fetching the entry's files.
+        AdoptRequest => Answer<AdoptData>, Route::post("/v1/adopt").idempotent(),
+            check: |request| unless(request.dry_run, &["adoptions"]);
+        /// Vouches for a publisher.
+        VouchRequest => Answer<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
+            check: |request| unless(request.dry_run, &["vouch"]);
+        /// Clears the alarm about own heads that were signed on another machine.
+        AcknowledgeRequest => Answer<AcknowledgeData>, Route::post("/v1/acknowledge"),
+            check: |request| unless(request.dry_run, &["status"]);
+        /// Sets the local policy for a publisher.
+        SetTrustRequest => Answer<TrustData>, Route::post("/v1/trust"),
+            check: |request| unless(request.dry_run, &["trust", &request.county]);
+        /// Examines, proposes or installs a charter.
+        CharterOperation => Answer<CharterData>, Route::post("/v1/charter/file"),
+            check: |operation| match operation {
+                CharterOperation::Take(take) => unless(take.dry_run, &["charter", "show"]),
+                CharterOperation::Examine(_) | CharterOperation::Propose(_) => None,
+            };
+        /// Marks a message as read and lists the remaining ones.
+        ReadRequest => Answer<InboxData>, Route::post("/v1/inbox/{id}"),
+            check: |request| unless(request.dry_run, &["inbox"]);
+        /// Connects to a peer and lists the known peers.
+        DialRequest => Answer<PeersData>, Route::post("/v1/peers/dial");
+        /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
+        ReachRequest => Answer<ReachData>, Route::post("/v1/reach").body(Body::None);
+        /// Shuts the node down gracefully.
+        StopRequest => (), Route::post("/v1/stop").body(Body::None);
+    }
+    Stream {
+        /// Downloads a stored file of an asset. Fails with 409 if it must be fetched first.
+        FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
+        /// Exports catalogs as a bundle.
+        ExportRequest => Bundle, Route::get("/v1/export").long();
+        /// Verifies a bundle of up to 8 GiB and stores its newer catalogs.
+        ImportRequest => Answer<ImportData>, Route::post("/v1/import").body(Body::Bundle);
+        /// Fetches an asset's files from peers. Reports progress with `Accept: application/jsonl`.
+        FetchRequest => Answer<FetchData>, Route::post("/v1/fetch");
+    }
+}
+
+fn unless(dry_run: bool, command: &[&str]) -> Option<Vec<String>> {
+    (!dry_run).then(|| command.iter().map(|word| (*word).to_owned()).collect())
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SearchRequest {
     /// Search words; empty matches everything.
+    #[schemars(length(max = 512))]
     pub q: String,
     /// Matches any of these kinds.
+    #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
     /// Matches any of these topics.
+    #[schemars(transform = one_of(vocabulary::TOPIC.values()))]
     pub topic: Vec<String>,
     /// Matches any of these two-digit Land codes.
+    #[schemars(transform = like("03"))]
     pub land: Vec<String>,
     /// Matches any of these licences or licence families.
+    #[schemars(transform = like("EUPL-1.2"))]
     pub licence: Vec<String>,
     /// Matches any of these publishers.
     pub publisher: Vec<String>,
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
     /// Minimum number of confirmed adopters.
+    #[schemars(range(max = 100))]
     pub min_adopters: Option<u64>,
     /// Required properties: `files`, `cost` or `evaluation`.
+    #[schemars(transform = one_of(["files", "cost", "evaluation"]))]
     pub has: Vec<String>,
     /// `facet=value` filters, combined with OR within a facet and AND across facets.
     #[serde(rename = "where")]
+    #[schemars(transform = like("state=operation"))]
     pub facet: Vec<String>,
     /// Changed within this time, such as `1y`, or since a date.
+    #[schemars(transform = like("1y"))]
     pub since: Option<String>,
     /// Whether to include expired offers, requests and calls.
     pub all: bool,
     /// `relevance`, `fresh`, `adopters` or `similar`.
+    #[schemars(transform = one_of(["relevance", "fresh", "adopters", "similar"]))]
     pub sort: Option<String>,
-    /// Maximum number of hits. Defaults to the `search.limit` setting.
+    /// Maximum number of hits. Defaults to 20.
+    #[schemars(range(max = 1000))]
     pub limit: Option<u64>,
     /// Number of hits to skip.
+    #[schemars(range(max = 10_000))]
     pub offset: u64,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
 }
 
-/// `GET /v1/entries/{county}/{slug}`. The county is `self` for local entries.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ShowRequest {
     /// The entry, `[county/]slug[@version or @seq]`.
@@ -62,12 +199,13 @@ pub struct ShowRequest {
     pub lang: Option<String>,
 }
 
-/// `GET /v1/compare`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref"]))]
 pub struct CompareRequest {
     /// `[county/]slug` of 2 to 6 entries of the same kind.
     #[serde(rename = "ref")]
+    #[schemars(length(min = 2, max = 6), transform = entry_ref)]
     pub references: Vec<String>,
     /// Only rows whose cells differ.
     pub only_diff: bool,
@@ -75,46 +213,44 @@ pub struct CompareRequest {
     pub lang: Option<String>,
 }
 
-/// `GET /v1/paper`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref"]))]
 pub struct PaperRequest {
     /// `[county/]slug` of 1 to 4 solutions.
     #[serde(rename = "ref")]
+    #[schemars(length(min = 1, max = 4), transform = entry_ref)]
     pub references: Vec<String>,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
 }
 
-/// `GET /v1/overview`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OverviewRequest {
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
 }
 
-/// `GET /v1/inbox`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InboxRequest {
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
 }
 
-/// `POST /v1/inbox/{id}`. The id `all` selects every message.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReadRequest {
-    /// Id of the message.
+    /// Id of the message, or `all`.
+    #[schemars(transform = like("all"))]
     pub id: String,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
     pub dry_run: bool,
 }
 
-/// `GET /v1/events`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct EventsRequest {
     /// Returns changes after this change number. If absent, only future changes are returned.
@@ -124,16 +260,17 @@ pub struct EventsRequest {
     /// Only changes by these publishers.
     pub publisher: Vec<String>,
     /// Only entries of these kinds.
+    #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
     /// Only changes to this entry.
     #[serde(rename = "ref")]
+    #[schemars(transform = entry_ref)]
     pub reference: Option<String>,
     /// Only changes that concern this county's entries and adoptions.
     pub mine: bool,
 }
 
-/// `GET /v1/status`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct StatusRequest {
     /// Language of the check messages, `de` or `en`.
@@ -151,23 +288,21 @@ impl StatusRequest {
     }
 }
 
-/// `GET /v1/peers`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PeersRequest {}
 
-/// `GET /v1/adoptions`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptionsRequest {
     /// Only adoptions for which the publisher has a newer version.
     pub newer: bool,
     /// Only adoptions at this stage.
+    #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
 }
 
-/// `GET /v1/entries/{county}/{slug}/adopters`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AdoptersRequest {
     /// The entry, `[county/]slug`.
@@ -179,8 +314,7 @@ pub struct AdoptersRequest {
     pub lang: Option<String>,
 }
 
-/// `GET /v1/entries/{county}/{slug}/publiccode`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
@@ -190,16 +324,79 @@ pub struct PubliccodeRequest {
     pub native: bool,
 }
 
-/// `GET /v1/publishers/{county}`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublisherRequest {
     /// Slug, AGS, name or id; `self` for the local publisher.
     pub county: String,
 }
 
-/// `GET /v1/export`. The response body is a bundle.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct HeadRequest {
+    /// Slug, AGS, name or id; `self` for the local publisher.
+    pub county: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct LeavesRequest {
+    /// Slug, AGS, name or id; `self` for the local publisher.
+    pub county: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct InceptionRequest {
+    /// Slug, AGS, name or id; `self` for the local publisher.
+    pub county: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ConflictRequest {
+    /// Slug, AGS, name or id; `self` for the local publisher.
+    pub county: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct EntryBytesRequest {
+    /// SHA-256 of the entry, 64 hex digits.
+    pub digest: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ProofRequest {
+    /// The entry, `[county/]slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ManifestRequest {
+    /// The entry, `[county/]slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// SHA-256 of the entry, to select an earlier revision that this county adopted.
+    pub entry: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct FileRequest {
+    /// The entry, `[county/]slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// SHA-256 of the entry, to select an earlier revision that this county adopted.
+    pub entry: Option<String>,
+    /// Path of the file within the asset.
+    pub path: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
@@ -209,19 +406,22 @@ pub struct ExportRequest {
     pub before_erasure: Option<String>,
 }
 
-/// `GET /v1/export/dcat`. The response body is RDF.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CatalogueRequest {
     /// `ttl`, `jsonld` or `rdfxml`; Turtle if absent.
+    #[schemars(transform = one_of(["ttl", "jsonld", "rdfxml"]))]
     pub format: Option<String>,
     /// `de3`, `cpsv`, `adms` or `full`; `de3` if absent.
+    #[schemars(transform = one_of(["de3", "cpsv", "adms", "full"]))]
     pub profile: Option<String>,
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
     /// Only entries of these kinds.
+    #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
     /// Only entries funded by the programme with this reference.
+    #[schemars(transform = entry_ref)]
     pub programme: Option<String>,
     /// Only the entry with this slug.
     pub slug: Option<String>,
@@ -230,8 +430,7 @@ pub struct CatalogueRequest {
     pub after: Option<String>,
 }
 
-/// `POST /v1/import`, whose body is a bundle.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportRequest {
     /// Checks the bundle without importing it.
@@ -240,7 +439,7 @@ pub struct ImportRequest {
 
 /// The local head that a request expects. Written as `SEQ` or `EPOCH.SEQ` in text, and as a number
 /// or an object in JSON.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Expected {
     /// A sequence number in any epoch. Sequence numbers restart after a recovery.
@@ -272,8 +471,7 @@ impl std::fmt::Display for Expected {
     }
 }
 
-/// `POST /v1/publish`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
     /// All drafts. The command line reads them, so the node needs no read access.
@@ -297,7 +495,7 @@ pub struct PublishRequest {
 }
 
 /// A draft file and its contents.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct DraftText {
     /// Path, relative to the home directory if the file is inside it. An asset's files are in a
@@ -320,15 +518,16 @@ pub struct DraftText {
     pub entry: Option<String>,
 }
 
-/// `POST /v1/withdraw`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["reason"]))]
 pub struct WithdrawRequest {
     /// Slug of a local entry, optionally prefixed with the county.
     pub slug: String,
     /// Alternative to `slug`: withdraws all entries mirrored from this source.
     pub source: Option<String>,
     /// Reason code.
+    #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
     pub reason: String,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
@@ -337,8 +536,17 @@ pub struct WithdrawRequest {
     pub dry_run: bool,
 }
 
-/// `POST /v1/acknowledge`.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+impl WithdrawRequest {
+    fn check(&self) -> Option<Vec<String>> {
+        if self.source.is_some() {
+            return unless(self.dry_run, &["draft", "list"]);
+        }
+        let slug = self.slug.rsplit('/').next().unwrap_or_default();
+        unless(self.dry_run, &["show", &format!("self/{slug}")])
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
     /// Number of foreign heads shown to the operator. Nothing changes if the actual number differs.
@@ -347,25 +555,32 @@ pub struct AcknowledgeRequest {
     pub dry_run: bool,
 }
 
-/// `POST /v1/adopt`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref"]))]
 pub struct AdoptRequest {
     /// The entry, `county/slug[@version or @seq]`.
     #[serde(rename = "ref")]
+    #[schemars(transform = entry_ref)]
     pub reference: String,
     /// Defaults to `interest` for a new adoption, and to the current stage otherwise.
+    #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
+    #[schemars(transform = one_of(vocabulary::OPERATING_MODEL.values()))]
     pub operating_model: Option<String>,
     /// Reason for the stage `ended`.
+    #[schemars(transform = one_of(vocabulary::ENDED_REASON.values()))]
     pub ended_reason: Option<String>,
     /// A public note.
     pub note: Option<String>,
     /// One-off cost in euros, as an unparsed decimal.
+    #[schemars(transform = like("3500.00"))]
     pub cost_once: Option<String>,
     /// Yearly cost in euros, as an unparsed decimal.
+    #[schemars(transform = like("1200"))]
     pub cost_year: Option<String>,
     /// Rollout effort in person-days.
+    #[schemars(range(max = 5000))]
     pub effort_days: Option<u64>,
     /// Updates the adoption to the publisher's current version.
     pub update: bool,
@@ -381,51 +596,58 @@ pub struct AdoptRequest {
     pub dry_run: bool,
 }
 
-/// `GET /v1/vouch`: lists this county's vouches.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct VouchesRequest {}
 
-/// `POST /v1/vouch`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["county"]))]
 pub struct VouchRequest {
     /// Slug, AGS, name or id of the publisher to vouch for.
     pub county: String,
     /// How the check digits were compared: any of `phone`, `letter` and `meeting`. Defaults to
     /// `phone`.
+    #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
     pub method: Vec<String>,
     /// If set, the request fails unless the local head is at this position.
     pub expect: Option<Expected>,
     pub dry_run: bool,
 }
 
-/// `GET /v1/pending`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PendingRequest {
     /// Whether to include postponed, ignored and long-unanswered requests.
     pub all: bool,
 }
 
-/// `GET /v1/trust/{county}`, or `POST /v1/trust` if `rule` is set.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TrustRequest {
+    /// Slug, AGS, name or id; `self` for the local publisher.
+    pub county: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["county", "rule"]))]
+pub struct SetTrustRequest {
     /// Slug, AGS, name or id.
     pub county: String,
-    /// `allow`, `block`, `confirm`, `ignore`, `later` or `forget`. If absent, the current rule is
-    /// returned.
+    /// `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
+    #[schemars(with = "String", transform = one_of(["allow", "block", "confirm", "ignore", "later", "forget"]))]
     pub rule: Option<String>,
     pub dry_run: bool,
 }
 
-/// `POST /v1/fetch`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref"]))]
 pub struct FetchRequest {
     /// The entry, `county/slug[@version or @seq]`.
     #[serde(rename = "ref")]
+    #[schemars(transform = entry_ref)]
     pub reference: String,
     /// SHA-256 of the entry, to select a revision other than the current one.
     pub entry: Option<String>,
@@ -435,13 +657,29 @@ pub struct FetchRequest {
     pub dry_run: bool,
 }
 
-/// `POST /v1/peers/dial`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["address"]))]
 pub struct DialRequest {
     /// Address of the node, as a libp2p multiaddress.
     pub address: String,
 }
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ReachRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct StopRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct VersionRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct OpenApiRequest {}
 
 /// `draft new`.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
@@ -464,8 +702,7 @@ pub struct LintRequest {
     pub paths: Vec<PathBuf>,
 }
 
-/// `GET /v1/mirrors`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct MirrorsRequest {}
 

@@ -1,11 +1,13 @@
 //! Timestamp and date types for JSON documents.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::str::FromStr;
 
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use thiserror::Error;
 
@@ -108,7 +110,21 @@ impl fmt::Display for Day {
 }
 
 macro_rules! as_text {
-    ($type:ident) => {
+    ($type:ident, $format:literal) => {
+        impl JsonSchema for $type {
+            fn inline_schema() -> bool {
+                true
+            }
+
+            fn schema_name() -> Cow<'static, str> {
+                stringify!($type).into()
+            }
+
+            fn json_schema(_: &mut SchemaGenerator) -> Schema {
+                json_schema!({ "type": "string", "format": $format })
+            }
+        }
+
         impl Serialize for $type {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 serializer.collect_str(self)
@@ -124,8 +140,8 @@ macro_rules! as_text {
         }
     };
 }
-as_text!(Moment);
-as_text!(Day);
+as_text!(Moment, "date-time");
+as_text!(Day, "date");
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]

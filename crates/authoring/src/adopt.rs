@@ -9,7 +9,6 @@ use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem, choice};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::schema::{Fault, Known};
 use kreisnetz_entries::tree::Tree;
@@ -28,8 +27,6 @@ use kreisnetz_replica::storage::Signed;
 
 /// Prefix of adoption slugs.
 const PREFIX: &str = "nachnutzung";
-/// Kinds that can be adopted in this version.
-const ADOPTABLE: [Kind; 4] = [Kind::Asset, Kind::Service, Kind::Training, Kind::Strategy];
 /// Maximum slug length.
 const SLUG_BYTES_MAX: usize = 64;
 /// Default language in which an asset's requirements are shown.
@@ -381,7 +378,7 @@ fn adopted(
     let current = EntryRef::new(publisher, reference.slug().clone(), leaf.rev(), digest)
         .with_ags(known.identity.ags());
     let entry = entry_of(sources, &current)?.ok_or_else(missing)?;
-    if !entry.kind().is_some_and(|kind| ADOPTABLE.contains(&kind)) {
+    if !entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("not_adoptable")
             .with("ref", name)

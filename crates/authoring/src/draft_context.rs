@@ -8,7 +8,6 @@ use std::path::PathBuf;
 use jiff::civil::Date;
 use kreisnetz_entries::draft::{Context, FilesError, Found, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::{Slug, ThisNode};
@@ -214,7 +213,7 @@ impl Context for DraftContext {
                 .named_before(&publisher, reference, pin)
                 .ok_or(RefError::Version);
         }
-        if reference.part().is_some_and(|part| !has_part(&entry, part)) {
+        if reference.part().is_some_and(|part| !entry.has_part(part)) {
             return Err(RefError::Part);
         }
         let part = reference.part().map(str::to_owned);
@@ -247,28 +246,4 @@ impl Context for DraftContext {
 fn is_pinned(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
     entry.content_version() == Some(pin.version())
         || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))
-}
-
-/// Whether `part` exists in the entry. For a strategy, it is the ID of a goal or measure. For an
-/// asset, it is a listed path or a path inside a listed folder.
-fn has_part(entry: &Entry, part: &str) -> bool {
-    if entry.kind() == Some(Kind::Strategy) {
-        let lists = entry
-            .body()
-            .map(|body| [body.items("goals"), body.items("measures")])
-            .unwrap_or_default();
-        return lists
-            .iter()
-            .flat_map(|list| list.iter())
-            .any(|item| item.as_map().and_then(|item| item.text("id")) == Some(part));
-    }
-    let Some(asset) = entry.asset() else {
-        return false;
-    };
-    asset.files().filter_map(|file| file.path()).any(|path| {
-        part == path
-            || part
-                .strip_prefix(path)
-                .is_some_and(|rest| rest.starts_with('/'))
-    })
 }

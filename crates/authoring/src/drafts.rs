@@ -13,6 +13,7 @@ mod offline_context;
 mod propose;
 pub mod published;
 mod review;
+pub mod schema_files;
 #[cfg(test)]
 mod tests;
 mod update;

@@ -1,6 +1,8 @@
 //! Generates the initial `county` and `node` drafts from the official county list.
 
 use kreisnetz_entries::county::{self, County, CountyType};
+use kreisnetz_entries::json_schema::directive;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text;
 use kreisnetz_identity::Ags;
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value, value};
@@ -8,9 +10,9 @@ use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value, val
 use super::holder::Holder;
 
 /// Header comment for drafts of publishers that are not on the official list.
-const SELF: &str = "# Summary and office are a proposal; say in them what others should know.\n";
+const SELF: &str = "# The summary and the contact are suggestions. Edit them as needed.\n";
 /// Footer comment of the `node` draft.
-const KEPT: &str = "# The program keeps peer id and addresses true in what is published, whatever stands here: kreisnetz help reachability\n";
+const KEPT: &str = "# The node always publishes its current peer id and addresses, ignoring the values here. See: kreisnetz help reachability\n";
 /// NUTS revision used by the official list.
 const NUTS_VERSION: i64 = 2024;
 /// Maximum number of decimal places in a draft.
@@ -18,11 +20,12 @@ const PLACES_MAX: usize = 4;
 
 /// Returns the draft of the publisher's profile, the first entry of every catalog.
 pub fn profile(holder: &Holder, contact: &str) -> String {
-    match holder {
+    let draft = match holder {
         Holder::County(county) => self::county(county, contact),
         Holder::Municipality { ags, name } => municipality(*ags, name, contact),
         Holder::Partner { name } => partner(name, contact),
-    }
+    };
+    directive(Kind::County) + &draft
 }
 
 fn municipality(ags: Ags, name: &str, contact: &str) -> String {
@@ -80,7 +83,7 @@ fn county(county: &County, contact: &str) -> String {
         draft["position"] = inline([("lat", lat), ("lon", lon)]);
     }
     draft["contact"] = office(contact);
-    let source = "# Name, keys, size and place are from the official list; the office in `contact` is yours to name.\n";
+    let source = "# Name, keys, size and position come from the official list. Enter your office under `contact`.\n";
     format!("{source}{draft}")
 }
 
@@ -94,7 +97,7 @@ pub fn node(holder: &Holder, peer_id: &str) -> String {
     let mut nodes = ArrayOfTables::new();
     nodes.push(one);
     draft["nodes"] = Item::ArrayOfTables(nodes);
-    format!("{draft}{KEPT}")
+    format!("{}{draft}{KEPT}", directive(Kind::Node))
 }
 
 fn population(county: &County) -> Item {

@@ -6,14 +6,16 @@ use kreisnetz_api::Warning;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::json_schema::directive;
+use kreisnetz_entries::schema::Origin;
 use kreisnetz_store::Reader;
 
 use super::drafts::published::Published;
+use super::drafts::schema_files;
 use super::lost_entries::to_draft;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
 
-/// Writes a draft for each entry that lacks one, except for `node`, adoption and vouch entries.
+/// Writes a draft for each entry that lacks one, if its kind is written as a draft.
 ///
 /// The drafts are recorded as unedited, so `publish` skips them even if their files are missing.
 pub fn write_missing_drafts(
@@ -26,14 +28,13 @@ pub fn write_missing_drafts(
     for entry in entries {
         let slug = entry.slug().to_string();
         let path = drafts.join(format!("{slug}.toml"));
-        if matches!(
-            entry.kind(),
-            Some(Kind::Node | Kind::Adoption | Kind::Vouch)
-        ) || path.symlink_metadata().is_ok()
-        {
+        let is_generated = entry
+            .schema()
+            .is_some_and(|schema| schema.origin != Origin::Draft);
+        if is_generated || path.symlink_metadata().is_ok() {
             continue;
         }
-        let text = to_draft(reader, &entry);
+        let text = entry.kind().map(directive).unwrap_or_default() + &to_draft(reader, &entry);
         // A draft that does not parse would make `publish` fail.
         if text.len() > DRAFT_BYTES_MAX || Draft::parse(&format!("{slug}.toml"), &text).is_err() {
             skipped.push(slug);
@@ -52,6 +53,7 @@ pub fn write_missing_drafts(
     let mut warnings = Vec::new();
     if !texts.is_empty() {
         create_folder(drafts, FOLDER_MODE)?;
+        schema_files::refresh(drafts);
         // Write the checksum list before the drafts, so that no draft appears edited after a crash.
         published.write(drafts)?;
         for (path, text) in texts {

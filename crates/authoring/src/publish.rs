@@ -7,12 +7,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, Change, Expected, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Origin};
 use kreisnetz_identity::Verified;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PLANS_MAX, PlanSources, blocking};
-use kreisnetz_replica::derived::SILENT_AFTER_SECONDS;
+use kreisnetz_catalog::SILENT_AFTER_SECONDS;
 use kreisnetz_replica::storage::{PublishOrder, Signed};
 
 /// Interval for polling which peers have a head.
@@ -209,7 +209,7 @@ pub(super) fn require_shown(
 
 /// Whether entries of this kind are written as drafts rather than created by a command.
 fn has_draft(kind: &str) -> bool {
-    !matches!(kind.parse(), Ok(Kind::Adoption | Kind::Vouch))
+    schema::named(kind).is_none_or(|schema| schema.origin != Origin::Command)
 }
 
 /// Returns a command line that reverts `changes`, or `None` if they cannot be reverted or there are
@@ -220,7 +220,9 @@ fn undo(changes: &[Change]) -> Option<String> {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         commands.push(match change.op {
             // Every publisher needs its `county` and `node` entries.
-            Operation::Add if matches!(change.kind.parse(), Ok(Kind::County | Kind::Node)) => {
+            Operation::Add
+                if schema::named(&change.kind).is_some_and(|schema| schema.singleton) =>
+            {
                 return None;
             }
             Operation::Add => format!("kreisnetz withdraw {slug} --reason mistake"),

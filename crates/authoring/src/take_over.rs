@@ -13,6 +13,7 @@ use kreisnetz_catalog::Position;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 use kreisnetz_entries::schema::Known;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_store::Reader;
@@ -248,7 +249,7 @@ impl Copier<'_> {
         let derived = &self.view.derived;
         let subject = (self.old.identity.publisher(), entry.slug().clone());
         match entry.kind() {
-            Some(Kind::County | Kind::Node) => false,
+            Some(kind) if schema::of(kind).singleton => false,
             // The vouches of a merged county remain valid, so copies would count twice.
             Some(Kind::Vouch) => !self.is_successor,
             // Another successor has already copied this entry.

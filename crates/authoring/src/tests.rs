@@ -87,7 +87,7 @@ fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [
         .iter()
         .map(|(_, it)| it.clone())
         .collect();
-    let charter = crate::test_home::founded_by(&founders).encode();
+    let charter = kreisnetz_testkit::charter("testnet", &founders, 1).encode();
     folders.map(|(folder, _)| {
         fs::write(folder.path().join("home/charter.cbor"), &charter).unwrap();
         open(folder)

@@ -232,7 +232,7 @@ impl<R: Read> Reader<R> {
             }
             match pull.take(response) {
                 (Some(more), Progress::More) => pull = more,
-                (_, Progress::Whole(delta)) => {
+                (_, Progress::Complete(delta)) => {
                     self.left();
                     return Ok(Body::Whole(delta));
                 }

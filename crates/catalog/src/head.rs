@@ -221,7 +221,11 @@ pub fn parse_head(bytes: &[u8]) -> Result<Signed<Head>, HeadError> {
         unsupported_delegation(bytes).map_or(HeadError::Cose(error), HeadError::UnknownVersion)
     })?;
     head.claims().check()?;
-    cose::check_version(head.claims().delegation.bytes(), VERSION)?;
+    cose::check_version(
+        head.claims().delegation.bytes(),
+        VERSION,
+        cose::STATEMENT_BYTES_MAX,
+    )?;
     Ok(head)
 }
 

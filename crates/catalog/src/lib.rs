@@ -60,5 +60,7 @@ pub const ENTRIES_MAX: usize = 10_000;
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
 /// Maximum number of leaves in a catalog, including tombstones.
 pub const LEAVES_MAX: usize = 20_000;
+/// A publisher counts as silent once its latest head is older than this: 30 days.
+pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

@@ -1,42 +1,209 @@
-//! One module per command.
+//! One module per command, with its arguments, confirmation, execution and text output.
 //!
-//! Most commands have a single `run` function, which queries the node or its store, prints the
-//! response and returns the exit code. Interactive commands need stdin, which is unavailable once
-//! the output is open, so they have a second function that runs first: `perform`, `confirm` or
-//! `read`.
+//! To add a command, copy a small module such as `adopters` (reading) or `withdraw` (writing), list
+//! it in `COMMANDS`, and describe it in `help.ftl` under `crates/api/locales`. Tests check that the
+//! help covers every command and flag in both languages.
+//!
+//! Aliases are lowercase and spell umlauts as `ae`, `oe` and `ue`; see `parse`.
 
-pub(crate) mod acknowledge;
-pub(crate) mod adopt;
-mod adopt_files;
-pub(crate) mod adopters;
-pub(crate) mod adoptions;
-pub(crate) mod backup;
-mod bundle_file;
-pub(crate) mod charter;
-pub(crate) mod compare;
-pub(crate) mod config;
-pub(crate) mod doctor;
-pub(crate) mod draft;
-pub(crate) mod export;
-pub(crate) mod import;
-pub(crate) mod inbox;
-pub(crate) mod init;
-pub(crate) mod migrate;
-mod output_file;
-pub(crate) mod paper;
-pub(crate) mod peers;
-pub(crate) mod pending;
-pub(crate) mod proof;
-pub(crate) mod publish;
-pub(crate) mod publisher;
-pub(crate) mod recover;
-pub(crate) mod search;
-pub(crate) mod show;
-pub(crate) mod status;
-pub(crate) mod trust;
-pub(crate) mod verify;
-pub(crate) mod version;
-pub(crate) mod vouch;
-pub(crate) mod watch;
-pub(crate) mod web;
-pub(crate) mod withdraw;
+mod acknowledge;
+mod adopt;
+pub mod adopters;
+mod adoptions;
+mod backup;
+mod charter;
+pub mod compare;
+mod completions;
+mod config;
+mod doctor;
+mod draft;
+mod export;
+pub(crate) mod help;
+mod import;
+mod inbox;
+mod init;
+mod man;
+mod migrate;
+mod paper;
+mod peers;
+mod pending;
+mod proof;
+mod publish;
+mod publisher;
+mod recover;
+mod run;
+pub mod search;
+pub mod show;
+mod status;
+#[cfg(test)]
+mod tests;
+mod trust;
+mod verify;
+mod version;
+mod vouch;
+mod watch;
+mod web;
+mod withdraw;
+
+use std::sync::LazyLock;
+
+use clap::error::ContextKind;
+use clap::{ArgMatches, Parser};
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::text::slug_of;
+
+use crate::args::Global;
+use crate::invocation::Invocation;
+use crate::process::Process;
+use crate::session::Session;
+
+static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
+    vec![
+        Command::custom(init::main),
+        Command::custom(run::main),
+        Command::custom(status::main),
+        Command::custom(doctor::main),
+        Command::new(publish::run),
+        Command::new(withdraw::run),
+        Command::new(acknowledge::run),
+        Command::new(draft::run),
+        Command::new(search::run),
+        Command::new(show::run),
+        Command::new(adopt::run),
+        Command::new(adoptions::run),
+        Command::new(adopters::run),
+        Command::new(compare::run),
+        Command::new(paper::run),
+        Command::new(inbox::run),
+        Command::custom(watch::main),
+        Command::new(publisher::run),
+        Command::custom(charter::main),
+        Command::new(vouch::run),
+        Command::new(pending::run),
+        Command::new(trust::run),
+        Command::custom(recover::main),
+        Command::new(proof::run),
+        Command::custom(verify::main),
+        Command::custom(peers::main),
+        Command::new(export::run),
+        Command::new(import::run),
+        Command::new(backup::run),
+        Command::new(migrate::run),
+        Command::custom(config::main),
+        Command::new(web::run),
+        Command::custom(version::main),
+        Command::custom(completions::main),
+        Command::custom(man::main),
+        Command::custom(help::main),
+    ]
+});
+
+/// The command-line grammar. Flags may come before or after the command.
+pub(crate) static GRAMMAR: LazyLock<clap::Command> = LazyLock::new(grammar);
+
+type Handler = dyn Fn(Invocation<'_, '_>, &ArgMatches) -> Result<u8, Failure> + Send + Sync;
+
+struct Command {
+    grammar: fn() -> clap::Command,
+    handler: Box<Handler>,
+}
+
+impl Command {
+    /// A command that runs as the home's owner, with its settings, on an async runtime.
+    fn new<A: Parser>(
+        run: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
+    ) -> Self {
+        Self::custom(move |invocation, args| invocation.run(&run, args))
+    }
+
+    /// A command that controls its own startup, such as when to drop root or load the settings.
+    fn custom<A: Parser>(
+        main: impl Fn(Invocation<'_, '_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
+    ) -> Self {
+        Self {
+            grammar: A::command,
+            handler: Box::new(move |invocation, matches| {
+                main(
+                    invocation,
+                    A::from_arg_matches(matches).map_err(Failure::internal)?,
+                )
+            }),
+        }
+    }
+}
+
+fn grammar() -> clap::Command {
+    <Global as clap::Args>::augment_args(clap::Command::new("kreisnetz"))
+        .subcommands(COMMANDS.iter().map(|command| (command.grammar)()))
+        .subcommand_required(true)
+        .arg_required_else_help(true)
+        .disable_help_flag(true)
+        .disable_help_subcommand(true)
+        .disable_version_flag(true)
+}
+
+/// Parses the arguments, excluding the program name. Command names may contain capitals and
+/// umlauts, as in `Veröffentlichen`.
+pub(crate) fn parse(words: &[String]) -> Result<ArgMatches, clap::Error> {
+    let program = std::iter::once("kreisnetz");
+    let result = GRAMMAR
+        .clone()
+        .try_get_matches_from(program.chain(words.iter().map(String::as_str)));
+    result.or_else(|error| {
+        let unknown = error
+            .get(ContextKind::InvalidSubcommand)
+            .map(ToString::to_string);
+        let index = words
+            .iter()
+            .position(|word| Some(word) == unknown.as_ref() && slug_of(word) != *word);
+        let Some(index) = index else {
+            return Err(error);
+        };
+        let mut words = words.to_vec();
+        words[index] = slug_of(&words[index]);
+        parse(&words)
+    })
+}
+
+/// Runs the command in `matches` and returns its exit code.
+pub(crate) fn dispatch(process: &mut Process<'_>, matches: &ArgMatches) -> Result<u8, Failure> {
+    let (command, arguments) = names()
+        .into_iter()
+        .zip(COMMANDS.iter())
+        .find_map(|(name, command)| Some((command, matches.subcommand_matches(name)?)))
+        .ok_or_else(|| Failure::internal("no command was parsed"))?;
+    let invocation = Invocation {
+        process,
+        global: <Global as clap::FromArgMatches>::from_arg_matches(matches)
+            .map_err(Failure::internal)?,
+        grammar: &GRAMMAR,
+    };
+    (command.handler)(invocation, arguments)
+}
+
+/// Returns the English name of the command in `words`.
+pub(crate) fn command_of(words: &[String]) -> Option<&'static str> {
+    let mut words = words.iter().take_while(|word| *word != "--");
+    while let Some(word) = words.next() {
+        if !word.starts_with('-') {
+            return GRAMMAR
+                .find_subcommand(slug_of(word))
+                .map(clap::Command::get_name);
+        }
+        let takes_value = |flag: &clap::Arg| {
+            flag.get_long() == word.strip_prefix("--") && flag.get_action().takes_values()
+        };
+        if GRAMMAR.get_arguments().any(takes_value) {
+            words.next();
+        }
+    }
+    None
+}
+
+/// Returns the names of all commands.
+fn names() -> Vec<&'static str> {
+    GRAMMAR
+        .get_subcommands()
+        .map(clap::Command::get_name)
+        .collect()
+}

@@ -3,140 +3,112 @@
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Source};
+use kreisnetz_api::{ExportRequest, Shown, Source};
+use kreisnetz_home::Home;
 use kreisnetz_home::config::Loaded;
-use kreisnetz_node::service::Reading;
-use kreisnetz_query::{Answered, Question, Rdf};
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
 
-use super::args::Global;
-use super::backend::Backend;
-use super::session::{Session, client};
-use crate::client::Client;
+use crate::client::{Client, FromBody};
+use crate::session::Session;
 
 /// Polling interval while waiting for the node to start.
-const START_LOOK_EVERY: Duration = Duration::from_millis(200);
+const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The running node, or the store of a stopped one.
-pub(super) enum Access<L> {
+pub(super) enum Access {
     Node(Client),
-    Store(L),
+    Store(Box<StoppedNode>),
 }
 
-impl<L> Access<L> {
+impl Access {
     pub(super) const fn source(&self) -> Source {
         match self {
             Self::Node(_) => Source::Node,
             Self::Store(_) => Source::Store,
         }
     }
-}
 
-impl<L: Reading> Reading for Access<L> {
-    async fn ask<Q: Question>(&self, question: Q) -> Answered<Q::Data> {
+    /// Runs a query. Other requests need a running node; see [`node`].
+    pub(super) async fn call<Q>(&self, request: &Q) -> Result<Q::Response, Failure>
+    where
+        Q: Query<Response: FromBody>,
+    {
         match self {
-            Self::Node(client) => client.ask(question).await,
-            Self::Store(store) => store.ask(question).await,
+            Self::Node(client) => client.call(request).await,
+            Self::Store(store) => store.query(request),
         }
     }
 
-    async fn proof(&self, reference: String) -> Result<Vec<u8>, Failure> {
-        match self {
-            Self::Node(client) => client.proof(reference).await,
-            Self::Store(store) => store.proof(reference).await,
-        }
-    }
-
-    async fn catalogue(&self, request: CatalogueRequest) -> Result<Rdf, Failure> {
-        match self {
-            Self::Node(client) => client.catalogue(request).await,
-            Self::Store(store) => store.catalogue(request).await,
-        }
-    }
-
-    async fn publiccode(&self, request: PubliccodeRequest) -> Result<Vec<u8>, Failure> {
-        match self {
-            Self::Node(client) => client.publiccode(request).await,
-            Self::Store(store) => store.publiccode(request).await,
-        }
-    }
-
-    async fn export(&self, request: ExportRequest) -> Result<Export, Failure> {
+    pub(super) async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
         match self {
             Self::Node(client) => client.export(request).await,
-            Self::Store(store) => store.export(request).await,
+            Self::Store(store) => store.export(request),
         }
     }
 }
 
 /// Connects to the node, or opens the store if no node is running.
-pub(super) async fn open<B: Backend>(
-    session: &Session<'_, B>,
-) -> Result<Access<B::Local>, Failure> {
+pub(super) async fn open(session: &Session<'_>) -> Result<Access, Failure> {
     let client = session.client();
     if client.is_running().await {
         return Ok(Access::Node(client));
     }
-    let store = session.backend.local(session.loaded);
-    store
-        .map(Access::Store)
-        .map_err(|failure| match failure.slug() {
-            // Another process has locked the store but is not serving requests yet.
-            ErrorCode::HomeInUse => Failure::new(ErrorCode::NodeStarting),
-            _ => failure,
-        })
+    match stopped(session.loaded) {
+        Ok(store) => Ok(Access::Store(Box::new(store))),
+        // Another process has locked the store but is not serving requests yet.
+        Err(failure) if failure.slug() == ErrorCode::HomeInUse => {
+            Err(ErrorCode::NodeStarting.into())
+        }
+        Err(failure) => Err(failure),
+    }
 }
 
 /// Like [`open`], but waits up to `--timeout` for a node that is still starting.
-pub(super) async fn open_after_start<B: Backend>(
-    session: &Session<'_, B>,
-) -> Result<Access<B::Local>, Failure> {
-    let began = Instant::now();
+pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Access, Failure> {
+    let start = Instant::now();
     let has_time = || {
         session
             .timeout()
-            .is_none_or(|limit| began.elapsed() < limit)
+            .is_none_or(|limit| start.elapsed() < limit)
     };
     loop {
         match open(session).await {
             Err(failure) if failure.slug() == ErrorCode::NodeStarting && has_time() => {}
-            opened => return opened,
+            result => return result,
         }
-        tokio::time::sleep(START_LOOK_EVERY).await;
+        tokio::time::sleep(START_POLL_INTERVAL).await;
     }
 }
 
 /// Connects to the node. Fails if it is not running.
-pub(super) async fn node<B: Backend>(session: &Session<'_, B>) -> Result<Client, Failure> {
-    node_of(session.backend, session.loaded, session.global).await
-}
-
-/// Connects to the node without a session. Fails if it is not running.
-pub(super) async fn node_of<B: Backend>(
-    backend: &B,
-    loaded: &Loaded,
-    global: &Global,
-) -> Result<Client, Failure> {
-    let client = client(loaded, global);
-    if client.is_running().await {
-        return Ok(client);
-    }
-    // Report a more specific cause if there is one, such as an uninitialised home.
-    match backend.local(loaded) {
+pub(super) async fn node(session: &Session<'_>) -> Result<Client, Failure> {
+    use ErrorCode::{NodeNotRunning, NodeStarting, NotInitialised, PermissionDenied};
+    match open(session).await {
+        Ok(Access::Node(client)) => Ok(client),
         Err(failure)
             if matches!(
                 failure.slug(),
-                ErrorCode::NotInitialised | ErrorCode::PermissionDenied
+                NotInitialised | PermissionDenied | NodeStarting
             ) =>
         {
             Err(failure)
         }
-        Err(failure) if failure.slug() == ErrorCode::HomeInUse => {
-            Err(Failure::new(ErrorCode::NodeStarting))
-        }
         _ => {
-            Err(Failure::new(ErrorCode::NodeNotRunning)
-                .with("socket", loaded.read_socket().display()))
+            Err(Failure::new(NodeNotRunning).with("socket", session.loaded.read_socket().display()))
         }
     }
+}
+
+/// Opens the store of a home whose node is not running.
+pub(super) fn stopped(loaded: &Loaded) -> Result<StoppedNode, Failure> {
+    let home = Home::new(loaded.home());
+    home.require_initialised()?;
+    StoppedNode::open(&home, &loaded.config, Clock::of_environment()?.now())
+}
+
+/// Marks the signatures of a proof whose key the node knows to be replaced.
+pub(super) async fn mark_superseded(shown: &mut Shown, access: &Access) -> Result<(), Failure> {
+    kreisnetz_query::mark_superseded(shown, async |request| access.call(&request).await).await
 }

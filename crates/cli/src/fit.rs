@@ -2,7 +2,10 @@
 //!
 //! Commands are never wrapped, so that they can be copied.
 
-use unicode_width::UnicodeWidthStr;
+use std::iter;
+
+use textwrap::core::{Word, display_width};
+use textwrap::{Options, WordSeparator, WordSplitter};
 
 /// Column separator.
 const GAP: &str = "  ";
@@ -13,7 +16,10 @@ const FULL_LINE: usize = 60;
 
 /// Wraps each line that is wider than `width`.
 pub(crate) fn lines(text: &str, width: usize) -> String {
-    let lines: Vec<String> = text.split('\n').map(|line| broken(line, width)).collect();
+    let lines: Vec<String> = text
+        .split('\n')
+        .map(|line| wrap_line(line, width))
+        .collect();
     lines.join("\n")
 }
 
@@ -22,7 +28,7 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
 pub(crate) fn rows(text: &str, width: usize) -> usize {
     lines(text, width)
         .lines()
-        .map(|line| columns(line).div_ceil(width.max(1)).max(1))
+        .map(|line| display_width(line).div_ceil(width.max(1)).max(1))
         .sum()
 }
 
@@ -31,11 +37,11 @@ pub(crate) fn rows(text: &str, width: usize) -> usize {
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     let all: Vec<&str> = text.split('\n').collect();
     let fitted = |paragraph: &[&str]| {
-        if paragraph.iter().all(|line| columns(line) <= width) {
+        if paragraph.iter().all(|line| display_width(line) <= width) {
             return paragraph.join("\n");
         }
         let parts: Vec<&str> = paragraph.iter().map(|line| line.trim()).collect();
-        broken(
+        wrap_line(
             &(" ".repeat(indent(paragraph[0])) + &parts.join(" ")),
             width,
         )
@@ -51,68 +57,55 @@ fn continues(line: &str, next: &str) -> bool {
     if next.is_empty() || next.trim().contains(GAP) || line.ends_with('\\') {
         return false;
     }
-    let is_prose = indent(line) == 0 && indent(next) == 0 && columns(line) >= FULL_LINE;
+    let is_prose = indent(line) == 0 && indent(next) == 0 && display_width(line) >= FULL_LINE;
     let is_description = indent(next) > 16;
     is_prose || is_description
-}
-
-/// Returns the display width of `text`, ignoring colour codes.
-fn columns(text: &str) -> usize {
-    let mut parts = text.split('\u{1b}');
-    let first = parts.next();
-    first
-        .into_iter()
-        .chain(parts.filter_map(|part| Some(part.split_once('m')?.1)))
-        .map(UnicodeWidthStr::width)
-        .sum()
 }
 
 fn indent(line: &str) -> usize {
     line.len() - line.trim_start_matches(' ').len()
 }
 
-fn broken(line: &str, width: usize) -> String {
-    if columns(line) <= width {
+fn wrap_line(line: &str, width: usize) -> String {
+    if display_width(line) <= width {
         return line.to_owned();
     }
     let (margin, text) = line.split_at(indent(line));
     let Some((name, description)) = text.split_once(GAP) else {
-        return filled(margin, text, width);
+        return fill(margin, text, width);
     };
     let description = description.trim_start();
     let column = &line[..line.len() - description.len()];
-    if columns(column) + COLUMN_MIN <= width {
-        return filled(column, description, width);
+    if display_width(column) + COLUMN_MIN <= width {
+        return fill(column, description, width);
     }
     format!(
         "{}\n{}",
-        filled(margin, name, width),
-        filled(&format!("{margin}{GAP}"), description, width)
+        fill(margin, name, width),
+        fill(&format!("{margin}{GAP}"), description, width)
     )
 }
 
-/// Wraps `text` after the prefix `begin`, with a hanging indent of the same width.
-fn filled(begin: &str, text: &str, width: usize) -> String {
-    let mut lines: Vec<String> = Vec::new();
-    for piece in pieces(text) {
-        match lines.last_mut() {
-            Some(line) if columns(begin) + columns(line) + 1 + columns(piece) <= width => {
-                line.push(' ');
-                line.push_str(piece);
-            }
-            _ => lines.push(piece.to_owned()),
-        }
-    }
-    format!(
-        "{begin}{}",
-        lines.join(&format!("\n{}", " ".repeat(columns(begin))))
-    )
+/// Wraps `text` after `prefix`, with a hanging indent of the same width.
+fn fill(prefix: &str, text: &str, width: usize) -> String {
+    let indent = " ".repeat(display_width(prefix));
+    let options = options(width)
+        .initial_indent(prefix)
+        .subsequent_indent(&indent)
+        .word_separator(WordSeparator::Custom(words));
+    textwrap::fill(text, options)
 }
 
-/// Splits `text` into words, keeping each command in one piece.
-fn pieces(mut text: &str) -> Vec<&str> {
-    let mut pieces = Vec::new();
-    while !text.is_empty() {
+/// Returns options for wrapping at spaces only, so that references and URLs stay intact.
+pub(crate) fn options(width: usize) -> Options<'static> {
+    Options::new(width)
+        .break_words(false)
+        .word_splitter(WordSplitter::NoHyphenation)
+}
+
+/// Splits `text` at spaces, treating a command as one word.
+fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+    Box::new(iter::from_fn(move || {
         let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod ", "rm "]
             .iter()
             .any(|program| text.starts_with(program));
@@ -121,11 +114,11 @@ fn pieces(mut text: &str) -> Vec<&str> {
         } else {
             text.find(' ')
         };
-        let (piece, rest) = text.split_at(end.unwrap_or(text.len()));
-        pieces.push(piece);
-        text = rest.trim_start_matches(' ');
-    }
-    pieces
+        let rest = end.map_or("", |end| text[end..].trim_start_matches(' '));
+        let word = &text[..text.len() - rest.len()];
+        text = rest;
+        (!word.is_empty()).then(|| Word::from(word))
+    }))
 }
 
 /// Finds the end of a command within a sentence: the first unquoted space that follows punctuation.

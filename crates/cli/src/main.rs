@@ -3,7 +3,6 @@
 use std::process::ExitCode;
 
 use kreisnetz_api::Moment;
-use kreisnetz_cli::node_backend::NodeBackend;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::hardening::protect_memory;
 
@@ -18,5 +17,5 @@ fn main() -> ExitCode {
     // Tests can override the clock. An invalid override is reported by the commands that sign.
     let now =
         Clock::of_environment().map_or_else(|_| Moment::now(), |clock| moment_of(clock.now()));
-    kreisnetz_cli::main(&NodeBackend, now)
+    kreisnetz_cli::main(now)
 }

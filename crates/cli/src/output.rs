@@ -12,16 +12,29 @@ use kreisnetz_entries::text::slug_of;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::fields;
-use crate::fit;
-use crate::parse_errors::command_named;
-use crate::style::Widths;
+use crate::process::Process;
+use crate::shell::shell_word;
+use crate::style::{self, Widths};
+use crate::{fields, fit};
+
+/// Context key that marks a broken-pipe error.
+const CLOSED: &str = "closed_pipe";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum OutputFormat {
     Text,
     Json,
     Events,
+}
+
+impl OutputFormat {
+    pub(super) const fn new(json: bool, jsonl: bool) -> Self {
+        match (json, jsonl) {
+            (true, _) => Self::Json,
+            (_, true) => Self::Events,
+            _ => Self::Text,
+        }
+    }
 }
 
 pub(super) struct Output<'a> {
@@ -33,6 +46,8 @@ pub(super) struct Output<'a> {
     pub(super) is_terminal: bool,
     /// Shell-quoted value of `--home`, which is added to suggested commands.
     pub(super) home: Option<String>,
+    /// Used to recognise suggested commands.
+    pub(super) grammar: &'static clap::Command,
     pub(super) quiet: bool,
     pub(super) widths: Widths,
     pub(super) accessible: bool,
@@ -41,7 +56,31 @@ pub(super) struct Output<'a> {
     pub(super) now: Moment,
 }
 
-impl Output<'_> {
+impl<'a> Output<'a> {
+    /// Creates an output for use before the flags and settings are parsed, or if they are invalid.
+    pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
+        let accessible = process
+            .variable("ACCESSIBLE")
+            .is_some_and(|value| value != "0");
+        Self {
+            form: OutputFormat::new(
+                process.has_word(&["--json"]),
+                process.has_word(&["--jsonl"]),
+            ),
+            language: style::language_of_words(process),
+            is_terminal: process.terminals.stdout,
+            home: style::value_of("--home", process).map(shell_word),
+            grammar,
+            quiet: false,
+            widths: style::widths(process, accessible),
+            accessible,
+            draws_bars: false,
+            now: process.now,
+            stdout: process.stdout,
+            stderr: process.stderr,
+        }
+    }
+
     /// Writes a response in the selected format. `text` renders the human-readable form.
     pub(super) fn answer<T: Document + Serialize>(
         &mut self,
@@ -124,7 +163,7 @@ impl Output<'_> {
     /// Adds `--home`, if given, to the commands in `text` so that they can be pasted.
     fn addressed<'t>(&self, text: &'t str) -> Cow<'t, str> {
         self.home.as_deref().map_or(Cow::Borrowed(text), |home| {
-            Cow::Owned(commands_for(text, home))
+            Cow::Owned(commands_for(text, home, self.grammar))
         })
     }
 
@@ -204,7 +243,7 @@ impl Output<'_> {
 }
 
 /// Inserts `--home` into each `kreisnetz` command in `text`, except `help`.
-fn commands_for(text: &str, home: &str) -> String {
+fn commands_for(text: &str, home: &str, grammar: &clap::Command) -> String {
     const PROGRAM: &str = "kreisnetz ";
     let mut addressed = String::with_capacity(text.len());
     let mut rest = text;
@@ -215,7 +254,10 @@ fn commands_for(text: &str, home: &str) -> String {
             .split(|letter: char| !letter.is_lowercase())
             .next()
             .unwrap_or_default();
-        if command_named(&slug_of(word)).is_some_and(|command| command != "help") {
+        if grammar
+            .find_subcommand(slug_of(word))
+            .is_some_and(|command| command.get_name() != "help")
+        {
             addressed.push_str(&format!("--home {home} "));
         }
         rest = command;
@@ -225,9 +267,6 @@ fn commands_for(text: &str, home: &str) -> String {
 
 /// Result of writing output. A broken pipe is an error that makes the program exit silently.
 pub(super) type Written = Result<(), Failure>;
-
-/// Context key that marks a broken-pipe error.
-const CLOSED: &str = "closed_pipe";
 
 /// Returns whether `failure` is a broken pipe.
 pub(super) fn is_closed(failure: &Failure) -> bool {
@@ -330,6 +369,7 @@ mod tests {
         let told = commands_for(
             "hint: kreisnetz peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz run",
             "/srv/u",
+            &crate::commands::GRAMMAR,
         );
         assert_eq!(
             told,

@@ -1,17 +1,12 @@
 //! Localised messages for argument errors, since clap has no translations.
 
 use std::error::Error as _;
-use std::sync::LazyLock;
 
-use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_entries::text::slug_of;
 use kreisnetz_home::config::nearest;
 
-use super::args::Call;
-
-static GRAMMAR: LazyLock<clap::Command> = LazyLock::new(Call::command);
+use crate::commands::{GRAMMAR, command_of};
 
 /// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
@@ -49,36 +44,6 @@ pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
         error.kind(),
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
     ) && command_of(words).is_none()
-}
-
-/// Returns the English name of the command in `words`.
-pub(super) fn command_of(words: &[String]) -> Option<&'static str> {
-    let mut words = words.iter().take_while(|word| *word != "--");
-    while let Some(word) = words.next() {
-        if !word.starts_with('-') {
-            return command_named(&slug_of(word));
-        }
-        let takes_value = |flag: &clap::Arg| {
-            flag.get_long() == word.strip_prefix("--") && flag.get_action().takes_values()
-        };
-        if GRAMMAR.get_arguments().any(takes_value) {
-            words.next();
-        }
-    }
-    None
-}
-
-/// Resolves a command name or alias to its English name.
-pub(super) fn command_named(name: &str) -> Option<&'static str> {
-    GRAMMAR.find_subcommand(name).map(clap::Command::get_name)
-}
-
-/// Returns the names of all commands.
-pub(super) fn commands() -> Vec<&'static str> {
-    GRAMMAR
-        .get_subcommands()
-        .map(clap::Command::get_name)
-        .collect()
 }
 
 fn usage(detail: &str) -> Failure {
@@ -216,7 +181,7 @@ fn names_below(command: &clap::Command) -> Vec<String> {
 }
 
 fn flags(command: Option<&str>) -> Vec<String> {
-    let mut grammar = Call::command();
+    let mut grammar = GRAMMAR.clone();
     grammar.build();
     let command = command
         .and_then(|name| grammar.find_subcommand(name))

@@ -1,13 +1,11 @@
 //! The arguments, environment and streams of an invocation.
 
 use std::collections::BTreeMap;
-use std::io::{BufRead, IsTerminal, Read, Write};
+use std::io::{BufRead, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::Moment;
-use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::{HomeLocation, Sources, find_home};
-use kreisnetz_home::{DASH, io_failure, read_beginning};
 
 /// Process state used by an invocation. Tests construct their own.
 pub struct Process<'a> {
@@ -79,20 +77,5 @@ impl Process<'_> {
             .iter()
             .take_while(|word| *word != "--")
             .any(|word| wanted.contains(&word.as_str()))
-    }
-
-    /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
-    /// oversized input.
-    pub(super) fn read(&mut self, path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
-        let read = if path == Path::new(DASH) {
-            let mut bytes = Vec::new();
-            (&mut self.stdin)
-                .take(limit + 1)
-                .read_to_end(&mut bytes)
-                .map(|_| bytes)
-        } else {
-            read_beginning(path, limit + 1)
-        };
-        read.map_err(|error| io_failure(path, &error))
     }
 }

@@ -1,239 +1,116 @@
-//! Interactive prompts: confirmations and the `init` questions, each of which also has a flag.
+//! Interactive prompts. Each has a flag that replaces it in non-interactive use.
 
-use std::path::PathBuf;
-
-use kreisnetz_admin::init::InitRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, args};
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::terminal;
-use kreisnetz_entries::county::{find_without_doubt, official_key};
 
-use super::args::{Global, InitArgs};
-use super::process::Process;
-use crate::{fit, style};
+use crate::fit;
+use crate::output::OutputFormat;
+use crate::session::Session;
 
 /// Maximum number of attempts at a prompt.
 pub(super) const TRIES_MAX: usize = 3;
 
-/// Builds the `init` request from the flags, prompting for missing values. Does not write any
-/// files.
-pub(super) fn ask(
-    process: &mut Process<'_>,
-    global: &Global,
-    given: &InitArgs,
-    home: PathBuf,
-    language: Language,
-) -> Result<InitRequest, Failure> {
-    let may_ask = !global.no_input && process.terminals.stdin;
-    let mut asker = Asker {
-        process,
-        language,
-        may_ask,
-    };
-    let missing = [
-        given.county.is_none() && given.partner.is_none(),
-        given.contact.is_none(),
-    ]
-    .iter()
-    .filter(|missing| **missing)
-    .count();
-    if may_ask && missing > 0 {
-        asker.say("init-begin");
+impl Session<'_> {
+    pub(crate) const fn is_interactive(&self) -> bool {
+        self.terminal.is_some()
     }
-    let county = match &given.partner {
-        Some(_) => String::new(),
-        None => asker.text(given.county.clone(), "--county", "init-county")?,
-    };
-    let is_municipality = official_key(&county).is_some_and(|ags| ags.is_municipality());
-    let name = if is_municipality {
-        Some(asker.text(given.name.clone(), "--name", "init-name")?)
-    } else {
-        given.name.clone()
-    };
-    // Mailboxes are stored in lowercase.
-    let contact = asker
-        .text(given.contact.clone(), "--contact", "init-contact")?
-        .trim()
-        .to_lowercase();
-    let proxy = asker.proxy(given.proxy.clone(), missing > 0)?;
-    let request = InitRequest {
-        home,
-        county,
-        name,
-        partner: given.partner.clone(),
-        root_keys: given.root_keys.unwrap_or_default(),
-        contact,
-        sheet: given.sheet.clone(),
-        language,
-        network: given.network.clone(),
-        proxy,
-        dry_run: global.dry_run,
-    };
-    if may_ask && missing > 0 && !global.yes && !global.dry_run {
-        if let Ok(county) = find_without_doubt(&request.county) {
-            let told = args!["name" => county.full_name(), "land" => county.land(), "ags" => county.ags().to_string()];
-            asker.tell("init-for", &told);
-        }
-        asker.confirm("init-plan")?;
-    }
-    Ok(request)
-}
 
-/// Asks for confirmation, defaulting to yes. In non-interactive use, fails with a hint to pass
-/// `--yes`.
-pub(super) fn confirm(
-    process: &mut Process<'_>,
-    global: &Global,
-    language: Language,
-    question: &str,
-) -> Result<(), Failure> {
-    let may_ask = !global.no_input && process.terminals.stdin;
-    if !may_ask {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--yes")
-            .hint("flag"));
+    /// Returns `false` if `--yes` or `--dry-run` is set.
+    pub(crate) const fn needs_confirmation(&self) -> bool {
+        !self.global.yes && !self.global.dry_run
     }
-    Asker {
-        process,
-        language,
-        may_ask,
-    }
-    .confirm(question)
-}
 
-/// Like [`confirm`], but defaults to no, because signatures are public statements by the county.
-pub(super) fn confirm_deliberately(
-    process: &mut Process<'_>,
-    global: &Global,
-    language: Language,
-    question: &str,
-) -> Result<(), Failure> {
-    let may_ask = !global.no_input && process.terminals.stdin;
-    if !may_ask {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--yes")
-            .hint("flag"));
+    /// Asks for confirmation. Defaults to no, because signatures are public statements.
+    ///
+    /// # Errors
+    ///
+    /// `declined`, or `missing_input` with a hint to pass `--yes` if the session is not interactive.
+    pub(crate) fn confirm(&mut self, question: &str) -> Result<(), Failure> {
+        self.confirm_or(false, question)
     }
-    Asker {
-        process,
-        language,
-        may_ask,
+
+    /// Like [`confirm`](Self::confirm), but defaults to yes.
+    pub(crate) fn confirm_by_default(&mut self, question: &str) -> Result<(), Failure> {
+        self.confirm_or(true, question)
     }
-    .confirm_deliberately(question)
-}
 
-/// Shows the data to be signed, then calls [`confirm_deliberately`].
-pub(super) fn confirm_shown(
-    process: &mut Process<'_>,
-    global: &Global,
-    language: Language,
-    shown: &str,
-    question: &str,
-) -> Result<(), Failure> {
-    // Print the plan even without a terminal, so that the caller sees what `--yes` would confirm.
-    if (!global.no_input && process.terminals.stdin) || !(global.json || global.jsonl) {
-        let _ = write!(process.stderr, "{shown}");
+    /// Shows the data to be signed and asks for confirmation. Programs that read JSON are not
+    /// shown the plan.
+    pub(crate) fn confirm_plan(&mut self, plan: &str, question: &str) -> Result<(), Failure> {
+        let is_shown = self.is_interactive() || self.output.form == OutputFormat::Text;
+        self.confirm_statement(if is_shown { plan } else { "" }, question)
     }
-    confirm_deliberately(process, global, language, question)
-}
 
-struct Asker<'p, 'a> {
-    process: &'p mut Process<'a>,
-    language: Language,
-    may_ask: bool,
-}
-
-impl Asker<'_, '_> {
-    fn text(
+    /// Shows `statement` and asks for confirmation. The statement is printed even without a
+    /// terminal, so that the caller sees what `--yes` would confirm.
+    pub(crate) fn confirm_statement(
         &mut self,
-        given: Option<String>,
-        flag: &str,
+        statement: &str,
         question: &str,
-    ) -> Result<String, Failure> {
-        if let Some(given) = given {
-            return Ok(given);
-        }
-        if !self.may_ask {
-            return Err(Failure::new(ErrorCode::MissingInput)
-                .with("flag", flag)
-                .hint("flag"));
-        }
-        for _ in 0..TRIES_MAX {
-            self.prompt(question);
-            let answer = self.line()?;
-            if !answer.is_empty() {
-                return Ok(answer);
-            }
-        }
-        Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", flag)
-            .hint("flag"))
+    ) -> Result<(), Failure> {
+        let _ = write!(self.output.stderr, "{statement}");
+        self.confirm(question)
     }
 
-    /// Returns the proxy setting. Since it has a default, the user is only prompted for it if other
-    /// values need a prompt too.
-    fn proxy(&mut self, given: Option<String>, asking: bool) -> Result<String, Failure> {
-        match given {
-            Some(given) => return Ok(given),
-            None if !self.may_ask || !asking => return Ok("env".to_owned()),
-            None => {}
+    fn confirm_or(&mut self, default: bool, question: &str) -> Result<(), Failure> {
+        if !self.is_interactive() {
+            return Err(missing("--yes"));
         }
-        self.prompt("init-proxy");
-        let answer = self.line()?;
-        Ok(if answer.is_empty() {
-            "env".to_owned()
-        } else {
-            answer
-        })
-    }
-
-    fn confirm(&mut self, question: &str) -> Result<(), Failure> {
-        self.prompt(question);
-        let answer = self.line()?.to_lowercase();
-        match answer.as_str() {
-            "" | "y" | "yes" | "j" | "ja" => Ok(()),
-            _ => Err(Failure::new(ErrorCode::Declined)),
-        }
-    }
-
-    fn confirm_deliberately(&mut self, question: &str) -> Result<(), Failure> {
-        self.prompt(question);
-        match self.line()?.to_lowercase().as_str() {
+        match self.prompt(question)?.to_lowercase().as_str() {
+            "" if default => Ok(()),
             "y" | "yes" | "j" | "ja" => Ok(()),
             _ => Err(Failure::new(ErrorCode::Declined)),
         }
     }
 
-    fn tell(&mut self, key: &str, told: &Args) {
-        let text = self.fitted(&self.language.text(key, told));
-        let _ = writeln!(self.process.stderr, "{text}");
+    /// Returns the value of `flag`, or prompts for a non-empty one.
+    pub(crate) fn flag_or_prompt(
+        &mut self,
+        value: Option<String>,
+        flag: &str,
+        question: &str,
+    ) -> Result<String, Failure> {
+        if let Some(value) = value {
+            return Ok(value);
+        }
+        if self.is_interactive() {
+            for _ in 0..TRIES_MAX {
+                let line = self.prompt(question)?;
+                if !line.is_empty() {
+                    return Ok(line);
+                }
+            }
+        }
+        Err(missing(flag))
     }
 
-    fn say(&mut self, key: &str) {
-        self.tell(key, &Args::default());
+    /// Prints the message `key` as context for a prompt, even with `--quiet`.
+    pub(crate) fn explain(&mut self, key: &str, args: &Args) {
+        let text = fit::lines(
+            &self.screen.language.text(key, args),
+            self.output.widths.stderr,
+        );
+        let _ = writeln!(self.output.stderr, "{text}");
     }
 
-    fn fitted(&self, text: &str) -> String {
-        fit::lines(text, style::widths(self.process, false).stderr)
-    }
-
-    fn prompt(&mut self, key: &str) {
-        let question = self.language.say(key);
-        self.ask(&question);
-    }
-
-    fn ask(&mut self, question: &str) {
-        let text = self.language.text("prompt", &args!["text" => question]);
-        let text = self.fitted(&text);
-        let _ = write!(self.process.stderr, "{text} ").and_then(|()| self.process.stderr.flush());
-    }
-
-    fn line(&mut self) -> Result<String, Failure> {
+    /// Prints the message `question` and reads one line.
+    pub(crate) fn prompt(&mut self, question: &str) -> Result<String, Failure> {
+        let language = self.screen.language;
+        let text = language.text("prompt", &args!["text" => language.say(question)]);
+        let text = fit::lines(&text, self.output.widths.stderr);
+        let _ = write!(self.output.stderr, "{text} ").and_then(|()| self.output.stderr.flush());
         let mut line = String::new();
-        match self.process.stdin.read_line(&mut line) {
+        match self.stdin.read_line(&mut line) {
             Ok(0) => Err(Failure::new(ErrorCode::Declined)),
             Ok(_) => Ok(terminal::line(line.trim())),
-            Err(error) => Err(Failure::internal(format!("reading an answer: {error}"))),
+            Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
         }
     }
+}
+
+fn missing(flag: &str) -> Failure {
+    Failure::new(ErrorCode::MissingInput)
+        .with("flag", flag)
+        .hint("flag")
 }

@@ -15,11 +15,9 @@ use kreisnetz_identity::RecoveryKey;
 use rustix::termios::{QueueSelector, tcflush, tcgetattr};
 use zeroize::Zeroizing;
 
-use crate::args::Global;
 use crate::interrupt;
-use crate::process::Process;
 use crate::prompts::TRIES_MAX;
-use crate::render::screen::Screen;
+use crate::session::Session;
 
 /// Time after showing the sheet during which input is discarded, so that pressing Enter twice does
 /// not dismiss it.
@@ -33,12 +31,11 @@ pub(crate) struct SecretScreen {
 }
 
 impl SecretScreen {
-    pub(crate) fn new(process: &Process<'_>, global: &Global, screen: &Screen) -> Self {
-        let is_capable = process.variable("TERM").is_some_and(|term| term != "dumb");
+    pub(crate) fn new(session: &Session<'_>) -> Self {
         Self {
-            device: (!global.no_input && process.terminals.stdin).then(|| process.terminal.clone()),
-            has_alternate_screen: is_capable && !screen.accessible,
-            language: screen.language,
+            device: session.terminal.clone(),
+            has_alternate_screen: session.has_alternate_screen,
+            language: session.screen.language,
         }
     }
 

@@ -1,51 +1,116 @@
 //! Per-command state: settings, global flags, client and output.
 
-use std::path::Path;
+use std::io::{BufRead, Read};
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Answer, Document};
+use kreisnetz_authoring::drafts::DraftsFolder;
 use kreisnetz_home::config::{Config, Loaded};
+use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{DASH, io_failure, read_beginning};
+use serde::Serialize;
 
 use crate::args::Global;
 use crate::client::Client;
-use crate::output::{Output, OutputFormat};
+use crate::output::{Output, OutputFormat, Written};
 use crate::process::Process;
+use crate::render::command_names;
 use crate::render::screen::Screen;
 use crate::shell::shell_word;
-use crate::{command_names, row_numbers, style};
+use crate::{row_numbers, style};
 
 /// Default response timeout, overridden by `--timeout`.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Context passed to every command.
-pub(super) struct Session<'a, B> {
-    pub(super) backend: &'a B,
+pub(super) struct Session<'a> {
     pub(super) loaded: &'a Loaded,
     pub(super) global: &'a Global,
     pub(super) screen: &'a Screen,
     pub(super) output: Output<'a>,
+    pub(super) stdin: &'a mut dyn BufRead,
+    /// Path of the controlling terminal. `None` in non-interactive use.
+    pub(super) terminal: Option<PathBuf>,
+    pub(super) has_alternate_screen: bool,
 }
 
-impl<'a, B> Session<'a, B> {
+impl<'a> Session<'a> {
     pub(super) fn new(
-        backend: &'a B,
         loaded: &'a Loaded,
         global: &'a Global,
         screen: &'a Screen,
         process: &'a mut Process<'_>,
+        grammar: &'static clap::Command,
     ) -> Self {
+        let term = process.variable("TERM");
+        let has_alternate_screen = term.is_some_and(|term| term != "dumb") && !screen.accessible;
+        let draws_bars =
+            process.terminals.stderr && !screen.accessible && !global.quiet && term != Some("dumb");
+        let output = Output {
+            form: OutputFormat::new(global.json, global.jsonl),
+            language: screen.language,
+            is_terminal: process.terminals.stdout,
+            home: global
+                .home
+                .as_ref()
+                .map(|home| shell_word(&home.display().to_string())),
+            grammar,
+            quiet: global.quiet,
+            widths: style::widths(process, screen.accessible),
+            accessible: screen.accessible,
+            draws_bars,
+            now: process.now,
+            stdout: process.stdout,
+            stderr: process.stderr,
+        };
         Self {
-            backend,
             loaded,
             global,
             screen,
-            output: output(process, global, screen),
+            output,
+            stdin: process.stdin,
+            terminal: (process.terminals.stdin && !global.no_input)
+                .then(|| process.terminal.clone()),
+            has_alternate_screen,
         }
     }
-}
 
-impl<B> Session<'_, B> {
+    /// Prints a response in the selected format. `render` produces the text form.
+    pub(super) fn print<T: Document + Serialize>(
+        &mut self,
+        answer: &Answer<T>,
+        render: impl FnOnce(&Answer<T>, &Screen) -> String,
+    ) -> Written {
+        let screen = self.screen;
+        self.output
+            .answer(answer, &self.global.fields, || render(answer, screen))
+    }
+
+    /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
+    /// oversized input.
+    pub(super) fn read(&mut self, path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
+        let read = if path == Path::new(DASH) {
+            let mut bytes = Vec::new();
+            (&mut self.stdin)
+                .take(limit + 1)
+                .read_to_end(&mut bytes)
+                .map(|_| bytes)
+        } else {
+            read_beginning(path, limit + 1)
+        };
+        read.map_err(|error| io_failure(path, &error))
+    }
+
+    pub(super) fn drafts(&self) -> Result<DraftsFolder<'a>, Failure> {
+        Ok(DraftsFolder {
+            loaded: self.loaded,
+            clock: Clock::of_environment()?,
+        })
+    }
+
     pub(super) fn home(&self) -> &Path {
         self.loaded.home()
     }
@@ -55,11 +120,20 @@ impl<B> Session<'_, B> {
     }
 
     pub(super) fn timeout(&self) -> Option<Duration> {
-        timeout(self.global)
+        let timeout = self.global.timeout.map_or(TIMEOUT, |span| span.duration());
+        (!timeout.is_zero()).then_some(timeout)
     }
 
+    /// Creates a client for the home's node, without checking that it is running.
     pub(super) fn client(&self) -> Client {
-        client(self.loaded, self.global)
+        let own = self.loaded.read_socket();
+        // Members of the node's group cannot access its home, so fall back to the group socket.
+        let read = self
+            .loaded
+            .group_socket()
+            .filter(|group| !own.exists() && group.exists())
+            .unwrap_or(own);
+        Client::new(read, self.loaded.control_socket(), self.timeout())
     }
 
     /// Preferred language tag for titles.
@@ -106,48 +180,5 @@ impl<B> Session<'_, B> {
                 refs.collect(),
             );
         }
-    }
-}
-
-fn timeout(global: &Global) -> Option<Duration> {
-    let chosen = global.timeout.map_or(TIMEOUT, |span| span.duration());
-    (!chosen.is_zero()).then_some(chosen)
-}
-
-/// Creates a client for the home's node, without checking that it is running.
-pub(super) fn client(loaded: &Loaded, global: &Global) -> Client {
-    let own = loaded.read_socket();
-    // Members of the node's group cannot access its home, so fall back to the group socket.
-    let read = loaded
-        .group_socket()
-        .filter(|group| !own.exists() && group.exists())
-        .unwrap_or(own);
-    Client::new(read, loaded.control_socket(), timeout(global))
-}
-
-fn output<'a>(process: &'a mut Process<'_>, global: &Global, screen: &Screen) -> Output<'a> {
-    let form = match (global.json, global.jsonl) {
-        (true, _) => OutputFormat::Json,
-        (_, true) => OutputFormat::Events,
-        _ => OutputFormat::Text,
-    };
-    Output {
-        form,
-        language: screen.language,
-        is_terminal: process.terminals.stdout,
-        home: global
-            .home
-            .as_ref()
-            .map(|home| shell_word(&home.display().to_string())),
-        quiet: global.quiet,
-        widths: style::widths(process, screen.accessible),
-        accessible: screen.accessible,
-        draws_bars: process.terminals.stderr
-            && !screen.accessible
-            && !global.quiet
-            && process.variable("TERM") != Some("dumb"),
-        now: process.now,
-        stdout: process.stdout,
-        stderr: process.stderr,
     }
 }

@@ -1,214 +1,92 @@
+//! Tests of complete invocations, without a running node.
 #![allow(clippy::unwrap_used)]
-//! Tests of complete invocations against a mock backend with a store but no node.
 
 use std::collections::BTreeMap;
+use std::io::{BufRead, BufReader, Write};
+use std::os::unix::net::UnixListener;
 use std::path::Path;
 
-use kreisnetz_admin::init::InitRequest;
+use insta::assert_snapshot;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    AdoptionCounts, Answer, DraftData, DraftImportRequest, DraftListData, DraftNewRequest,
-    ExportRequest, InitData, InitNetwork, LintData, LintRequest, Moment, Publisher, Source,
-};
-use kreisnetz_home::config::Loaded;
-use kreisnetz_node::service::Reading;
-use kreisnetz_query::{Answered, Question, Rdf};
-use kreisnetz_replica::bundle::Export;
-use serde_json::json;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Answer, CompareData, InboxData, Moment, Source};
+use serde::Serialize;
+use serde_json::{from_value, json};
+use tempfile::TempDir;
 
-use super::{Backend, Made, Process, Terminals, Verbosity, call};
-
-/// Mock backend for a home whose node is stopped.
-struct Uelzen;
-
-struct Store;
+use super::{Process, Terminals, call};
+use crate::commands::parse;
+use crate::render::command_names::translated;
 
 fn now() -> Moment {
     "2026-11-23T13:05:11Z".parse().unwrap()
 }
 
-fn uelzen() -> Publisher {
-    serde_json::from_value(serde_json::json!({
-        "id": "00", "ags": "03360", "slug": "uelzen", "name": "Uelzen", "land": "03", "kind": "county", "admission": "self",
-    }))
-    .unwrap()
+/// Creates an initialised home whose node is stopped.
+fn stopped_home() -> TempDir {
+    let (home, media) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let sheet = format!("--sheet={}", media.path().join("sheet.txt").display());
+    let words = [
+        "init",
+        "--county=03360",
+        "--contact=digital@x.example",
+        &sheet,
+    ];
+    let init = piped_in(&home, &words);
+    assert_eq!(init.exit, 0, "{init:?}");
+    home
 }
 
-impl Reading for Store {
-    async fn ask<Q: Question>(&self, question: Q) -> Answered<Q::Data> {
-        let asked = serde_json::to_value(&question).unwrap();
-        let data = match Q::PATH {
-            "/v1/search" => json!({
-                "query": asked["q"], "terms": [], "words": [], "not_found": [], "filters": {}, "total": 0,
-                "hidden_expired": 0, "catalogs": 1, "took_ms": 0, "facets": {}, "items": [],
-            }),
-            "/v1/adoptions" => json!({"items": []}),
-            "/v1/entries/{county}/{slug}/adopters" => json!({
-                "ref": asked["ref"], "items": [], "counts": AdoptionCounts::default(), "stated": null,
-            }),
-            "/v1/compare" => {
-                assert_eq!(asked["ref"].as_array().unwrap().len(), 2);
-                let licences = json!({"key": "licence", "cells": ["EUPL-1.2", "=MIT, or so"], "differs": true});
-                json!({"items": [], "rows": [licences], "equal": 0})
+/// Creates a home whose read socket serves the fixed responses of [`respond`].
+fn mock_node() -> TempDir {
+    let home = tempfile::tempdir().unwrap();
+    std::fs::create_dir(home.path().join("run")).unwrap();
+    let listener = UnixListener::bind(home.path().join("run/read.sock")).unwrap();
+    std::thread::spawn(move || {
+        for mut stream in listener.incoming().map(Result::unwrap) {
+            let lines = BufReader::new(&stream).lines().map(Result::unwrap);
+            let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+            // The check for a running node connects without sending a request.
+            if let Some(uri) = head.first().and_then(|line| line.split(' ').nth(1)) {
+                stream.write_all(respond(uri).as_bytes()).unwrap();
             }
-            "/v1/vouch" => json!({
-                "dry_run": false, "own": uelzen(), "own_check_digits": "4821 0937 5520 1184 7702 3361 9048 2275",
-                "given": null, "items": [],
-            }),
-            "/v1/pending" => json!({"items": [], "hidden": 0}),
-            "/v1/inbox" => json!({"items": [], "unread": 0, "read": 3}),
-            "/v1/status" => return Err(ErrorCode::NotReady.into()),
-            "/v1/peers" => return Err(ErrorCode::NodeNotRunning.into()),
-            _ => {
-                let name = if asked["ref"].is_null() {
-                    "county"
-                } else {
-                    "ref"
-                };
-                let named = asked[name].as_str().unwrap();
-                return Err(Failure::new(ErrorCode::NotFound).with(name, named));
-            }
-        };
-        Ok(Answer::new(
-            serde_json::from_value(data).unwrap(),
-            now(),
-            Source::Store,
-        ))
-    }
-
-    async fn export(&self, _: ExportRequest) -> Result<Export, Failure> {
-        Err(Failure::new(ErrorCode::NotFound).detail("catalogs"))
-    }
-
-    async fn catalogue(&self, request: kreisnetz_api::CatalogueRequest) -> Result<Rdf, Failure> {
-        let whose = request.publisher.first().map_or("all", String::as_str);
-        Ok(Rdf {
-            bytes: format!("<urn:x> a <urn:{whose}> . # \x1b[31mred").into_bytes(),
-            left_out: usize::from(whose == "self"),
-        })
-    }
-
-    async fn publiccode(
-        &self,
-        request: kreisnetz_api::PubliccodeRequest,
-    ) -> Result<Vec<u8>, Failure> {
-        Err(Failure::new(ErrorCode::NotFound).with("ref", request.reference))
-    }
-
-    async fn proof(&self, reference: String) -> Result<Vec<u8>, Failure> {
-        Err(Failure::new(ErrorCode::NotFound).with("ref", reference))
-    }
+        }
+    });
+    home
 }
 
-impl Backend for Uelzen {
-    type Local = Store;
-
-    fn init(
-        &self,
-        request: &InitRequest,
-        _: &mut dyn kreisnetz_admin::init::Custodian,
-    ) -> Result<Made, Failure> {
-        let data = InitData {
-            publisher: uelzen(),
-            peer_id: "12D3KooW".to_owned(),
-            check_digits: request.county.clone(),
-            network: InitNetwork {
-                id: "7f".to_owned(),
-                name: "kreisnetz".to_owned(),
-                check_digits: "1234".to_owned(),
-                trustees: 7,
-            },
-            home: request.home.display().to_string(),
-            files: Vec::new(),
-            sheets: request
-                .sheet
-                .iter()
-                .map(|path| path.display().to_string())
-                .collect(),
-            undo: None,
-            next: Vec::new(),
-        };
-        Ok(Made {
-            answer: Answer::new(data, now(), Source::Store),
-            unchanged: false,
-        })
+fn respond(uri: &str) -> String {
+    fn document(body: &impl Serialize) -> String {
+        serde_json::to_string(body).unwrap()
     }
-
-    fn run(&self, _: Loaded, _: Verbosity) -> Result<(), Failure> {
-        Err(Failure::new(ErrorCode::HomeInUse).with("home", "/srv/uelzen"))
-    }
-
-    fn backup(
-        &self,
-        _: &Loaded,
-        _: kreisnetz_admin::backup::BackupRequest,
-    ) -> Result<kreisnetz_api::BackupData, Failure> {
-        Err(ErrorCode::HomeInUse.into())
-    }
-
-    fn check_settings(&self, _: &Loaded) -> Result<(), Failure> {
-        Ok(())
-    }
-
-    fn draft_list(&self, _: &Loaded) -> Result<Answer<DraftListData>, Failure> {
-        Ok(Answer::new(
-            DraftListData {
-                items: Vec::new(),
-                proposals: Vec::new(),
-            },
-            now(),
-            Source::Store,
-        ))
-    }
-
-    fn draft_new(
-        &self,
-        _: &Loaded,
-        request: &DraftNewRequest,
-    ) -> Result<Answer<DraftData>, Failure> {
-        Err(Failure::new(ErrorCode::Exists).with("path", format!("drafts/{}.toml", request.slug)))
-    }
-
-    fn draft_lint(&self, _: &Loaded, _: &LintRequest) -> Result<Answer<LintData>, Failure> {
-        let data = LintData {
-            drafts: 1,
-            errors: 1,
-            warnings: 0,
-            problems: Vec::new(),
-        };
-        Ok(Answer::new(data, now(), Source::Store))
-    }
-
-    fn draft_import(
-        &self,
-        _: &Loaded,
-        request: &DraftImportRequest,
-    ) -> Result<Answer<DraftData>, Failure> {
-        let images = if request.with_images {
-            vec!["drafts/kuubu/img/logo.svg".to_owned()]
-        } else {
-            Vec::new()
-        };
-        let data = DraftData {
-            slug: "kuubu".to_owned(),
-            kind: "asset".to_owned(),
-            path: "drafts/kuubu.toml".to_owned(),
-            origin: Some(request.name.clone()),
-            files: ["drafts/kuubu/publiccode.yml".to_owned()]
-                .into_iter()
-                .chain(images)
-                .collect(),
-            open: Vec::new(),
-            changes: None,
-            kept: Vec::new(),
-            problems: Vec::new(),
-        };
-        Ok(Answer::new(data, now(), Source::Files))
-    }
-
-    fn local(&self, _: &Loaded) -> Result<Store, Failure> {
-        Ok(Store)
-    }
+    let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
+    let (status, body) = match path {
+        "/v1/compare" => {
+            assert_eq!(query.matches("ref=").count(), 2);
+            let row =
+                json!({"key": "licence", "cells": ["EUPL-1.2", "=MIT, or so"], "differs": true});
+            let data: CompareData =
+                from_value(json!({"items": [], "rows": [row], "equal": 0})).unwrap();
+            (200, document(&Answer::new(data, now(), Source::Node)))
+        }
+        "/v1/inbox" => {
+            let data: InboxData = from_value(json!({"items": [], "unread": 0, "read": 3})).unwrap();
+            (200, document(&Answer::new(data, now(), Source::Node)))
+        }
+        "/v1/status" => (503, document(&Failure::new(ErrorCode::NotReady))),
+        _ => {
+            let publisher = query
+                .split('&')
+                .find_map(|pair| pair.strip_prefix("publisher="));
+            let publisher = publisher.unwrap_or("all");
+            (200, format!("<urn:x> a <urn:{publisher}> . # \x1b[31mred"))
+        }
+    };
+    let left_out = usize::from(query.contains("publisher=self"));
+    let length = body.len();
+    format!(
+        "HTTP/1.1 {status} \r\nkreisnetz-left-out: {left_out}\r\ncontent-length: {length}\r\n\r\n{body}"
+    )
 }
 
 /// Exit code and output of an invocation.
@@ -256,7 +134,7 @@ fn called_in(
         owns_signals: false,
         now: now(),
     };
-    let exit = call(&Uelzen, &mut process);
+    let exit = call(&mut process);
     Called {
         exit,
         out: String::from_utf8(out).unwrap(),
@@ -268,9 +146,17 @@ fn piped(words: &[&str]) -> Called {
     called(words, &[], "", false)
 }
 
+fn piped_in(home: &TempDir, words: &[&str]) -> Called {
+    called_in(home.path(), words, &[], "", false)
+}
+
 fn slug_of(words: &[&str]) -> (String, u8) {
+    slug_in(&tempfile::tempdir().unwrap(), words)
+}
+
+fn slug_in(home: &TempDir, words: &[&str]) -> (String, u8) {
     let words: Vec<&str> = words.iter().copied().chain(["--json"]).collect();
-    let called = piped(&words);
+    let called = piped_in(home, &words);
     let document: serde_json::Value = serde_json::from_str(&called.out).unwrap();
     assert_eq!(document["schema"], "kreisnetz.error/1", "{}", called.out);
     assert_eq!(document["error"]["exit"], u64::from(called.exit));
@@ -285,37 +171,29 @@ fn slug_of(words: &[&str]) -> (String, u8) {
 fn rejects_unknown_command() {
     let english = piped(&["pubish"]);
     assert_eq!((english.exit, english.out.as_str()), (2, ""));
-    assert_eq!(
-        english.err,
-        include_str!("../tests/texts/unknown_command.en.txt")
-    );
+    assert_snapshot!("unknown_command_en", english.err);
     let german = called(&["pubish"], &[("LANG", "de_DE.UTF-8")], "", false);
-    assert_eq!(
-        german.err,
-        include_str!("../tests/texts/unknown_command.de.txt")
-    );
+    assert_snapshot!("unknown_command_de", german.err);
 }
 
 #[test]
 fn reports_node_not_running() {
-    let home = tempfile::tempdir().unwrap();
+    let home = stopped_home();
     for language in ["en", "de"] {
-        let called = called_in(home.path(), &["--lang", language, "peers"], &[], "", false);
-        let socket = home.path().join("run/read.sock").display().to_string();
-        let expected = match language {
-            "en" => include_str!("../tests/texts/node_not_running.en.txt"),
-            _ => include_str!("../tests/texts/node_not_running.de.txt"),
-        };
-        assert_eq!(
-            (called.exit, called.err.replace(&socket, "run/read.sock")),
-            (11, expected.to_owned())
-        );
+        let called = piped_in(&home, &["--lang", language, "peers"]);
+        assert_eq!(called.exit, 11);
+        let text = called
+            .err
+            .replace(&format!("{}/", home.path().display()), "");
+        assert_snapshot!(format!("node_not_running_{language}"), text);
     }
 }
 
 #[test]
 fn falls_back_to_store_and_reports_age() {
-    let called = called(
+    let home = stopped_home();
+    let called = called_in(
+        home.path(),
         &["suche", "ehrenamt"],
         &[("LC_ALL", "de_DE.UTF-8")],
         "",
@@ -325,7 +203,7 @@ fn falls_back_to_store_and_reports_age() {
     assert!(
         called
             .err
-            .starts_with("Hinweis: Der Knoten läuft nicht; Stand der Daten: heute, "),
+            .starts_with("Hinweis: Der Knoten läuft nicht; Stand der Daten: "),
         "{}",
         called.err
     );
@@ -335,17 +213,21 @@ fn falls_back_to_store_and_reports_age() {
 fn import_asks_before_including_images() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("publiccode.yml");
-    std::fs::write(&file, "name: Kuubu\n").unwrap();
+    let yaml = "publiccodeYmlVersion: '0.5'\nname: Kuubu\nlogo: img/logo.svg\n";
+    std::fs::write(&file, yaml).unwrap();
+    std::fs::create_dir(folder.path().join("img")).unwrap();
+    std::fs::write(folder.path().join("img/logo.svg"), "<svg/>").unwrap();
     let import = |flags: &[&str], input: &str, is_terminal: bool| {
         let words: Vec<&str> = ["draft", "import", file.to_str().unwrap()]
             .into_iter()
             .chain(flags.iter().copied())
             .collect();
-        let called = called(&words, &[], input, is_terminal);
+        let home = stopped_home();
+        let called = called_in(home.path(), &words, &[], input, is_terminal);
         assert_eq!(called.exit, 0, "{}", called.err);
         (
             called.err.contains("img/logo.svg"),
-            called.out.contains("img/logo.svg"),
+            home.path().join("drafts/kuubu/img/logo.svg").exists(),
         )
     };
     assert_eq!(
@@ -357,9 +239,9 @@ fn import_asks_before_including_images() {
     assert_eq!(
         import(&["--yes"], "", true),
         (false, true),
-        "said beforehand"
+        "confirmed by flag"
     );
-    assert_eq!(import(&[], "", false), (false, true), "nobody to ask");
+    assert_eq!(import(&[], "", false), (false, true), "not interactive");
 }
 
 #[test]
@@ -389,12 +271,13 @@ fn unimplemented_commands_are_unknown() {
 
 #[test]
 fn monitoring_format_applies_to_errors() {
-    let nagios = piped(&["status", "--format", "nagios"]);
+    let home = mock_node();
+    let nagios = piped_in(&home, &["status", "--format", "nagios"]);
     assert_eq!(
         (nagios.exit, nagios.out.as_str(), nagios.err.as_str()),
         (2, "KREISNETZ CRITICAL: the node cannot do its work\n", "")
     );
-    let checkmk = piped(&["status", "--format", "checkmk"]);
+    let checkmk = piped_in(&home, &["status", "--format", "checkmk"]);
     assert_eq!(
         (checkmk.exit, checkmk.out.as_str()),
         (0, "2 \"kreisnetz\" - the node cannot do its work\n"),
@@ -498,8 +381,9 @@ fn accepts_flags_before_or_after_command() {
 
 #[test]
 fn event_stream_has_start_and_end() {
+    let home = stopped_home();
     let lines = |words: &[&str]| -> Vec<serde_json::Value> {
-        piped(words)
+        piped_in(&home, words)
             .out
             .lines()
             .map(|line| serde_json::from_str(line).unwrap())
@@ -519,19 +403,21 @@ fn event_stream_has_start_and_end() {
 
 #[test]
 fn sanitises_content_only_for_terminals() {
+    let home = mock_node();
     assert_eq!(
-        piped(&["export", "dcat"]).out,
+        piped_in(&home, &["export", "dcat"]).out,
         "<urn:x> a <urn:self> . # \x1b[31mred"
     );
     assert_eq!(
-        called(&["export", "dcat"], &[], "", true).out,
+        called_in(home.path(), &["export", "dcat"], &[], "", true).out,
         "<urn:x> a <urn:self> . # [31mred\n"
     );
 }
 
 #[test]
 fn dcat_export_defaults_to_own_catalog() {
-    let exported = |more: &[&str]| piped(&[&["export", "dcat"], more].concat());
+    let home = mock_node();
+    let exported = |more: &[&str]| piped_in(&home, &[&["export", "dcat"], more].concat());
     assert!(exported(&[]).out.contains("urn:self") && exported(&["--all"]).out.contains("urn:all"));
     assert!(
         exported(&["--publisher", "coesfeld"])
@@ -543,13 +429,14 @@ fn dcat_export_defaults_to_own_catalog() {
 
 #[test]
 fn dcat_export_warns_without_export_url() {
-    let told = piped(&["export", "dcat"]).err;
+    let home = mock_node();
+    let told = piped_in(&home, &["export", "dcat"]).err;
     assert!(
         told.contains("export_url") && told.contains(": 1;"),
         "{told}"
     );
     assert!(
-        !piped(&["export", "dcat", "--all"])
+        !piped_in(&home, &["export", "dcat", "--all"])
             .err
             .contains("export_url")
     );
@@ -557,11 +444,12 @@ fn dcat_export_warns_without_export_url() {
 
 #[test]
 fn unknown_publisher_is_not_found() {
+    let home = stopped_home();
     assert_eq!(
-        slug_of(&["publisher", "show", "uelzn"]),
+        slug_in(&home, &["publisher", "show", "uelzn"]),
         ("not_found".to_owned(), 4)
     );
-    let called = piped(&["publisher", "shwo", "uelzen"]);
+    let called = piped_in(&home, &["publisher", "shwo", "uelzen"]);
     assert!(
         called.err.contains("did you mean \"show\"?"),
         "{}",
@@ -571,13 +459,14 @@ fn unknown_publisher_is_not_found() {
 
 #[test]
 fn no_hits_fails_only_with_fail_empty() {
-    assert_eq!(piped(&["search", "gibtesnicht"]).exit, 0);
+    let home = stopped_home();
+    assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
-        slug_of(&["search", "gibtesnicht", "--fail-empty"]),
+        slug_in(&home, &["search", "gibtesnicht", "--fail-empty"]),
         ("no_hits".to_owned(), 4)
     );
     assert_eq!(
-        slug_of(&["export", "csv", "gibtesnicht", "--fail-empty"]),
+        slug_in(&home, &["export", "csv", "gibtesnicht", "--fail-empty"]),
         ("no_hits".to_owned(), 4)
     );
 }
@@ -602,16 +491,15 @@ fn missing_input_names_its_flag() {
 
 #[test]
 fn init_asks_for_missing_answers() {
+    let media = tempfile::tempdir().unwrap();
+    let sheet = media.path().join("sheet.html").display().to_string();
     let answered = |consent: &str| {
-        let input = format!("lüchow\ndigital@x.example\n\n{consent}\n");
-        called(&["init", "--sheet", "/media/sheet.html"], &[], &input, true)
+        let input = format!("Uelzen\ndigital@x.example\n\n{consent}\n");
+        called(&["init", "--sheet", &sheet], &[], &input, true)
     };
-    let done = answered("y");
-    assert!(
-        done.exit == 0 && done.out.contains("/media/sheet.html"),
-        "{done:?}"
-    );
     assert_eq!(answered("n").exit, 6);
+    let done = answered("y");
+    assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");
 }
 
 #[test]
@@ -628,7 +516,9 @@ fn recover_needs_a_valid_sheet() {
 
 #[test]
 fn lint_errors_exit_with_code_seven() {
-    let called = piped(&["draft", "lint", "--json"]);
+    let home = stopped_home();
+    std::fs::write(home.path().join("drafts/broken.toml"), "kind = 1").unwrap();
+    let called = piped_in(&home, &["draft", "lint", "--json"]);
     assert_eq!(called.exit, 7);
     assert!(called.out.contains("\"schema\":\"kreisnetz.lint/1\""));
 }
@@ -653,12 +543,12 @@ fn config_set_and_get() {
     let home = tempfile::tempdir().unwrap();
     let set = called_in(
         home.path(),
-        &["config", "set", "search.limit", "9"],
+        &["config", "set", "backup.keep", "9"],
         &[],
         "",
         false,
     );
-    let undo = "search.limit is now 9. Undo: kreisnetz config set search.limit 20\n";
+    let undo = "backup.keep is now 9. Undo: kreisnetz config set backup.keep 7\n";
     assert!(
         set.exit == 0 && set.out.starts_with(undo) && set.out.contains("reload"),
         "{set:?}"
@@ -666,7 +556,7 @@ fn config_set_and_get() {
     assert_eq!(
         called_in(
             home.path(),
-            &["config", "get", "search.limit"],
+            &["config", "get", "backup.keep"],
             &[],
             "",
             false
@@ -791,13 +681,17 @@ fn closed_pipe_exits_silently() {
         owns_signals: false,
         now: now(),
     };
-    assert_eq!(call(&Uelzen, &mut process), 0);
+    assert_eq!(call(&mut process), 0);
     assert!(err.is_empty());
 }
 
 #[test]
 fn comparison_csv_escapes_formulas() {
-    let called = piped(&["compare", "uelzen/kuubu", "coesfeld/hilfe", "--csv"]);
+    let home = mock_node();
+    let called = piped_in(
+        &home,
+        &["compare", "uelzen/kuubu", "coesfeld/hilfe", "--csv"],
+    );
     assert_eq!(
         (called.exit, called.out.as_str()),
         (0, "row\r\nlicence,EUPL-1.2,\"'=MIT, or so\"\r\n"),
@@ -805,13 +699,16 @@ fn comparison_csv_escapes_formulas() {
         called.err
     );
     assert_eq!(
-        piped(&[
-            "vergleiche",
-            "uelzen/kuubu",
-            "coesfeld/hilfe",
-            "--csv",
-            "--json"
-        ])
+        piped_in(
+            &home,
+            &[
+                "vergleiche",
+                "uelzen/kuubu",
+                "coesfeld/hilfe",
+                "--csv",
+                "--json"
+            ]
+        )
         .exit,
         2
     );
@@ -819,15 +716,19 @@ fn comparison_csv_escapes_formulas() {
 
 #[test]
 fn xlsx_extension_writes_workbook() {
+    let home = mock_node();
     let folder = tempfile::tempdir().unwrap();
     let named = |name: &str| {
-        piped(&[
-            "compare",
-            "uelzen/kuubu",
-            "coesfeld/hilfe",
-            "-o",
-            folder.path().join(name).to_str().unwrap(),
-        ])
+        piped_in(
+            &home,
+            &[
+                "compare",
+                "uelzen/kuubu",
+                "coesfeld/hilfe",
+                "-o",
+                folder.path().join(name).to_str().unwrap(),
+            ],
+        )
     };
     let called = named("vergleich.xlsx");
     assert_eq!(called.exit, 0, "{}", called.err);
@@ -842,21 +743,50 @@ fn xlsx_extension_writes_workbook() {
 }
 
 #[test]
-fn only_inbox_listing_works_without_node() {
-    let typed =
-        |words: &[&str]| called_in(tempfile::tempdir().unwrap().path(), words, &[], "", true);
+fn empty_inbox_counts_read_messages() {
+    let home = mock_node();
+    let out = |words: &[&str]| called_in(home.path(), words, &[], "", true).out;
+    assert!(out(&["inbox"]).contains("Nothing new. 3 messages were read."));
     assert!(
-        typed(&["inbox", "--lang", "en"])
-            .out
-            .contains("Nothing new. 3 messages were read.")
-    );
-    assert!(
-        typed(&["posteingang", "--lang", "de"])
-            .out
+        out(&["posteingang", "--lang", "de"])
             .contains("Nichts Neues. 3 Nachrichten wurden gelesen.")
     );
-    assert_eq!(piped(&["inbox", "read", "0123abcd"]).exit, 11);
-    assert_eq!(piped(&["watch"]).exit, 11);
+}
+
+#[test]
+fn only_inbox_listing_works_without_node() {
+    let home = stopped_home();
+    assert_eq!(piped_in(&home, &["inbox"]).exit, 0);
+    assert_eq!(piped_in(&home, &["inbox", "read", "0123abcd"]).exit, 11);
+    assert_eq!(piped_in(&home, &["watch"]).exit, 11);
+}
+
+#[test]
+fn translates_every_command_of_a_chain() {
+    assert_eq!(
+        translated(
+            Language::German,
+            "kreisnetz draft lint a && kreisnetz show b"
+        ),
+        "kreisnetz entwurf prüfen a && kreisnetz zeige b"
+    );
+}
+
+#[test]
+fn translated_commands_parse_identically() {
+    let parsed = |line: &str| {
+        let words: Vec<_> = line.split(' ').map(str::to_owned).collect();
+        parse(&words).map_err(|error| error.kind())
+    };
+    for command in crate::commands::GRAMMAR.get_subcommands() {
+        let actions = command.get_subcommands().map(clap::Command::get_name);
+        for action in actions.chain(["kuubu"]) {
+            let english = format!("{} {action}", command.get_name());
+            let german = translated(Language::German, &english);
+            assert_eq!(parsed(&german), parsed(&english), "{german}");
+            assert_eq!(translated(Language::English, &english), english);
+        }
+    }
 }
 
 /// `packaging/trial/run` also executes these commands, but needs root and takes several minutes.
@@ -871,7 +801,7 @@ fn operating_manual_commands_parse() {
             .captures_iter(line)
             .map(|found| found.extract::<1>().1[0].to_owned())
             .collect();
-        if let Err(error) = crate::args::Call::read(&words) {
+        if let Err(error) = parse(&words) {
             panic!("kreisnetz {line}: {error}");
         }
     }

@@ -161,7 +161,7 @@ impl Draft {
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();
         if let Some(kind) = self.kind() {
-            let mut record = |path: &Path, reference: &Reference, _: &'static [&'static str]| {
+            let mut record = |path: &Path, reference: &Reference, _: &[&str]| {
                 found.push((path.clone(), reference.clone()));
                 Err(RefError::Unchecked)
             };
@@ -231,7 +231,7 @@ impl Draft {
         };
         let schema = schema::of(kind);
         let mut older_version = None;
-        let mut resolve = |path: &Path, reference: &Reference, kinds: &'static [&'static str]| {
+        let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
             let found = context.resolve_ref(reference, kinds);
             let is_adopted = kind == Kind::Adoption && *path == Path::of("about");
             match (found, reference.pin()) {
@@ -298,12 +298,10 @@ impl Draft {
         );
         if let Some(previous) = previous {
             faults.extend(transition(schema, &root, &previous));
-            if kind == Kind::Strategy {
-                faults.extend(schema::strategy::measures_stay(
-                    root.map("body"),
-                    previous.body(),
-                ));
-            }
+            let none = TreeMap::default();
+            let [body, before] =
+                [root.map("body"), previous.body()].map(|body| body.unwrap_or(&none));
+            faults.extend((schema.change_rules)(body, before));
         }
         faults.extend(too_large(&root));
         let mut problems: Vec<Problem> = faults
@@ -427,7 +425,7 @@ fn says_the_same(root: &TreeMap, floating: &[Path], previous: &Entry) -> bool {
 
 /// Checks that the kind is unchanged and that the state transition is allowed.
 fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault> {
-    if previous.kind_name() != schema.kind.name() {
+    if previous.kind_name() != schema.name {
         return Some(Fault::new(
             Path::of("kind"),
             slug::KIND_CHANGED,

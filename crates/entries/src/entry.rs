@@ -35,7 +35,7 @@ use crate::{
     kind::Kind,
     language::LangMap,
     scalar,
-    schema::{self, Fault, Known, Level},
+    schema::{self, Fault, Known, Level, Schema},
     tree::{Tree, TreeMap},
 };
 
@@ -155,7 +155,16 @@ impl Entry {
     /// Returns the kind, or `None` if it is unknown to this version.
     #[must_use]
     pub fn kind(&self) -> Option<Kind> {
-        self.kind.parse().ok()
+        Kind::ALL
+            .iter()
+            .copied()
+            .find(|kind| kind.name() == self.kind)
+    }
+
+    /// Returns the schema of the kind, or `None` if it is unknown to this version.
+    #[must_use]
+    pub fn schema(&self) -> Option<&'static Schema> {
+        self.kind().map(schema::of)
     }
 
     /// Returns the name of the kind, even if it is unknown to this version.
@@ -173,7 +182,7 @@ impl Entry {
     /// Returns the title. Adoptions have none.
     #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
-        if self.kind == Kind::Adoption.name() {
+        if self.schema().is_some_and(|schema| !schema.titled) {
             return None;
         }
         self.root.get("title").and_then(LangMap::of)
@@ -204,8 +213,8 @@ impl Entry {
     #[must_use]
     pub fn state(&self) -> Option<&str> {
         let key = self
-            .kind()
-            .and_then(|kind| schema::of(kind).life)
+            .schema()
+            .and_then(|schema| schema.life)
             .map_or("state", |life| life.key);
         if key == "state" {
             self.root.text(key)
@@ -275,6 +284,58 @@ impl Entry {
     #[must_use]
     pub fn modified(&self) -> Option<Date> {
         self.root.text("modified").and_then(scalar::date)
+    }
+
+    /// Returns the last day on which the entry is relevant to searches, if its kind expires.
+    #[must_use]
+    pub fn last_day(&self) -> Option<Date> {
+        let expiry = self.schema()?.expiry?;
+        if expiry.only_if_open && self.state() != Some("open") {
+            return None;
+        }
+        let dates = self.body()?.select(expiry.path).into_iter();
+        dates.filter_map(|date| scalar::date(date.as_text()?)).max()
+    }
+
+    /// Iterates over the search facets of the entry's kind, with their values. Values can repeat.
+    pub fn facets(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
+        let known = self
+            .kind()
+            .and_then(|kind| Some((schema::of(kind), self.body_of(kind)?)));
+        known.into_iter().flat_map(move |(schema, body)| {
+            let facets = schema.facets.iter();
+            facets.map(move |facet| (facet.name, facet.extract(schema, body, self.state())))
+        })
+    }
+
+    /// Returns the files of assets that the entry names as its documents.
+    #[must_use]
+    pub fn documents(&self) -> Vec<EntryRef> {
+        let field = self.schema().and_then(|schema| schema.documents);
+        let values = self
+            .body()
+            .zip(field)
+            .map(|(body, field)| body.select(field));
+        let references = values
+            .into_iter()
+            .flatten()
+            .filter_map(|value| EntryRef::of(value.as_map()?));
+        references.filter(|to| to.part().is_some()).collect()
+    }
+
+    /// Whether `part` can follow the `#` of a reference to this entry. A part is the `id` of a list
+    /// item, such as a measure, or a listed path, or a path inside a listed folder.
+    #[must_use]
+    pub fn has_part(&self, part: &str) -> bool {
+        let values = self.body().into_iter().flat_map(TreeMap::iter);
+        let mut items = values
+            .flat_map(|(_, list)| list.items())
+            .filter_map(Tree::as_map);
+        items.any(|item| {
+            let rest = item.text("path").and_then(|path| part.strip_prefix(path));
+            item.text("id") == Some(part)
+                || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        })
     }
 
     /// Returns the top-level map, including `body`.

@@ -1,4 +1,4 @@
-//! The kinds of entry that this version knows.
+//! Names and labels of the kinds of entry that this version knows.
 //!
 //! Entries of unknown kinds can still be found through the fields common to all kinds, but authors
 //! cannot write such entries.
@@ -6,45 +6,10 @@
 use std::fmt;
 use std::str::FromStr;
 
+use crate::schema;
+pub use crate::schema::Kind;
 use crate::text::slug_of;
 use crate::vocabulary::nearest;
-
-/// A kind of entry that this version can write and check.
-#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
-pub enum Kind {
-    /// The publisher's profile, and the first entry of every catalog.
-    County,
-    /// Addresses and storage pledges of the publisher's nodes.
-    Node,
-    /// A service available to residents or offices.
-    Service,
-    /// Software, a document or another resource that other counties can reuse.
-    Asset,
-    /// Goals and measures, with their state.
-    Strategy,
-    /// A course and the material needed to repeat it.
-    Training,
-    /// An organisation active in a county.
-    Actor,
-    /// A public consultation with its results and outcome.
-    Participation,
-    /// Aggregated user feedback on another publisher's entry, or a reply.
-    Feedback,
-    /// A trial with measurements before and after.
-    Pilot,
-    /// Findings about one or more entries.
-    Evaluation,
-    /// A publisher's statement that it uses another publisher's entry.
-    Adoption,
-    /// Support offered by a county or partner.
-    SupportOffer,
-    /// Support sought by a county.
-    SupportRequest,
-    /// A funding scheme and its terms.
-    Programme,
-    /// An attestation that another publisher's identity is genuine.
-    Vouch,
-}
 
 /// Error parsing a kind.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
@@ -58,71 +23,16 @@ pub enum KindError {
 }
 
 impl Kind {
-    /// All kinds known to this version, in the order of the format specification.
-    pub const ALL: &'static [Self] = &[
-        Self::County,
-        Self::Node,
-        Self::Service,
-        Self::Asset,
-        Self::Strategy,
-        Self::Training,
-        Self::Actor,
-        Self::Participation,
-        Self::Feedback,
-        Self::Pilot,
-        Self::Evaluation,
-        Self::Adoption,
-        Self::SupportOffer,
-        Self::SupportRequest,
-        Self::Programme,
-        Self::Vouch,
-    ];
-
     /// Returns the identifier used in drafts and encoded entries.
     #[must_use]
     pub const fn name(self) -> &'static str {
-        match self {
-            Self::County => "county",
-            Self::Node => "node",
-            Self::Service => "service",
-            Self::Asset => "asset",
-            Self::Strategy => "strategy",
-            Self::Training => "training",
-            Self::Actor => "actor",
-            Self::Participation => "participation",
-            Self::Feedback => "feedback",
-            Self::Pilot => "pilot",
-            Self::Evaluation => "evaluation",
-            Self::Adoption => "adoption",
-            Self::SupportOffer => "support-offer",
-            Self::SupportRequest => "support-request",
-            Self::Programme => "programme",
-            Self::Vouch => "vouch",
-        }
+        schema::of(self).name
     }
 
     /// Returns the display name, in German if `language` is `de` and in English otherwise.
     #[must_use]
     pub fn label(self, language: &str) -> &'static str {
-        let (de, en) = match self {
-            Self::County => ("Kreisprofil", "county profile"),
-            Self::Node => ("Knoten", "node"),
-            Self::Service => ("Dienst", "service"),
-            Self::Asset => ("Baustein", "asset"),
-            Self::Strategy => ("Digitalisierungsstrategie", "digital strategy"),
-            Self::Training => ("Lernangebot", "training"),
-            Self::Actor => ("Akteur", "actor"),
-            Self::Participation => ("Beteiligung", "participation"),
-            Self::Feedback => ("Rückmeldung", "feedback"),
-            Self::Pilot => ("Erprobung", "pilot"),
-            Self::Evaluation => ("Evaluation", "evaluation"),
-            Self::Adoption => ("Nachnutzung", "adoption"),
-            Self::SupportOffer => ("Begleitangebot", "support offer"),
-            Self::SupportRequest => ("Hilfegesuch", "support request"),
-            Self::Programme => ("Förderprogramm", "programme"),
-            Self::Vouch => ("Bürgschaft", "vouch"),
-        };
-        if language == "de" { de } else { en }
+        schema::of(self).label(language).one
     }
 
     /// Parses a kind from its name or its German or English label, ignoring case.
@@ -145,10 +55,10 @@ impl Kind {
     /// Returns the mandatory slug of a kind that occurs only once per catalog.
     #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
-        match self {
-            Self::County => Some("county"),
-            Self::Node => Some("node"),
-            _ => None,
+        if schema::of(self).singleton {
+            Some(self.name())
+        } else {
+            None
         }
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! [`schema`] defines each kind as a table of fields, which drives the other modules: [`draft`]
 //! validates and encodes user input, [`entry`] parses received bytes by the same rules, and
-//! [`template`] generates empty drafts. Permitted values come from [`vocabulary`] and from the
-//! official list of counties in [`county`].
+//! [`template`] and [`json_schema`] generate empty drafts and schemas for editors. Permitted values
+//! come from [`vocabulary`] and from the official list of counties in [`county`].
 //!
 //! The crate does no I/O and never reads the clock. Within the workspace, it depends only on
 //! `kreisnetz-canonical` and `kreisnetz-identity`.
@@ -15,6 +15,7 @@ pub mod county;
 pub mod draft;
 pub mod entry;
 mod entry_ref;
+pub mod json_schema;
 pub mod kind;
 pub mod language;
 pub mod lifecycle;

@@ -1,9 +1,11 @@
 //! The schema of each kind of entry, and the validation shared by authors and readers.
 //!
-//! A schema lists a kind's fields and their types, its lifecycle, the publisher classes allowed to
-//! write it, and its cross-field rules. To add a kind, add a schema. Validation works on the
+//! A [`Schema`] declares everything about a kind: its names, fields, lifecycle and cross-field
+//! rules, who may publish it, and how it is listed, searched and shown. Validation works on the
 //! generic [`crate::tree`], so drafts and received entries use the same code. It does not resolve
 //! references or read the clock.
+//!
+//! To add a kind, copy `schema/actor.rs`, then add a `mod` line and a row of `kinds!` below.
 
 mod actor;
 mod adoption;
@@ -12,6 +14,7 @@ mod check;
 mod county;
 mod envelope;
 mod evaluation;
+mod facet;
 mod fault;
 mod feedback;
 mod field;
@@ -24,7 +27,7 @@ mod pilot;
 mod programme;
 mod service;
 mod slugs;
-pub(crate) mod strategy;
+mod strategy;
 mod support;
 pub(crate) mod tolerant;
 mod training;
@@ -36,22 +39,117 @@ use std::collections::BTreeSet;
 use kreisnetz_identity::{Ags, Class};
 
 pub(crate) use check::check;
+pub(crate) use envelope::draft_fields;
 pub use envelope::{VERSION, envelope};
+pub use facet::{Facet, FacetValues};
 pub use fault::{Fault, Path, PathStep};
-pub use field::{Condition, Field, GivenBy, Need, Shape};
+pub use field::{Condition, Field, GivenBy, Need, Shape, Targets};
 pub(crate) use slugs::slug;
 pub use slugs::{Level, PROBLEM_SLUGS, problem_args};
 
-use crate::{kind::Kind, lifecycle::Life, writer::Writer};
+use crate::lifecycle::Life;
+use crate::tree::TreeMap;
+use crate::writer::Writer;
 
-/// The definition of one kind of entry.
+/// Defines [`Kind`], [`Kind::ALL`] and [`of`] from one list.
+macro_rules! kinds {
+    ($($(#[$doc:meta])* $kind:ident => $schema:path,)*) => {
+        /// A kind of entry that this version can write and check.
+        #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+        pub enum Kind {
+            $($(#[$doc])* $kind,)*
+        }
+
+        impl Kind {
+            /// All kinds, in the order of the format specification.
+            pub const ALL: &'static [Self] = &[$(Self::$kind),*];
+        }
+
+        /// Returns the schema of a kind.
+        #[must_use]
+        pub const fn of(kind: Kind) -> &'static Schema {
+            match kind {
+                $(Kind::$kind => &$schema,)*
+            }
+        }
+    };
+}
+
+kinds! {
+    /// The publisher's profile, and the first entry of every catalog.
+    County => county::COUNTY,
+    /// Addresses and storage pledges of the publisher's nodes.
+    Node => node::NODE,
+    /// A service available to residents or offices.
+    Service => service::SERVICE,
+    /// Software, a document or another resource that other counties can reuse.
+    Asset => asset::ASSET,
+    /// Goals and measures, with their state.
+    Strategy => strategy::STRATEGY,
+    /// A course and the material needed to repeat it.
+    Training => training::TRAINING,
+    /// An organisation active in a county.
+    Actor => actor::ACTOR,
+    /// A public consultation with its results and outcome.
+    Participation => participation::PARTICIPATION,
+    /// Aggregated user feedback on another publisher's entry, or a reply.
+    Feedback => feedback::FEEDBACK,
+    /// A trial with measurements before and after.
+    Pilot => pilot::PILOT,
+    /// Findings about one or more entries.
+    Evaluation => evaluation::EVALUATION,
+    /// A publisher's statement that it uses another publisher's entry.
+    Adoption => adoption::ADOPTION,
+    /// Support offered by a county or partner.
+    SupportOffer => support::OFFER,
+    /// Support sought by a county.
+    SupportRequest => support::REQUEST,
+    /// A funding scheme and its terms.
+    Programme => programme::PROGRAMME,
+    /// An attestation that another publisher's identity is genuine.
+    Vouch => vouch::VOUCH,
+}
+
+/// Iterates over the schemas in the order of [`Kind::ALL`].
+pub fn all() -> impl Iterator<Item = &'static Schema> + Clone {
+    Kind::ALL.iter().copied().map(of)
+}
+
+/// Looks up a schema by the exact name of its kind.
+#[must_use]
+pub fn named(name: &str) -> Option<&'static Schema> {
+    all().find(|schema| schema.name == name)
+}
+
+/// Returns the sorted names of the kinds that satisfy `predicate`.
+pub fn names(predicate: impl Fn(&Schema) -> bool) -> Vec<&'static str> {
+    let matching = all().filter(|schema| predicate(schema));
+    let mut names: Vec<_> = matching.map(|schema| schema.name).collect();
+    names.sort_unstable();
+    names
+}
+
+/// The definition of one kind of entry. Tables set only what differs from `Schema::DEFAULT`.
 #[derive(Debug)]
 pub struct Schema {
-    pub kind: Kind,
+    /// Identifier used in drafts, encoded entries and JSON.
+    pub name: &'static str,
+    /// German display name.
+    pub de: Label,
+    /// English display name.
+    pub en: Label,
     /// Publisher classes allowed to write this kind.
     pub writers: &'static [Class],
+    pub origin: Origin,
+    /// Whether a catalog has only one such entry. Its slug is then the name of the kind.
+    pub singleton: bool,
     /// The lifecycle, if the kind has states.
     pub life: Option<&'static Life>,
+
+    /// Whether the envelope has a `title`.
+    pub titled: bool,
+    /// Whether the envelope has `continues`, which links to an entry of a predecessor county.
+    pub continuable: bool,
     /// Whether the envelope's `summary` is required.
     pub summary: Need,
     /// Whether the envelope's `description` is required.
@@ -62,33 +160,136 @@ pub struct Schema {
     pub contact: Need,
     /// Kind-specific fields in display order. They are encoded under `body`.
     pub body: &'static [Field],
-    /// Search facets for this kind, in addition to the common ones.
-    pub facets: &'static [&'static str],
     /// Checks the cross-field rules.
     pub(crate) rules: fn(&mut check::Check<'_>),
+    /// Checks a new body (first argument) against the body of the published version.
+    pub(crate) change_rules: fn(&TreeMap, &TreeMap) -> Vec<Fault>,
+
+    /// Whether other publishers can adopt such an entry.
+    pub adoptable: bool,
+    /// Whether the entry is shown and compared by its adopters, costs and findings.
+    pub solution: bool,
+    /// Whether the entry describes something that its publisher only lists and does not offer.
+    pub third_party: bool,
+    /// Whether the publisher is reminded of an entry that has not been confirmed for a year.
+    pub goes_stale: bool,
+    pub expiry: Option<Expiry>,
+    pub listing: Listing,
+    /// Search facets for this kind, in addition to the common ones.
+    pub facets: &'static [Facet],
+    /// Body fields in the short view of an entry, in display order.
+    pub overview: &'static [&'static str],
+    /// Body fields that the list of all fields omits, because they have their own presentation.
+    pub shown_elsewhere: &'static [&'static str],
+    /// Body field that refers to files of an asset, which are exported along with the entry.
+    pub documents: Option<&'static str>,
 }
 
-/// Returns the schema of a kind.
-#[must_use]
-pub const fn of(kind: Kind) -> &'static Schema {
-    match kind {
-        Kind::County => &county::COUNTY,
-        Kind::Node => &node::NODE,
-        Kind::Service => &service::SERVICE,
-        Kind::Asset => &asset::ASSET,
-        Kind::Strategy => &strategy::STRATEGY,
-        Kind::Training => &training::TRAINING,
-        Kind::Actor => &actor::ACTOR,
-        Kind::Participation => &participation::PARTICIPATION,
-        Kind::Feedback => &feedback::FEEDBACK,
-        Kind::Pilot => &pilot::PILOT,
-        Kind::Evaluation => &evaluation::EVALUATION,
-        Kind::Adoption => &adoption::ADOPTION,
-        Kind::SupportOffer => &support::OFFER,
-        Kind::SupportRequest => &support::REQUEST,
-        Kind::Programme => &programme::PROGRAMME,
-        Kind::Vouch => &vouch::VOUCH,
+impl Schema {
+    const DEFAULT: Self = Self {
+        name: "",
+        de: Label::new("", ""),
+        en: Label::new("", ""),
+        writers: EVERYONE,
+        origin: Origin::Draft,
+        singleton: false,
+        life: None,
+        titled: true,
+        continuable: true,
+        summary: Need::Required,
+        description: Need::Optional,
+        topics: Need::Required,
+        contact: Need::Optional,
+        body: &[],
+        rules: |_| {},
+        change_rules: |_, _| Vec::new(),
+        adoptable: false,
+        solution: false,
+        third_party: false,
+        goes_stale: true,
+        expiry: None,
+        listing: Listing::Publisher,
+        facets: &[],
+        overview: &[],
+        shown_elsewhere: &[],
+        documents: None,
+    };
+
+    /// Returns the display name, in German if `language` is `de` and in English otherwise.
+    #[must_use]
+    pub fn label(&self, language: &str) -> Label {
+        if language == "de" { self.de } else { self.en }
     }
+
+    /// Whether entries of this kind can have files.
+    #[must_use]
+    pub fn has_files(&self) -> bool {
+        self.body.iter().any(|field| field.name == "manifest")
+    }
+
+    /// Returns the shape of the body field at a dotted path, such as `course.level`. For a list,
+    /// returns the shape of its items.
+    #[must_use]
+    pub fn shape_at(&self, path: &str) -> Option<Shape> {
+        path.split('.')
+            .try_fold(Shape::Table(self.body), |shape, key| {
+                let Shape::Table(fields) = shape else {
+                    return None;
+                };
+                match fields.iter().find(|field| field.name == key)?.shape {
+                    Shape::List { of, .. } => Some(*of),
+                    shape => Some(shape),
+                }
+            })
+    }
+}
+
+/// The display name of a kind in one language.
+#[derive(Clone, Copy, Debug)]
+pub struct Label {
+    /// Singular, as written inside a sentence.
+    pub one: &'static str,
+    /// Plural, as written in a heading.
+    pub many: &'static str,
+}
+
+impl Label {
+    const fn new(one: &'static str, many: &'static str) -> Self {
+        Self { one, many }
+    }
+}
+
+/// How entries of a kind are normally created.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Origin {
+    /// An author writes a draft.
+    Draft,
+    /// A command such as `adopt` creates the entry without a draft.
+    Command,
+    /// The running node keeps the entry up to date and fills in what the draft omits.
+    Node,
+}
+
+/// Where the web pages list entries of a kind. Each level includes the ones before it.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Listing {
+    /// Nowhere.
+    Hidden,
+    /// In search results.
+    Search,
+    /// On the page of their publisher.
+    Publisher,
+    /// On the start page.
+    Start,
+}
+
+/// The date after which an entry drops out of search results.
+#[derive(Clone, Copy, Debug)]
+pub struct Expiry {
+    /// Dotted path of a date in the body. If it matches several dates, the latest applies.
+    pub path: &'static str,
+    /// Whether the date applies only in the state `open`.
+    pub only_if_open: bool,
 }
 
 /// Every class of publisher.
@@ -121,6 +322,38 @@ impl<'a> Known<'a> {
         Self {
             predecessors: Some(predecessors),
             ..self
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tables_have_names_and_labels() {
+        for schema in all() {
+            assert!(schema.name.parse::<crate::Slug>().is_ok(), "{schema:?}");
+            let words = [schema.de.one, schema.de.many, schema.en.one, schema.en.many];
+            assert!(!words.contains(&""), "{}", schema.name);
+        }
+    }
+
+    #[test]
+    fn tables_refer_to_existing_fields() {
+        for schema in all() {
+            let facets = schema.facets.iter().filter_map(Facet::path);
+            let paths = (schema
+                .overview
+                .iter()
+                .chain(schema.shown_elsewhere)
+                .copied())
+            .chain(schema.documents)
+            .chain(schema.expiry.map(|expiry| expiry.path))
+            .chain(facets);
+            for path in paths {
+                assert!(schema.shape_at(path).is_some(), "{}: {path}", schema.name);
+            }
         }
     }
 }

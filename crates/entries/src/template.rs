@@ -7,10 +7,13 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::Slug;
 use crate::kind::Kind;
-use crate::schema::{self, Condition, Field, GivenBy, Need, Shape};
+use crate::schema::{self, Condition, Field, Need, Shape};
 use crate::vocabulary::Vocabulary;
+use crate::{Slug, json_schema};
+
+/// Envelope fields that a template lists after the body.
+const LAST: [&str; 5] = ["continues", "contact", "keywords", "links", "funding"];
 
 /// Builder for the text of a new draft.
 #[derive(Clone, Debug)]
@@ -62,8 +65,7 @@ impl Template {
     /// Renders the draft for the entry `slug`.
     #[must_use]
     pub fn render(&self, slug: &Slug) -> String {
-        let schema = schema::of(self.kind);
-        let mut text = String::new();
+        let mut text = json_schema::directive(self.kind);
         let (de, en) = (self.kind.label("de"), self.kind.label("en"));
         // Writing to a `String` cannot fail.
         let _ = writeln!(
@@ -72,20 +74,13 @@ impl Template {
         );
         let _ = writeln!(
             text,
-            "# {en} “{slug}”: ! = required; lines that begin with # are ignored. To check: kreisnetz draft lint\n"
+            "# {en} “{slug}”: ! = required; lines starting with # are comments. Check with: kreisnetz draft lint\n"
         );
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
-        let by_author = |field: &&Field| field.given_by == GivenBy::Author && field.name != "kind";
-        let envelope = schema::envelope(schema);
-        let (first, last): (Vec<&Field>, Vec<&Field>) =
-            envelope.iter().filter(by_author).partition(|field| {
-                !["continues", "contact", "keywords", "links", "funding"].contains(&field.name)
-            });
-        for field in first
-            .into_iter()
-            .chain(schema.body.iter().filter(by_author))
-            .chain(last)
-        {
+        let mut fields = schema::draft_fields(schema::of(self.kind));
+        fields.retain(|field| field.name != "kind");
+        fields.sort_by_key(|field| LAST.contains(&field.name));
+        for field in &fields {
             self.line(&mut text, field);
         }
         text
@@ -164,11 +159,14 @@ fn describe(shape: &Shape) -> String {
         Shape::Bool => "true | false".to_owned(),
         Shape::Term(vocabulary) => values(vocabulary),
         Shape::State(life) => life.states().collect::<Vec<_>>().join(" | "),
-        Shape::Ref(kinds) => format!("[county/]slug[@version] {}", kinds.join(" | "))
+        Shape::Ref(kinds) => format!("[county/]slug[@version] {}", kinds.names().join(" | "))
             .trim_end()
             .to_owned(),
         Shape::RefOrUrl(kinds) => {
-            format!("[county/]slug[@version] {} | https://…", kinds.join(" | "))
+            format!(
+                "[county/]slug[@version] {} | https://…",
+                kinds.names().join(" | ")
+            )
         }
         Shape::Org => "{ ref } | { name }".to_owned(),
         Shape::Ags => "03360 | 03360025".to_owned(),
@@ -217,6 +215,7 @@ fn values(vocabulary: &Vocabulary) -> String {
 mod tests {
     use super::*;
     use crate::draft::Draft;
+    use crate::schema::GivenBy;
 
     #[test]
     fn templates_list_every_field() {

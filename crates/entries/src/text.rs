@@ -251,16 +251,6 @@ pub fn slug_of(name: &str) -> String {
     slug
 }
 
-/// Truncates `text` to `max` grapheme clusters, the last of which is `…` if anything was cut.
-#[must_use]
-pub fn shortened(text: &str, max: usize) -> String {
-    if clusters(text) <= max {
-        return text.to_owned();
-    }
-    let cut: String = text.graphemes(true).take(max.saturating_sub(1)).collect();
-    format!("{}…", cut.trim_end())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

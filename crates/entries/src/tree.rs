@@ -184,6 +184,22 @@ impl TreeMap {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
 
+    /// Returns all values at a dotted path, such as `dates.on`. Lists on the way are flattened.
+    #[must_use]
+    pub fn select(&self, path: &str) -> Vec<&Tree> {
+        let (key, rest) = path.split_once('.').unwrap_or((path, ""));
+        let values = match self.get(key) {
+            Some(Tree::List(items)) => items.as_slice(),
+            Some(value) => std::slice::from_ref(value),
+            None => &[],
+        };
+        if rest.is_empty() {
+            return values.iter().collect();
+        }
+        let tables = values.iter().filter_map(Tree::as_map);
+        tables.flat_map(|table| table.select(rest)).collect()
+    }
+
     pub(crate) fn retain(&mut self, mut keep: impl FnMut(&str, &mut Tree) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }

@@ -7,14 +7,7 @@ mod synonyms;
 mod tables;
 pub mod topic;
 
-pub use tables::{
-    ACCESSIBILITY, ACTOR_TYPE, ALL, ASSET_TYPE, AUDIENCE, AUTHORITY, CHANNEL, COMPETENCE,
-    CONNECTION, COST_BASIS, COST_CONFIDENCE, COURSE_FORMAT, COURSE_LEVEL, CRITERION, DUTY,
-    ENDED_REASON, EVALUATION_TYPE, FILE_ROLE, FUNDER_LEVEL, LEVEL, MAINTENANCE, MEASURE_STATE,
-    METHOD, OPERATING_MODEL, PRIVACY, PROGRAMME_ROLE, RECOMMENDATION, REL, RURAL_SCHEME,
-    RURAL_TYPE, SOFTWARE_TYPE, STAGE, STATE, SUPPORT_COST, SUPPORT_FORM, TARGET, TOPIC,
-    VOUCH_METHOD, WITHDRAW_REASON,
-};
+pub use tables::*;
 
 use crate::text::slug_of;
 use synonyms::SYNONYMS;
@@ -89,6 +82,17 @@ impl Vocabulary {
             .or_else(|| self.terms.iter().find(|term| term.words().any(is_wanted)))
             .or_else(by_synonym)
             .or_else(by_part)
+    }
+
+    /// Iterates over every wording that [`Self::by_label`] may accept for `term`.
+    pub(crate) fn wordings(&self, term: &Term) -> impl Iterator<Item = &'static str> {
+        let synonyms = SYNONYMS
+            .iter()
+            .filter(|(name, value, _)| *name == self.name && *value == term.value);
+        let parts = term.de.split(',').chain(term.en.split(','));
+        term.words()
+            .chain(parts)
+            .chain(synonyms.flat_map(|(_, _, words)| words.iter().copied()))
     }
 
     /// Returns the value or label most similar to `text`, if it is close enough to suggest.

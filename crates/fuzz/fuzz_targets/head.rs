@@ -2,10 +2,10 @@
 #![no_main]
 
 use kreisnetz_catalog::{Conflict, Witness, parse_head, verify_head};
-use kreisnetz_fuzz::County;
+use kreisnetz_fuzz::founder;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let county = County::of(0);
+    let county = founder(0);
     if let Ok(head) = parse_head(bytes) {
         let _ = verify_head(head, county.identity());
     }

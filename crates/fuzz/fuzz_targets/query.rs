@@ -1,15 +1,14 @@
 //! Fuzzes the parsing of HTTP query strings.
 #![no_main]
 
-use kreisnetz_api::{CatalogueRequest, EventsRequest, ExportRequest, Query, SearchRequest};
+use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::{CatalogueRequest, EventsRequest, ExportRequest, SearchRequest};
 
-fn read<Q: Query + PartialEq + std::fmt::Debug>(query: &str) {
-    if let Ok(request) = Q::from_query(query) {
-        assert_eq!(
-            Q::from_query(&request.to_query()).ok(),
-            Some(request),
-            "what was read can be written"
-        );
+fn read<E: Endpoint + PartialEq + std::fmt::Debug>(query: &str) {
+    if let Ok(request) = E::from_uri(&[], query) {
+        let uri = request.to_uri();
+        let query = uri.split_once('?').map_or("", |(_, query)| query);
+        assert_eq!(E::from_uri(&[], query).ok(), Some(request), "round trip");
     }
 }
 

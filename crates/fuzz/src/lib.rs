@@ -9,5 +9,5 @@ mod county;
 mod node;
 
 pub use author::Author;
-pub use county::{County, START, entry, network};
+pub use county::founder;
 pub use node::Node;

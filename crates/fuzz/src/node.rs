@@ -6,8 +6,9 @@ use kreisnetz_catalog::Admission;
 use kreisnetz_protocol::{
     Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken,
 };
+use kreisnetz_testkit::{START, put};
 
-use crate::county::{County, START, admission, entry};
+use crate::county::{admission, founder};
 
 const PEER: u8 = 1;
 
@@ -22,7 +23,7 @@ pub struct Node {
 impl Default for Node {
     fn default() -> Self {
         static ADMISSION: LazyLock<Arc<Admission>> = LazyLock::new(|| Arc::new(admission()));
-        let (own, known) = (County::of(0), County::of(1));
+        let (own, known) = (founder(0), founder(1));
         let now = Moment {
             millis: 0,
             wall: START,
@@ -81,8 +82,8 @@ impl Node {
         self.asked.clear();
         static HEADS: LazyLock<[Vec<u8>; 2]> = LazyLock::new(|| {
             [1, 2].map(|number| {
-                County::of(number)
-                    .publish(vec![("kuubu".into(), "asset".into(), entry("kuubu"))])
+                founder(number)
+                    .publish(vec![put("kuubu", "kuubu")])
                     .bytes()
                     .to_vec()
             })

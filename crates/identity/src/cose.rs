@@ -75,33 +75,34 @@ pub enum Unsupported {
 }
 
 /// Checks a statement's `v` field and signature algorithm before the statement is parsed. Malformed
-/// input is not an error here; the parser rejects it later.
+/// input, or input above `limit` bytes, is not an error here; the parser rejects it later.
 ///
 /// # Errors
 ///
 /// [`Unsupported::Version`] or [`Unsupported::Algorithm`].
-pub fn check_version(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
+pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Unsupported> {
     #[derive(Deserialize)]
     struct Versioned {
         v: u64,
     }
-    fn read<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
-        decode_extensible(bytes, STATEMENT_BYTES_MAX).ok()
+    fn read<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Option<T> {
+        decode_extensible(bytes, limit).ok()
     }
     let Some((tag, envelope)) = kreisnetz_canonical::split_tag(bytes) else {
         return Ok(());
     };
-    let Some((protected, IgnoredAny, payload)) = read::<(ByteBuf, _, ByteBuf)>(envelope) else {
+    let Some((protected, IgnoredAny, payload)) = read::<(ByteBuf, _, ByteBuf)>(envelope, limit)
+    else {
         return Ok(());
     };
-    match read(&payload) {
+    match read(&payload, limit) {
         Some(Versioned { v }) if v > version => return Err(Unsupported::Version(v)),
         Some(_) => {}
         None => return Ok(()),
     }
     let is_unknown = match tag {
         SIGN1_TAG => protected.as_slice() != SIGN1_PROTECTED,
-        SIGN_TAG => read::<(IgnoredAny, IgnoredAny, IgnoredAny, Vec<(ByteBuf,)>)>(envelope)
+        SIGN_TAG => read::<(IgnoredAny, IgnoredAny, IgnoredAny, Vec<(ByteBuf,)>)>(envelope, limit)
             .is_some_and(|(.., signers)| {
                 !signers.is_empty() && !signers.iter().any(|(header,)| is_ed25519(header))
             }),
@@ -120,7 +121,7 @@ pub fn check_version(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
 ///
 /// Fails if the version, algorithm or size is unsupported.
 pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
-    check_version(bytes, version)?;
+    check_version(bytes, version, STATEMENT_BYTES_MAX)?;
     let is_tagged = kreisnetz_canonical::split_tag(bytes).is_some();
     if is_tagged && (T::BYTES_MAX + 1..=STATEMENT_BYTES_MAX).contains(&bytes.len()) {
         return Err(Unsupported::Size(bytes.len()));

@@ -35,10 +35,10 @@ pub(super) struct PeerAddresses {
     by_source: BTreeMap<AddressSource, Vec<Multiaddr>>,
     /// Addresses at which a different peer responded. They are skipped because a dial ends at the
     /// first response.
-    misleading: Vec<Multiaddr>,
+    wrong_peer: Vec<Multiaddr>,
     /// Failed dials since the last connection. Used to rotate through the addresses if they do not
     /// all fit in one dial.
-    in_vain: usize,
+    failed_dials: usize,
 }
 
 impl PeerAddresses {
@@ -51,14 +51,14 @@ impl PeerAddresses {
         let kept = before
             .iter()
             .filter(|known| source == AddressSource::ByHand && !addresses.contains(known));
-        let told: Vec<Multiaddr> = addresses
+        let updated: Vec<Multiaddr> = addresses
             .iter()
             .chain(kept)
             .take(ADDRESSES_PER_DIAL_MAX)
             .cloned()
             .collect();
-        if !told.is_empty() {
-            self.by_source.insert(source, told);
+        if !updated.is_empty() {
+            self.by_source.insert(source, updated);
         }
         is_new
     }
@@ -86,41 +86,45 @@ impl PeerAddresses {
     /// Returns up to eight allowed addresses for the next dial, always including the last one that
     /// worked.
     pub(super) fn for_dial(&self, rules: &DialRules) -> Vec<Multiaddr> {
-        let mut fit = self.all();
-        fit.retain(|address| rules.judge(address).is_ok());
-        if fit.iter().any(|address| !self.misleading.contains(address)) {
-            fit.retain(|address| !self.misleading.contains(address));
+        let mut allowed = self.all();
+        allowed.retain(|address| rules.check(address).is_ok());
+        if allowed
+            .iter()
+            .any(|address| !self.wrong_peer.contains(address))
+        {
+            allowed.retain(|address| !self.wrong_peer.contains(address));
         }
-        if fit.len() > ADDRESSES_PER_DIAL_MAX {
-            let others = fit.len() - 1;
-            fit[1..].rotate_left(self.in_vain.wrapping_mul(ADDRESSES_PER_DIAL_MAX - 1) % others);
-            fit.truncate(ADDRESSES_PER_DIAL_MAX);
+        if allowed.len() > ADDRESSES_PER_DIAL_MAX {
+            let others = allowed.len() - 1;
+            allowed[1..]
+                .rotate_left(self.failed_dials.wrapping_mul(ADDRESSES_PER_DIAL_MAX - 1) % others);
+            allowed.truncate(ADDRESSES_PER_DIAL_MAX);
         }
-        fit
+        allowed
     }
 
     /// Records a successful dial to `address`.
     pub(super) fn reached(&mut self, address: Multiaddr) {
         self.by_source.insert(AddressSource::Reached, vec![address]);
-        self.misleading.clear();
-        self.in_vain = 0;
+        self.wrong_peer.clear();
+        self.failed_dials = 0;
     }
 
     /// Records a dial that failed at every address.
     pub(super) fn failed(&mut self) {
-        self.misleading.clear();
-        self.in_vain = self.in_vain.wrapping_add(1);
+        self.wrong_peer.clear();
+        self.failed_dials = self.failed_dials.wrapping_add(1);
     }
 
     /// Records that a different peer responded at `address`. Returns whether another address is
     /// left to try.
-    pub(super) fn misled(&mut self, address: Multiaddr, rules: &DialRules) -> bool {
-        if !self.misleading.contains(&address) {
-            self.misleading.push(address);
+    pub(super) fn wrong_peer_at(&mut self, address: Multiaddr, rules: &DialRules) -> bool {
+        if !self.wrong_peer.contains(&address) {
+            self.wrong_peer.push(address);
         }
         let is_left = self
             .iter()
-            .any(|address| rules.judge(address).is_ok() && !self.misleading.contains(address));
+            .any(|address| rules.check(address).is_ok() && !self.wrong_peer.contains(address));
         if !is_left {
             self.failed();
         }
@@ -151,13 +155,13 @@ mod tests {
         assert_eq!(
             addresses.all(),
             [address(3), address(1)],
-            "the peer's own word goes before an old file"
+            "the node entry precedes the charter"
         );
         addresses.reached(address(1));
         assert_eq!(
             addresses.all(),
             [address(1), address(3)],
-            "and what worked before all"
+            "the last working address comes first"
         );
     }
 
@@ -201,16 +205,16 @@ mod tests {
     fn skips_address_of_wrong_peer() {
         let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
         addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
-        assert!(addresses.misled(address(1), &rules));
+        assert!(addresses.wrong_peer_at(address(1), &rules));
         assert_eq!(addresses.for_dial(&rules), [address(2)]);
         addresses.failed();
         assert_eq!(
             addresses.for_dial(&rules),
             [address(1), address(2)],
-            "it may be the right one again"
+            "the address is retried"
         );
-        assert!(addresses.misled(address(1), &rules));
-        assert!(!addresses.misled(address(2), &rules));
+        assert!(addresses.wrong_peer_at(address(1), &rules));
+        assert!(!addresses.wrong_peer_at(address(2), &rules));
         assert_eq!(addresses.for_dial(&rules).len(), 2);
     }
 }

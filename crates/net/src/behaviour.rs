@@ -13,18 +13,18 @@ use libp2p::{PeerId, identify, ping};
 
 use super::agent::AGENT;
 use super::clock::Clock;
-use super::connection_limits::{ConnectionLimits, NewlyRefused};
+use super::connection_limits::{ConnectionLimits, NewlyBanned};
 use super::dial_rules::DialRules;
 use super::gossip::{self, GossipError, Topic};
 use super::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, IDENTIFY_EVERY};
 use super::metered_gossip::MeteredGossip;
 use super::pings::Pings;
-use super::reputation::{Sentence, Standing};
-use super::streams::{Dialect, Spoken, StreamEvent, Streams};
+use super::reputation::{Penalty, Reputation};
+use super::streams::{ProtocolEvent, StreamEvent, StreamKind, Streams};
 use super::traffic::Traffic;
 
 /// The protocol version string sent in identify.
-const PROTOCOL_FAMILY: &str = "/kreisnetz/1";
+const PROTOCOL_VERSION: &str = "/kreisnetz/1";
 
 #[derive(Debug)]
 pub struct BehaviourSettings<'a> {
@@ -41,7 +41,7 @@ pub struct BehaviourSettings<'a> {
     /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
     /// Initial peer reputation.
-    pub standing: Standing,
+    pub standing: Reputation,
 }
 
 #[derive(NetworkBehaviour)]
@@ -58,7 +58,7 @@ pub struct Behaviour {
 #[derive(Debug)]
 pub enum Event {
     /// A peer was just banned for misbehaviour.
-    Refused(NewlyRefused),
+    Refused(NewlyBanned),
     Gossip(Box<gossipsub::Event>),
     /// An event on a catalog stream.
     Stream(StreamEvent),
@@ -78,9 +78,9 @@ pub enum Announced {
     /// Already announced, by us or by another node.
     Known,
     /// No peer is subscribed, or all send queues are full.
-    Unheard,
+    NoPeers,
     /// Gossipsub rejected the message.
-    Unfit,
+    Rejected,
 }
 
 impl Behaviour {
@@ -102,7 +102,7 @@ impl Behaviour {
                 monotonic.clone(),
             ),
             identify: identify::Behaviour::new(
-                identify::Config::new(PROTOCOL_FAMILY.to_owned(), settings.key)
+                identify::Config::new(PROTOCOL_VERSION.to_owned(), settings.key)
                     .with_agent_version(AGENT.to_owned())
                     .with_hide_listen_addrs(true)
                     .with_cache_size(0)
@@ -110,8 +110,8 @@ impl Behaviour {
             ),
             ping: Pings::new(),
             gossip: MeteredGossip::new(gossip::build(settings.topic)?, settings.rules, monotonic),
-            streams: Streams::new(Dialect::Sync, traffic.clone()),
-            files: Streams::new(Dialect::Files, traffic),
+            streams: Streams::new(StreamKind::Sync, traffic.clone()),
+            files: Streams::new(StreamKind::Files, traffic),
         })
     }
 
@@ -124,10 +124,10 @@ impl Behaviour {
 
     /// Deducts reputation points from a peer and updates its gossip score. Disconnects the peer if
     /// too few points remain.
-    pub fn penalise(&mut self, peer: PeerId, points: u32) -> Sentence {
-        let sentence = self.limits.penalise(peer, points);
+    pub fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
+        let penalty = self.limits.penalise(peer, points);
         self.score(&peer);
-        sentence
+        penalty
     }
 
     /// Updates gossip scores as penalties decay. Call about once a minute.
@@ -159,9 +159,9 @@ impl Behaviour {
             }
             Err(PublishError::Duplicate) => Announced::Known,
             Err(PublishError::NoPeersSubscribedToTopic | PublishError::AllQueuesFull(_)) => {
-                Announced::Unheard
+                Announced::NoPeers
             }
-            Err(_) => Announced::Unfit,
+            Err(_) => Announced::Rejected,
         }
     }
 
@@ -195,8 +195,8 @@ impl std::fmt::Debug for Behaviour {
     }
 }
 
-impl From<NewlyRefused> for Event {
-    fn from(event: NewlyRefused) -> Self {
+impl From<NewlyBanned> for Event {
+    fn from(event: NewlyBanned) -> Self {
         Self::Refused(event)
     }
 }
@@ -207,11 +207,11 @@ impl From<gossipsub::Event> for Event {
     }
 }
 
-impl From<Spoken> for Event {
-    fn from(Spoken { dialect, event }: Spoken) -> Self {
-        match dialect {
-            Dialect::Sync => Self::Stream(event),
-            Dialect::Files => Self::Files(event),
+impl From<ProtocolEvent> for Event {
+    fn from(ProtocolEvent { kind, event }: ProtocolEvent) -> Self {
+        match kind {
+            StreamKind::Sync => Self::Stream(event),
+            StreamKind::Files => Self::Files(event),
         }
     }
 }

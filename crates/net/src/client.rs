@@ -21,7 +21,7 @@ use super::dial_rules::DialRules;
 use super::frames;
 use super::https::WebServers;
 use super::limits::IDLE_CONNECTION;
-use super::streams::{self, Dialect, Spoken, StreamEvent, Streams, SyncStream};
+use super::streams::{self, ProtocolEvent, StreamEvent, StreamKind, Streams, SyncStream};
 use super::traffic::Traffic;
 use super::transport;
 
@@ -51,12 +51,12 @@ impl Client {
     pub async fn connect(rules: &DialRules, addresses: &[Multiaddr]) -> io::Result<Self> {
         let allowed = addresses
             .iter()
-            .filter(|address| rules.judge(address).is_ok());
+            .filter(|address| rules.check(address).is_ok());
         let dials: Vec<_> = (0..)
-            .zip(allowed.flat_map(|address| rules.ways(address)))
-            .map(|(turn, address)| {
+            .zip(allowed.flat_map(|address| rules.routes(address)))
+            .map(|(index, address)| {
                 Box::pin(async move {
-                    sleep(STAGGER * turn).await;
+                    sleep(STAGGER * index).await;
                     timeout(DIAL_TIMEOUT, Self::dial(rules, address)).await?
                 })
             })
@@ -73,7 +73,7 @@ impl Client {
         let key = Keypair::ed25519_from_bytes(seed).map_err(io::Error::other)?;
         let mut swarm = Swarm::new(
             transport::build(&key, rules, WebServers::default()).map_err(io::Error::other)?,
-            Streams::new(Dialect::Sync, Traffic::default()),
+            Streams::new(StreamKind::Sync, Traffic::default()),
             key.public().into(),
             Config::with_tokio_executor().with_idle_connection_timeout(IDLE_CONNECTION),
         );
@@ -166,7 +166,8 @@ impl Client {
 
     async fn next_event(&mut self) -> StreamEvent {
         loop {
-            if let SwarmEvent::Behaviour(Spoken { event, .. }) = self.swarm.select_next_some().await
+            if let SwarmEvent::Behaviour(ProtocolEvent { event, .. }) =
+                self.swarm.select_next_some().await
             {
                 return event;
             }

@@ -103,8 +103,8 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for Coalescing<S> {
         }
         let taken = bytes.len().min(BUFFER_BYTES_MAX - self.buffer.len());
         if self.buffer.len() + taken > BULK_BYTES {
-            let room = BUFFER_BYTES_MAX - self.buffer.len();
-            self.buffer.reserve(room);
+            let spare = BUFFER_BYTES_MAX - self.buffer.len();
+            self.buffer.reserve(spare);
         }
         self.buffer.extend_from_slice(&bytes[..taken]);
         self.has_grown = true;
@@ -152,13 +152,13 @@ mod tests {
     async fn close_drains_to_slow_reader() {
         let (near, far) = tokio::io::duplex(1_000);
         let sent: Vec<u8> = (0..=250).cycle().take(3 * BUFFER_BYTES_MAX + 7).collect();
-        let (mut near, mut far, mut came) =
+        let (mut near, mut far, mut received) =
             (Coalescing::new(near.compat()), far.compat(), Vec::new());
         let sending = async {
             near.write_all(&sent).await?;
             near.close().await
         };
-        tokio::try_join!(sending, far.read_to_end(&mut came)).unwrap();
-        assert_eq!(came, sent);
+        tokio::try_join!(sending, far.read_to_end(&mut received)).unwrap();
+        assert_eq!(received, sent);
     }
 }

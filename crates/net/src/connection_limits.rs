@@ -3,7 +3,7 @@
 //! A guest is a peer whose key is not listed by any admitted publisher. Counties need to search and
 //! adopt before they are admitted, so a few slots are reserved for guests. When these are full, a
 //! new guest evicts a guest from the IP block that has the most guests. If the blocks are balanced,
-//! it evicts a guest that has been idle for a long time. See [`super::places`] for the eviction of
+//! it evicts a guest that has been idle for a long time. See [`super::eviction`] for the eviction of
 //! members.
 //!
 //! Bans are enforced here for both inbound and outbound connections, so they cover all protocols.
@@ -25,30 +25,30 @@ use libp2p::swarm::{
 };
 use libp2p::{Multiaddr, PeerId, memory_connection_limits};
 
-use super::arrivals::Arrivals;
+use super::accept_rate::AcceptRate;
 use super::clock::Clock;
 use super::dial_rules::DialRules;
+use super::eviction::{Eviction, InboundConnection};
 use super::ip_block::{IpBlock, ip_of};
 use super::limits::{
     CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
     PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_UNKNOWN_MAX,
     reserved_for_guests,
 };
-use super::places::{Place, Places};
-use super::reputation::{Sentence, Standing};
+use super::reputation::{Penalty, Reputation};
 use super::translate::{self, Carrier};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-enum Refused {
-    #[error("the peer is refused for its conduct")]
-    Conduct,
+enum Denied {
+    #[error("the peer is banned")]
+    Banned,
     #[error("too many {0}")]
     TooMany(&'static str),
 }
 
 /// A peer was just banned. The ban should be logged and persisted.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct NewlyRefused {
+pub struct NewlyBanned {
     pub peer: PeerId,
     /// End of the ban, in wall time.
     pub until: Duration,
@@ -72,17 +72,17 @@ pub struct ConnectionLimits {
     memory: memory_connection_limits::Behaviour,
     rules: DialRules,
     /// Reputation of all peers.
-    pub(super) standing: Standing,
+    pub(super) standing: Reputation,
     members: Arc<BTreeSet<PeerId>>,
     anchors: BTreeSet<PeerId>,
-    arrivals: Arrivals,
-    places: Places,
+    accept_rate: AcceptRate,
+    eviction: Eviction,
     /// Handshakes in progress and their origin. `None` for outbound dials.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
     wall: Clock,
-    events: VecDeque<ToSwarm<NewlyRefused, Infallible>>,
+    events: VecDeque<ToSwarm<NewlyBanned, Infallible>>,
 }
 
 impl ConnectionLimits {
@@ -92,7 +92,7 @@ impl ConnectionLimits {
         outbound_max: usize,
         memory_bytes_max: usize,
         rules: DialRules,
-        standing: Standing,
+        standing: Reputation,
         clock: Clock,
     ) -> Self {
         Self {
@@ -103,8 +103,8 @@ impl ConnectionLimits {
             standing,
             members: Arc::default(),
             anchors: BTreeSet::new(),
-            arrivals: Arrivals::default(),
-            places: Places::default(),
+            accept_rate: AcceptRate::default(),
+            eviction: Eviction::default(),
             pending: BTreeMap::new(),
             connections: BTreeMap::new(),
             clock,
@@ -144,25 +144,25 @@ impl ConnectionLimits {
     }
 
     /// Deducts reputation points from a peer, and disconnects it if too few remain.
-    pub(super) fn penalise(&mut self, peer: PeerId, points: u32) -> Sentence {
-        let was_refused = self.is_refused(&peer);
-        let sentence = self.standing.penalise(self.wall.now(), peer, points);
-        if let Sentence::Refused { until } = sentence {
+    pub(super) fn penalise(&mut self, peer: PeerId, points: u32) -> Penalty {
+        let was_banned = self.is_banned(&peer);
+        let penalty = self.standing.penalise(self.wall.now(), peer, points);
+        if let Penalty::Banned { until } = penalty {
             self.close(peer, CloseConnection::All);
-            if !was_refused {
-                let refused = NewlyRefused { peer, until };
+            if !was_banned {
+                let refused = NewlyBanned { peer, until };
                 self.events.push_back(ToSwarm::GenerateEvent(refused));
             }
         }
-        sentence
+        penalty
     }
 
     pub(super) fn points(&self, peer: &PeerId) -> f64 {
         self.standing.points(self.wall.now(), peer)
     }
 
-    pub(super) fn is_refused(&self, peer: &PeerId) -> bool {
-        self.standing.is_refused(self.wall.now(), peer)
+    pub(super) fn is_banned(&self, peer: &PeerId) -> bool {
+        self.standing.is_banned(self.wall.now(), peer)
     }
 
     /// Private ranges are exempt from per-block limits, because a testnet runs 401 nodes on one
@@ -172,18 +172,18 @@ impl ConnectionLimits {
     }
 
     /// Checks an inbound connection before its handshake.
-    fn judge_address(&mut self, remote: &Multiaddr) -> Result<(IpBlock, Carrier), Refused> {
+    fn check_address(&mut self, remote: &Multiaddr) -> Result<(IpBlock, Carrier), Denied> {
         let from = (IpBlock::of(remote), translate::carrier(remote));
         let pending = || self.pending.values().flatten();
         let of_carrier = pending().filter(|(_, carrier)| *carrier == from.1).count();
         let is_exempt = self.is_exempt(remote);
-        let is_known = is_exempt || self.arrivals.is_near_member(self.clock.now(), from.0);
+        let is_known = is_exempt || self.accept_rate.is_near_member(self.clock.now(), from.0);
         let total_max = if is_known {
             PENDING_IN_MAX
         } else {
             PENDING_UNKNOWN_MAX
         };
-        room(of_carrier, total_max, "handshakes").inspect_err(|_| {
+        check_limit(of_carrier, total_max, "handshakes").inspect_err(|_| {
             tracing::warn!(event = "handshakes_limited", peer = %remote, "too many handshakes; new connections are refused");
         })?;
         if !is_exempt {
@@ -193,22 +193,22 @@ impl ConnectionLimits {
             } else {
                 1
             };
-            room(of_block, block_max, "handshakes of one address")?;
-            if !self.arrivals.take(self.clock.now(), from.0, from.1) {
-                return Err(Refused::TooMany("new connections of one address"));
+            check_limit(of_block, block_max, "handshakes from one address")?;
+            if !self.accept_rate.take(self.clock.now(), from.0, from.1) {
+                return Err(Denied::TooMany("new connections from one address"));
             }
         }
         Ok(from)
     }
 
     /// Checks an authenticated peer.
-    fn judge_peer(&mut self, peer: &PeerId, is_inbound: bool, most: usize) -> Result<(), Refused> {
-        if self.is_refused(peer) {
-            return Err(Refused::Conduct);
+    fn check_peer(&mut self, peer: &PeerId, is_inbound: bool, max: usize) -> Result<(), Denied> {
+        if self.is_banned(peer) {
+            return Err(Denied::Banned);
         }
         let connections = || self.connections.values();
         let of_peer = connections().filter(|other| other.peer == *peer).count();
-        room(
+        check_limit(
             of_peer,
             CONNECTIONS_PER_PEER_MAX,
             "connections with one peer",
@@ -216,23 +216,23 @@ impl ConnectionLimits {
         if self.anchors.contains(peer) {
             return Ok(());
         }
-        let same_way = connections().filter(|other| other.is_inbound == is_inbound);
-        let count = same_way.count();
+        let same_direction = connections().filter(|other| other.is_inbound == is_inbound);
+        let count = same_direction.count();
         if !is_inbound {
-            return room(count, most, "connections");
+            return check_limit(count, max, "connections");
         }
-        // Guests are limited separately, in `judge_guest`.
+        // Guests are limited separately, in `check_guest`.
         if !self.members.contains(peer) {
             return Ok(());
         }
-        let members_max = most - reserved_for_guests(most);
+        let members_max = max - reserved_for_guests(max);
         if self.inbound_members() >= members_max {
             let is_replaced = self.replace_member(*peer);
             return is_replaced
                 .then_some(())
-                .ok_or(Refused::TooMany("connections"));
+                .ok_or(Denied::TooMany("connections"));
         }
-        if count >= most {
+        if count >= max {
             self.close_idlest_guest();
         }
         Ok(())
@@ -259,37 +259,37 @@ impl ConnectionLimits {
                 && self.members.contains(&other.peer)
                 && !self.anchors.contains(&other.peer)
         });
-        let taken = members.map(|(connection, other)| Place {
+        let taken = members.map(|(connection, other)| InboundConnection {
             connection: *connection,
             peer: other.peer,
             since: other.since,
         });
-        let yielding = self.places.make_room(self.clock.now(), peer, taken);
-        let member = yielding.and_then(|yielding| self.connections.remove_entry(&yielding));
-        if let Some((yielding, member)) = member {
-            self.close(member.peer, CloseConnection::One(yielding));
+        let evicted = self.eviction.evict_for(self.clock.now(), peer, taken);
+        let member = evicted.and_then(|evicted| self.connections.remove_entry(&evicted));
+        if let Some((evicted, member)) = member {
+            self.close(member.peer, CloseConnection::One(evicted));
         }
         member.is_some()
     }
 
-    fn judge_guest(&self, peer: &PeerId, remote: &Multiaddr) -> Result<(), Refused> {
+    fn check_guest(&self, peer: &PeerId, remote: &Multiaddr) -> Result<(), Denied> {
         if self.members.contains(peer) {
             return Ok(());
         }
         let block = IpBlock::of(remote);
         if !self.is_exempt(remote) {
             let of_block = self.guests().filter(|(_, guest)| guest.block == block);
-            room(
+            check_limit(
                 of_block.count(),
                 GUESTS_PER_BLOCK_MAX,
-                "guests of one address",
+                "guests from one address",
             )?;
         }
-        self.yielding(block).map(drop)
+        self.guest_to_evict(block).map(drop)
     }
 
     /// Returns the guest to evict in favour of a new guest, or `None` if a slot is free.
-    fn yielding(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Refused> {
+    fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
         if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
             return Ok(None);
@@ -299,15 +299,15 @@ impl ConnectionLimits {
             *blocks.entry(guest.block).or_default() += 1;
         }
         let own = blocks.get(&newcomer).copied().unwrap_or_default();
-        let most = blocks.values().copied().max().unwrap_or_default();
+        let max = blocks.values().copied().max().unwrap_or_default();
         // A guest from a block with no other guests always gets a slot. Otherwise an attacker with
         // 32 addresses could lock everybody out.
-        let is_fair = own == 0 || most > own + 1;
+        let is_fair = own == 0 || max > own + 1;
         let now = self.clock.now();
         self.guests()
             .filter(|(_, guest)| {
                 if is_fair {
-                    blocks.get(&guest.block) == Some(&most)
+                    blocks.get(&guest.block) == Some(&max)
                 } else {
                     now.saturating_sub(guest.active) >= GUEST_IDLE
                 }
@@ -316,7 +316,7 @@ impl ConnectionLimits {
             // could keep their connections active, and new guests would always be evicted first.
             .min_by_key(|(_, guest)| if is_fair { guest.since } else { guest.active })
             .map(|(id, _)| Some(*id))
-            .ok_or(Refused::TooMany("guests"))
+            .ok_or(Denied::TooMany("guests"))
     }
 
     fn established(&mut self, id: ConnectionId, peer: PeerId, endpoint: &ConnectedPoint) {
@@ -324,12 +324,12 @@ impl ConnectionLimits {
         let block = IpBlock::of(endpoint.get_remote_address());
         let is_inbound = endpoint.is_listener();
         if is_inbound && self.members.contains(&peer) {
-            self.arrivals.member_seen(now, block);
+            self.accept_rate.member_seen(now, block);
         } else if is_inbound
-            && let Ok(Some(yielding)) = self.yielding(block)
-            && let Some(guest) = self.connections.remove(&yielding)
+            && let Ok(Some(evicted)) = self.guest_to_evict(block)
+            && let Some(guest) = self.connections.remove(&evicted)
         {
-            self.close(guest.peer, CloseConnection::One(yielding));
+            self.close(guest.peer, CloseConnection::One(evicted));
         }
         let connection = Connection {
             peer,
@@ -349,17 +349,17 @@ impl ConnectionLimits {
     }
 }
 
-fn room(count: usize, most: usize, what: &'static str) -> Result<(), Refused> {
-    if count < most {
+fn check_limit(count: usize, max: usize, what: &'static str) -> Result<(), Denied> {
+    if count < max {
         Ok(())
     } else {
-        Err(Refused::TooMany(what))
+        Err(Denied::TooMany(what))
     }
 }
 
 impl NetworkBehaviour for ConnectionLimits {
     type ConnectionHandler = dummy::ConnectionHandler;
-    type ToSwarm = NewlyRefused;
+    type ToSwarm = NewlyBanned;
 
     fn handle_pending_inbound_connection(
         &mut self,
@@ -367,7 +367,7 @@ impl NetworkBehaviour for ConnectionLimits {
         local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<(), ConnectionDenied> {
-        let from = self.judge_address(remote).map_err(ConnectionDenied::new)?;
+        let from = self.check_address(remote).map_err(ConnectionDenied::new)?;
         self.pending.insert(connection, Some(from));
         self.memory
             .handle_pending_inbound_connection(connection, local, remote)
@@ -380,8 +380,8 @@ impl NetworkBehaviour for ConnectionLimits {
         _local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.judge_peer(&peer, true, self.inbound_max)
-            .and_then(|()| self.judge_guest(&peer, remote))
+        self.check_peer(&peer, true, self.inbound_max)
+            .and_then(|()| self.check_guest(&peer, remote))
             .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
@@ -393,11 +393,11 @@ impl NetworkBehaviour for ConnectionLimits {
         addresses: &[Multiaddr],
         role: Endpoint,
     ) -> Result<Vec<Multiaddr>, ConnectionDenied> {
-        if peer.is_some_and(|peer| self.is_refused(&peer)) {
-            return Err(ConnectionDenied::new(Refused::Conduct));
+        if peer.is_some_and(|peer| self.is_banned(&peer)) {
+            return Err(ConnectionDenied::new(Denied::Banned));
         }
         let dials = self.pending.values().filter(|from| from.is_none()).count();
-        room(dials, PENDING_OUT_MAX, "dials").map_err(ConnectionDenied::new)?;
+        check_limit(dials, PENDING_OUT_MAX, "dials").map_err(ConnectionDenied::new)?;
         self.pending.insert(connection, None);
         self.memory
             .handle_pending_outbound_connection(connection, peer, addresses, role)
@@ -411,7 +411,7 @@ impl NetworkBehaviour for ConnectionLimits {
         _role: Endpoint,
         _port: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.judge_peer(&peer, false, self.outbound_max)
+        self.check_peer(&peer, false, self.outbound_max)
             .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }

@@ -7,7 +7,7 @@ use libp2p::core::transport::TransportError;
 use libp2p::swarm::DialError;
 use libp2p::{Multiaddr, PeerId};
 
-use super::https::{CertificateFault, HttpsError};
+use super::https::{CertificateProblem, HttpsError};
 use super::proxy::ProxyError;
 use super::swarm::DialRefused;
 
@@ -99,7 +99,7 @@ impl DialFailure {
 
 /// Outcome of an unsuccessful dial.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum DialEnd {
+pub enum DialOutcome {
     /// Every address failed.
     Failed(Vec<(Multiaddr, DialFailure)>),
     /// The wrong peer responded at one address, which aborted the attempts at the others.
@@ -111,10 +111,10 @@ pub enum DialEnd {
     /// Denied by local limits.
     Denied,
     /// The dial was no longer needed, or there was no address.
-    GivenUp,
+    Aborted,
 }
 
-impl From<&DialError> for DialEnd {
+impl From<&DialError> for DialOutcome {
     fn from(error: &DialError) -> Self {
         match error {
             DialError::Transport(errors) => Self::Failed(
@@ -135,17 +135,17 @@ impl From<&DialError> for DialEnd {
             },
             DialError::Denied { .. } => Self::Denied,
             DialError::NoAddresses | DialError::DialPeerConditionFalse(_) | DialError::Aborted => {
-                Self::GivenUp
+                Self::Aborted
             }
         }
     }
 }
 
-impl From<&DialRefused> for DialEnd {
+impl From<&DialRefused> for DialOutcome {
     fn from(error: &DialRefused) -> Self {
         match error {
             DialRefused::Swarm(error) => Self::from(error),
-            DialRefused::Addresses(_) | DialRefused::NoAddress => Self::GivenUp,
+            DialRefused::Addresses(_) | DialRefused::NoAddress => Self::Aborted,
         }
     }
 }
@@ -208,9 +208,9 @@ impl From<&io::Error> for DialFailure {
                 return match error {
                     HttpsError::Name(_) => DialFailure::UnknownName,
                     HttpsError::Certificate { untrusted, .. } => match untrusted.fault {
-                        CertificateFault::Time => DialFailure::CertificateDate,
-                        CertificateFault::Name => DialFailure::CertificateName,
-                        CertificateFault::Issuer | CertificateFault::Other => {
+                        CertificateProblem::Time => DialFailure::CertificateDate,
+                        CertificateProblem::Name => DialFailure::CertificateName,
+                        CertificateProblem::Issuer | CertificateProblem::Other => {
                             DialFailure::Certificate
                         }
                     },
@@ -233,7 +233,7 @@ mod tests {
     use libp2p::core::transport::TransportError;
     use libp2p::swarm::DialError;
 
-    use super::{DialEnd, DialFailure};
+    use super::{DialFailure, DialOutcome};
     use crate::test_peers::{COESFELD, peer};
 
     #[test]
@@ -270,16 +270,16 @@ mod tests {
             TransportError::Other(ErrorKind::ConnectionRefused.into()),
         )]);
         assert_eq!(
-            DialEnd::from(&refused),
-            DialEnd::Failed(vec![(plain.clone(), DialFailure::Refused)])
+            DialOutcome::from(&refused),
+            DialOutcome::Failed(vec![(plain.clone(), DialFailure::Refused)])
         );
         let other = DialError::WrongPeerId {
             obtained: peer(COESFELD),
             address: named,
         };
         assert_eq!(
-            DialEnd::from(&other),
-            DialEnd::Answered {
+            DialOutcome::from(&other),
+            DialOutcome::Answered {
                 address: plain,
                 by: Some(peer(COESFELD))
             }

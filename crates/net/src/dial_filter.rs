@@ -47,7 +47,7 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
         address: Multiaddr,
         options: DialOpts,
     ) -> Result<Self::Dial, TransportError<Self::Error>> {
-        if let Err(refusal) = self.rules.judge(&address) {
+        if let Err(refusal) = self.rules.check(&address) {
             tracing::debug!(%refusal, "address not dialled");
             return Err(TransportError::MultiaddrNotSupported(address));
         }
@@ -68,9 +68,9 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
 
 /// QUIC always reuses the listening socket: it has no TIME-WAIT, and a new endpoint costs 3 MB of
 /// buffers per dial. TCP uses the requested mode.
-fn port_use(address: &Multiaddr, asked: PortUse) -> PortUse {
+fn port_use(address: &Multiaddr, requested: PortUse) -> PortUse {
     let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
-    if is_quic { PortUse::Reuse } else { asked }
+    if is_quic { PortUse::Reuse } else { requested }
 }
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub enum Refusal {
     #[error("the address is our own")]
     Ourselves,
     /// The address requires a proxy, but none applies to it.
-    #[error("no proxy is before this address")]
+    #[error("no proxy applies to this address")]
     NoProxy,
 }
 
@@ -127,10 +127,10 @@ impl DialRules {
     /// # Errors
     ///
     /// The first rule that the address violates.
-    pub fn judge(&self, address: &Multiaddr) -> Result<(), Refusal> {
+    pub fn check(&self, address: &Multiaddr) -> Result<(), Refusal> {
         match Destination::of(address)? {
-            Destination::Socket(socket) => self.judge_socket(socket),
-            Destination::Http(socket) if self.is_behind_proxy(socket) => self.judge_socket(socket),
+            Destination::Socket(socket) => self.check_socket(socket),
+            Destination::Http(socket) if self.is_behind_proxy(socket) => self.check_socket(socket),
             Destination::Http(_) => Err(Refusal::NoProxy),
             Destination::Web(_) => Ok(()),
         }
@@ -138,7 +138,7 @@ impl DialRules {
 
     /// Returns the routes to an address. These are the address itself and, for a public TCP
     /// address, the route through the proxy.
-    pub(super) fn ways(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
+    pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
             Ok(Destination::Socket(socket))
                 if self.is_behind_proxy(socket)
@@ -169,7 +169,7 @@ impl DialRules {
     }
 
     /// Checks whether a socket address may be dialled.
-    pub(super) fn judge_socket(&self, socket: SocketAddr) -> Result<(), Refusal> {
+    pub(super) fn check_socket(&self, socket: SocketAddr) -> Result<(), Refusal> {
         if socket.port() != PORT_HTTPS && socket.port() < PORT_MIN {
             return Err(Refusal::Port(socket.port()));
         }
@@ -189,7 +189,7 @@ impl DialRules {
 }
 
 /// Formats an address for display, as `IP:port` or as a URL.
-pub fn written(address: &Multiaddr) -> String {
+pub fn display_address(address: &Multiaddr) -> String {
     match Destination::of(address) {
         Ok(Destination::Socket(socket) | Destination::Http(socket)) => socket.to_string(),
         Ok(Destination::Web(web)) if web.port == PORT_HTTPS => format!("https://{}", web.name),
@@ -254,7 +254,7 @@ mod tests {
             "/ip4/127.0.0.1/tcp/4480",
             "/ip6/fd00::7/udp/4480/quic-v1",
         ] {
-            assert!(rules().judge(&address(text)).is_ok(), "{text}");
+            assert!(rules().check(&address(text)).is_ok(), "{text}");
         }
     }
 
@@ -300,7 +300,7 @@ mod tests {
             ("/ip4/84.200.69.80/tcp/4480", Refusal::Ourselves),
             ("/ip4/84.200.69.80/udp/4480/quic-v1", Refusal::Ourselves),
         ] {
-            assert_eq!(rules().judge(&address(text)), Err(reason), "{text}");
+            assert_eq!(rules().check(&address(text)), Err(reason), "{text}");
         }
     }
 
@@ -314,7 +314,7 @@ mod tests {
                 format!("/ip4/169.254.169.{}/tcp/8080", 155 + last),
                 format!("/ip6/fe80::{last:x}/tcp/4480"),
             ] {
-                assert!(rules().judge(&address(&text)).is_err(), "{text}");
+                assert!(rules().check(&address(&text)).is_err(), "{text}");
                 seen += 1;
             }
         }

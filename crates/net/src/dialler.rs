@@ -7,7 +7,7 @@
 //!
 //! A peer that closes a connection immediately is assumed to be full. A node with enough outbound
 //! connections avoids that peer for a while, since an early retry would evict another node (see
-//! [`super::places`]).
+//! [`super::eviction`]).
 //!
 //! All nodes learn a new address at the same time. To avoid a thundering herd, a node with enough
 //! connections and enough known peers dials an additional peer only every minute or two.
@@ -23,7 +23,7 @@ use libp2p::{Multiaddr, PeerId};
 use super::addresses::{AddressSource, PeerAddresses};
 use super::anchors::{self, ANCHORS_MAX, Candidate};
 use super::clock::millis;
-use super::dial_failure::{DialEnd, DialFailure, without_peer};
+use super::dial_failure::{DialFailure, DialOutcome, without_peer};
 use super::dial_rules::DialRules;
 use super::ip_block::ip_of;
 use super::peer_address::Contact;
@@ -35,10 +35,10 @@ pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 pub const OUTBOUND_NEEDED: usize = 3;
 
 /// A peer that closes a connection within this time is assumed to be full.
-const TURNED_AWAY_WITHIN: Duration = Duration::from_secs(5);
+const REJECTED_WITHIN: Duration = Duration::from_secs(5);
 
 /// How long a node with enough connections avoids a full peer.
-const LEFT_ALONE_FOR: Duration = Duration::from_secs(30 * 60);
+const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
 /// Delay between dials, before jitter, once the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
@@ -105,7 +105,7 @@ struct Known {
     /// Time of the last dial.
     tried: Option<Duration>,
     /// Until this time, the peer is dialled only if the node has too few connections.
-    left_alone: Duration,
+    avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
     /// Addresses of this peer at which a different peer responded.
@@ -168,7 +168,7 @@ impl Dialler {
                 held: Duration::ZERO,
                 is_anchor: false,
                 tried: None,
-                left_alone: Duration::ZERO,
+                avoid_until: Duration::ZERO,
                 failures: Vec::new(),
                 occupants: BTreeMap::new(),
             });
@@ -178,7 +178,7 @@ impl Dialler {
             known.is_dialable = known
                 .addresses
                 .iter()
-                .any(|address| self.rules.judge(address).is_ok());
+                .any(|address| self.rules.check(address).is_ok());
         }
     }
 
@@ -197,14 +197,14 @@ impl Dialler {
     }
 
     /// Returns the next dial if one is due, and marks it as in progress.
-    pub fn next(&mut self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<Dial> {
+    pub fn next(&mut self, now: Duration, is_banned: impl Fn(&PeerId) -> bool) -> Option<Dial> {
         self.refill(now);
         if self.tokens == 0 || self.outbound() >= OUTBOUND_WANTED {
             return None;
         }
         let peer = self
-            .due(now, &is_refused)
-            .or_else(|| self.least_recently_tried(now, &is_refused))?;
+            .due(now, &is_banned)
+            .or_else(|| self.least_recently_tried(now, &is_banned))?;
         let addresses = self.unoccupied(self.contacts.get(&peer)?);
         let known = self.contacts.get_mut(&peer)?;
         known.tried = Some(now);
@@ -227,7 +227,7 @@ impl Dialler {
         &mut self,
         now: Duration,
         peer: PeerId,
-        end: DialEnd,
+        end: DialOutcome,
         mut entropy: impl FnMut() -> u64,
     ) {
         // Ignore the failure if the peer has connected to us in the meantime.
@@ -244,12 +244,12 @@ impl Dialler {
         }
         let now = millis(now);
         match end {
-            DialEnd::Failed(failures) => {
+            DialOutcome::Failed(failures) => {
                 known.failures = failures;
                 known.addresses.failed();
                 self.backoff.failed(&peer, now, longest, jitter(entropy()));
             }
-            DialEnd::Answered { address, by } => {
+            DialOutcome::Answered { address, by } => {
                 let failure = if by.is_some() {
                     DialFailure::OtherPeer
                 } else {
@@ -259,15 +259,15 @@ impl Dialler {
                 known.occupants.extend(by.map(|by| (address.clone(), by)));
                 let current = known.addresses.all();
                 known.occupants.retain(|it, _| current.contains(it));
-                let is_of_a_file = [AddressSource::Charter, AddressSource::Settings]
+                let is_configured = [AddressSource::Charter, AddressSource::Settings]
                     .iter()
                     .any(|source| known.addresses.of(*source).contains(&address));
-                if !known.addresses.misled(address.clone(), &self.rules) {
+                if !known.addresses.wrong_peer_at(address.clone(), &self.rules) {
                     self.backoff.failed(&peer, now, longest, jitter(entropy()));
                 }
                 // A node that lost its disk comes back at its old address with a new key. We must
                 // connect to that node to get the catalog that lists the new key.
-                if let (Some(by), true) = (by, is_of_a_file) {
+                if let (Some(by), true) = (by, is_configured) {
                     self.learn(
                         AddressSource::Answered,
                         [Contact::new(by, vec![address])],
@@ -275,16 +275,16 @@ impl Dialler {
                     );
                 }
             }
-            DialEnd::Denied => {
+            DialOutcome::Denied => {
                 known.failures = known
                     .addresses
                     .iter()
                     .take(1)
                     .map(|address| (address.clone(), DialFailure::OwnLimit))
                     .collect();
-                self.backoff.put_off(&peer, now + BACKOFF_MS_MIN);
+                self.backoff.defer(&peer, now + BACKOFF_MS_MIN);
             }
-            DialEnd::GivenUp => self.backoff.put_off(&peer, now + BACKOFF_MS_MIN),
+            DialOutcome::Aborted => self.backoff.defer(&peer, now + BACKOFF_MS_MIN),
         }
     }
 
@@ -315,11 +315,11 @@ impl Dialler {
         match self.links.remove(&peer) {
             Some(Link::Outbound { since, .. }) => {
                 let held = now.saturating_sub(since);
-                let is_turned_away = held < TURNED_AWAY_WITHIN;
+                let is_rejected = held < REJECTED_WITHIN;
                 if let Some(known) = self.contacts.get_mut(&peer) {
                     known.held += held;
-                    known.left_alone = if is_turned_away {
-                        now + LEFT_ALONE_FOR
+                    known.avoid_until = if is_rejected {
+                        now + FULL_PEER_BACKOFF
                     } else {
                         Duration::ZERO
                     };
@@ -327,7 +327,7 @@ impl Dialler {
                 if held >= HELD_LONG {
                     self.backoff.forget(&peer);
                 } else {
-                    let longest = if is_turned_away {
+                    let longest = if is_rejected {
                         ANCHOR_PAUSE_MS_MAX
                     } else {
                         self.longest_pause(&peer)
@@ -408,14 +408,14 @@ impl Dialler {
         if outbound < OUTBOUND_NEEDED {
             wait
         } else {
-            wait.max(known.left_alone)
+            wait.max(known.avoid_until)
         }
     }
 
     /// Returns why a peer is unreachable, if its last dial failed or it has no usable address.
-    pub fn why_unreached(&self, peer: &PeerId) -> Option<Unreached> {
+    pub fn unreached_reason(&self, peer: &PeerId) -> Option<Unreached> {
         let known = self.contacts.get(peer)?;
-        let told = |address: Option<&Multiaddr>, failure| {
+        let unreached = |address: Option<&Multiaddr>, failure| {
             Some(Unreached {
                 peer: *peer,
                 address: address.cloned(),
@@ -426,10 +426,10 @@ impl Dialler {
             known.failures.iter().min_by_key(|(_, failure)| *failure),
             known.addresses.iter().next(),
         ) {
-            (Some((address, failure)), _) => told(Some(address), *failure),
-            (None, None) => told(None, DialFailure::NoAddress),
+            (Some((address, failure)), _) => unreached(Some(address), *failure),
+            (None, None) => unreached(None, DialFailure::NoAddress),
             (None, Some(address)) if !known.is_dialable => {
-                told(Some(address), DialFailure::NotAllowed)
+                unreached(Some(address), DialFailure::NotAllowed)
             }
             (None, Some(_)) => None,
         }
@@ -446,20 +446,20 @@ impl Dialler {
         peers.sort_by(|one, other| other.cmp(one));
         peers
             .into_iter()
-            .filter_map(|(_, peer)| self.why_unreached(peer))
+            .filter_map(|(_, peer)| self.unreached_reason(peer))
             .take(UNREACHED_MAX)
             .collect()
     }
 
     /// Returns the best peer whose back-off has expired.
-    fn due(&self, now: Duration, is_refused: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
+    fn due(&self, now: Duration, is_banned: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
         let (full, outbound) = (self.full_blocks(), self.outbound());
         let is_seeking = self.is_seeking(now);
         self.contacts
             .iter()
             // Cheapest filter first: this runs every second, and usually only anchors pass.
             .filter(|(_, known)| is_seeking || known.is_anchor)
-            .filter(|(peer, known)| self.is_open(peer, known) && !is_refused(peer))
+            .filter(|(peer, known)| self.is_open(peer, known) && !is_banned(peer))
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
             .min_by_key(|(peer, known)| {
                 (
@@ -490,14 +490,14 @@ impl Dialler {
     fn least_recently_tried(
         &self,
         now: Duration,
-        is_refused: impl Fn(&PeerId) -> bool,
+        is_banned: impl Fn(&PeerId) -> bool,
     ) -> Option<PeerId> {
         if !self.is_alone() || now.saturating_sub(self.last_dial) < ALONE_DIAL_EVERY {
             return None;
         }
         self.contacts
             .iter()
-            .filter(|(peer, known)| self.is_open(peer, known) && !is_refused(peer))
+            .filter(|(peer, known)| self.is_open(peer, known) && !is_banned(peer))
             .min_by_key(|(peer, known)| (known.tried, known.rank, **peer))
             .map(|(peer, _)| *peer)
     }
@@ -644,7 +644,7 @@ mod tests {
 
     use libp2p::{Multiaddr, PeerId};
 
-    use super::{AddressSource, Contact, DialEnd, DialFailure, Dialler};
+    use super::{AddressSource, Contact, DialFailure, DialOutcome, Dialler};
     use crate::dial_rules::DialRules;
     use crate::test_peers::{UELZEN, numbered, peer};
 
@@ -687,12 +687,12 @@ mod tests {
         dialler
     }
 
-    fn refused(number: u64) -> DialEnd {
-        DialEnd::Failed(vec![(address(number), DialFailure::Refused)])
+    fn refused(number: u64) -> DialOutcome {
+        DialOutcome::Failed(vec![(address(number), DialFailure::Refused)])
     }
 
     /// Fails every dial during `seconds`. Returns the time and peer of each.
-    fn in_vain(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
+    fn failed_dials(dialler: &mut Dialler, seconds: std::ops::Range<u64>) -> Vec<(u64, PeerId)> {
         let mut dialled = Vec::new();
         for second in seconds {
             while let Some(dial) = dialler.next(at(second), anyone) {
@@ -775,23 +775,23 @@ mod tests {
         assert_eq!(
             dialler.next(at(0), anyone).unwrap().peer,
             numbered(20),
-            "the one of another block"
+            "prefers another address block"
         );
         assert!(
             dialler.next(at(0), anyone).is_some(),
-            "then the crowd, rather than nobody"
+            "falls back to the full block"
         );
     }
 
     #[test]
     fn retries_full_peer_only_if_needed() {
-        let turned_away = |dialler: &mut Dialler, second, number| {
+        let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
         };
         let mut dialler = dialler(3);
         for number in 0..3 {
-            turned_away(&mut dialler, 0, number);
+            rejected(&mut dialler, 0, number);
         }
         let again: Vec<_> = std::iter::from_fn(|| dialler.next(at(6), anyone)).collect();
         assert_eq!(again.len(), 3, "it has no connection at all");
@@ -800,7 +800,7 @@ mod tests {
         for number in 0..3 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
         }
-        turned_away(&mut dialler, 100, 3);
+        rejected(&mut dialler, 100, 3);
         assert_eq!(dialler.next(at(1_800), anyone), None, "three are enough");
         dialler.disconnected(at(1_800), numbered(0), 0);
         let needed = std::iter::from_fn(|| dialler.next(at(1_800), anyone)).map(|dial| dial.peer);
@@ -833,7 +833,7 @@ mod tests {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
         }
         dialler.disconnected(at(100), numbered(0), u64::MAX);
-        let dialled: std::collections::BTreeSet<_> = in_vain(&mut dialler, 100..400)
+        let dialled: std::collections::BTreeSet<_> = failed_dials(&mut dialler, 100..400)
             .into_iter()
             .map(|(_, peer)| peer)
             .collect();
@@ -870,7 +870,7 @@ mod tests {
     fn only_new_address_resets_backoff() {
         let mut dialler = dialler(20);
         dialler.connected(at(0), numbered(19), None);
-        in_vain(&mut dialler, 0..600);
+        failed_dials(&mut dialler, 0..600);
         let is_waiting = |dialler: &Dialler| dialler.retry_at(&numbered(3)) > at(600);
         assert!(is_waiting(&dialler));
         dialler.learn(AddressSource::Entry, [contact(3)], || 0);
@@ -889,11 +889,11 @@ mod tests {
     #[test]
     fn isolated_node_cycles_through_peers() {
         let mut dialler = dialler(3);
-        in_vain(&mut dialler, 0..100_000);
-        let dialled = in_vain(&mut dialler, 100_000..100_060);
+        failed_dials(&mut dialler, 0..100_000);
+        let dialled = failed_dials(&mut dialler, 100_000..100_060);
         assert!(
             (12..=18).contains(&dialled.len()),
-            "one each five seconds and a few whose back-off is over: {dialled:?}"
+            "expected one dial per five seconds, plus expired back-offs: {dialled:?}"
         );
         for number in 0..3 {
             let last = dialled
@@ -927,7 +927,7 @@ mod tests {
     fn skips_old_key_while_new_is_connected() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
-        let answered = DialEnd::Answered {
+        let answered = DialOutcome::Answered {
             address: address(0),
             by: Some(numbered(7)),
         };
@@ -943,7 +943,7 @@ mod tests {
     fn finds_a_new_key_at_the_charter_address() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
-        let answered = DialEnd::Answered {
+        let answered = DialOutcome::Answered {
             address: address(0),
             by: Some(numbered(7)),
         };
@@ -953,11 +953,11 @@ mod tests {
 
         // Addresses from entries are untrusted, so an unexpected peer at one is not added as a
         // contact.
-        let mut told = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
-        told.learn(AddressSource::Entry, [contact(0)], || 0);
-        told.next(at(0), anyone).unwrap();
-        told.failed(at(0), numbered(0), answered, || 0);
-        assert_eq!(told.known().count(), 1);
+        let mut unreached = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
+        unreached.learn(AddressSource::Entry, [contact(0)], || 0);
+        unreached.next(at(0), anyone).unwrap();
+        unreached.failed(at(0), numbered(0), answered, || 0);
+        assert_eq!(unreached.known().count(), 1);
     }
 
     #[test]
@@ -978,22 +978,22 @@ mod tests {
             dialler.next(at(9), anyone).is_none(),
             "the others have no address that may be dialled"
         );
-        let end = DialEnd::Failed(vec![
+        let end = DialOutcome::Failed(vec![
             (quic, DialFailure::TimedOut),
             (address(0), DialFailure::Refused),
         ]);
         dialler.failed(at(15), numbered(0), end, || 0);
-        let mut told: Vec<_> = dialler
+        let mut unreached: Vec<_> = dialler
             .unreached()
             .into_iter()
             .map(|peer| (peer.peer, peer.address, peer.failure))
             .collect();
         assert_eq!(
-            told.remove(0),
+            unreached.remove(0),
             (numbered(0), Some(address(0)), DialFailure::Refused)
         );
-        assert!(told.contains(&(numbered(1), Some(private), DialFailure::NotAllowed)));
-        assert!(told.contains(&(numbered(2), None, DialFailure::NoAddress)));
+        assert!(unreached.contains(&(numbered(1), Some(private), DialFailure::NotAllowed)));
+        assert!(unreached.contains(&(numbered(2), None, DialFailure::NoAddress)));
         dialler.connected(at(20), numbered(0), Some(&address(0)));
         assert_eq!(dialler.unreached().len(), 2);
     }

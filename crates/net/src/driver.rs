@@ -14,7 +14,7 @@ mod files;
 mod greetings;
 mod outputs;
 mod peers;
-mod silence;
+mod subscriptions;
 mod verdicts;
 mod visits;
 mod witnesses;
@@ -41,10 +41,10 @@ use tokio_util::sync::CancellationToken;
 use super::addresses::AddressSource;
 use super::behaviour::{Behaviour, Event};
 use super::clock::Clock;
-use super::dial_failure::DialEnd;
+use super::dial_failure::DialOutcome;
 use super::dial_rules::DialRules;
 use super::dialler::Dialler;
-use super::exchange::{NEWS_MAX, StreamNews};
+use super::exchange::{TASK_EVENTS_MAX, TaskEvent};
 use super::handle::{COMMANDS_MAX, Command, EVENTS_MAX, NetworkEvent, NetworkHandle};
 use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
 use super::listening::Listeners;
@@ -59,7 +59,7 @@ use connections::Connections;
 use dial_back::DialBacks;
 use greetings::Greetings;
 use peers::PeerTable;
-use silence::Silence;
+use subscriptions::SubscriptionTimeouts;
 use verdicts::Verdicts;
 use visits::Visits;
 use witnesses::Witnesses;
@@ -74,7 +74,7 @@ const SCORES_EVERY: u64 = 60;
 const SLEEP_MAX: Duration = Duration::from_secs(3600);
 
 /// Timeout for closing connections at shutdown.
-const PARTING_MAX: Duration = Duration::from_millis(500);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Configuration and initial state of the network task.
 pub struct DriverSettings {
@@ -115,7 +115,7 @@ impl std::fmt::Debug for DriverSettings {
 
 /// A fatal error of the network task.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum DriverEnded {
+pub enum DriverError {
     /// The store closed its job queue.
     #[error("the store has stopped")]
     StoreStopped,
@@ -134,7 +134,7 @@ pub struct Driver {
     peers: PeerTable,
     connections: Connections,
     greetings: Greetings,
-    silence: Silence,
+    subscriptions: SubscriptionTimeouts,
     entropy: Box<dyn FnMut() -> u64 + Send>,
     clocks: Clocks,
     commands: mpsc::Receiver<Command>,
@@ -149,13 +149,13 @@ pub struct Driver {
     /// Callers waiting for a file stream to open.
     opening_files: BTreeMap<OpenId, files::Waiting>,
     tasks: JoinSet<()>,
-    news: (mpsc::Sender<StreamNews>, mpsc::Receiver<StreamNews>),
+    task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
     /// Callers waiting for a catalog stream, for requests that bypass the engine.
-    opening_besides: BTreeMap<OpenId, files::Waiting>,
+    opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
-    asking: BTreeMap<RequestId, AbortHandle>,
+    in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
     large_responses: Arc<Slots>,
@@ -218,12 +218,12 @@ impl Clocks {
 enum Step {
     Stop,
     Stored(Box<Input<PeerId>>),
-    StoreHasRoom,
+    StoreReady,
     StoreStopped,
     Command(Command),
     Deadline,
     Tick,
-    News(StreamNews),
+    Task(TaskEvent),
     TaskEnded(Result<(), JoinError>),
     Swarm(Box<SwarmEvent<Event>>),
 }
@@ -296,7 +296,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         peers,
         connections: Connections::default(),
         greetings: Greetings::default(),
-        silence: Silence::default(),
+        subscriptions: SubscriptionTimeouts::default(),
         entropy,
         clocks,
         commands,
@@ -309,10 +309,10 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         files: settings.files,
         opening_files: BTreeMap::new(),
         tasks: JoinSet::new(),
-        news: mpsc::channel(NEWS_MAX),
+        task_events: mpsc::channel(TASK_EVENTS_MAX),
         opening: BTreeMap::new(),
-        opening_besides: BTreeMap::new(),
-        asking: BTreeMap::new(),
+        opening_direct: BTreeMap::new(),
+        in_flight: BTreeMap::new(),
         waiting: BTreeMap::new(),
         large_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),
@@ -333,8 +333,8 @@ impl Driver {
     ///
     /// # Errors
     ///
-    /// See [`DriverEnded`].
-    pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverEnded> {
+    /// See [`DriverError`].
+    pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverError> {
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
@@ -342,8 +342,8 @@ impl Driver {
                 self.perform(output);
             }
             match self.wait(&stop, &mut tick).await {
-                Step::Stop => return Ok(Box::pin(self.part()).await),
-                Step::StoreStopped => return Err(DriverEnded::StoreStopped),
+                Step::Stop => return Ok(Box::pin(self.shut_down()).await),
+                Step::StoreStopped => return Err(DriverError::StoreStopped),
                 step => self.take(step),
             }
         }
@@ -351,7 +351,7 @@ impl Driver {
 
     /// Closes all connections, so that peers do not keep dead ones, and returns the state to
     /// persist.
-    async fn part(mut self) -> NetworkMemory {
+    async fn shut_down(mut self) -> NetworkMemory {
         let memory = self.memory();
         let peers: Vec<PeerId> = self.connections.peers().collect();
         for peer in peers {
@@ -369,7 +369,7 @@ impl Driver {
                 }
             }
         };
-        let _ = timeout(PARTING_MAX, closing).await;
+        let _ = timeout(SHUTDOWN_TIMEOUT, closing).await;
         memory
     }
 
@@ -379,14 +379,14 @@ impl Driver {
             biased;
             () = stop.cancelled() => Step::Stop,
             Some(stored) = self.storing.next() => Step::Stored(Box::new(stored)),
-            room = self.store.reserve(), if !self.to_store.is_empty() => match room {
-                Ok(_) => Step::StoreHasRoom,
+            permit = self.store.reserve(), if !self.to_store.is_empty() => match permit {
+                Ok(_) => Step::StoreReady,
                 Err(_) => Step::StoreStopped,
             },
             command = self.commands.recv() => command.map_or(Step::Stop, Step::Command),
             () = sleep_until(deadline) => Step::Deadline,
             _ = tick.tick() => Step::Tick,
-            Some(news) = self.news.1.recv() => Step::News(news),
+            Some(event) = self.task_events.1.recv() => Step::Task(event),
             Some(ended) = self.tasks.join_next() => Step::TaskEnded(ended),
             event = self.swarm.select_next_some() => Step::Swarm(Box::new(event)),
         }
@@ -395,13 +395,13 @@ impl Driver {
     fn take(&mut self, step: Step) {
         match step {
             Step::Stored(stored) => self.feed(*stored),
-            Step::StoreHasRoom => self.fill_store(),
+            Step::StoreReady => self.fill_store(),
             Step::Command(command) => self.command(command),
             Step::Deadline => self.feed(Input::DeadlineReached),
             Step::Tick => self.tick(),
-            Step::News(news) => self.news(news),
+            Step::Task(event) => self.task_event(event),
             Step::TaskEnded(Err(error)) if error.is_panic() => {
-                tracing::error!(%error, "a stream's task failed")
+                tracing::error!(%error, "stream task panicked")
             }
             Step::TaskEnded(_) | Step::Stop | Step::StoreStopped => {}
             Step::Swarm(event) => self.swarm_event(*event),
@@ -417,8 +417,8 @@ impl Driver {
         if self.ticks.is_multiple_of(SCORES_EVERY) {
             self.swarm.behaviour_mut().refresh_scores();
         }
-        for told in self.verdicts.take_overdue(self.clocks.waiting.now()) {
-            self.tell_gossip(&told);
+        for validation in self.verdicts.take_overdue(self.clocks.waiting.now()) {
+            self.report_validation(&validation);
         }
         for peer in self.greetings.take_overdue(self.clocks.waiting.now()) {
             self.feed(Input::Connected {
@@ -426,12 +426,12 @@ impl Driver {
                 outbound: true,
             });
         }
-        for silent in self.silence.take_overdue(self.clocks.waiting.now()) {
-            tracing::info!(peer = %silent, event = "silent_peer_left", "a peer told nothing of what it listens to; it is dialled anew");
+        for silent in self.subscriptions.take_overdue(self.clocks.waiting.now()) {
+            tracing::info!(peer = %silent, event = "silent_peer_left", "peer sent no gossip subscriptions; reconnecting");
             let _ = self.swarm.disconnect_peer_id(silent);
         }
-        self.witnesses.answer_overdue(self.clocks.waiting.now());
-        if self.greetings.take_everybody(self.clocks.waiting.now()) {
+        self.witnesses.complete_overdue(self.clocks.waiting.now());
+        if self.greetings.take_greet_all(self.clocks.waiting.now()) {
             self.feed(Input::Unannounced);
         }
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
@@ -440,19 +440,19 @@ impl Driver {
         self.listeners.reopen(&mut self.swarm);
         self.repeat_visits();
         self.end_visits();
-        self.dial_whoever_is_due();
+        self.dial_due_peers();
     }
 
-    fn dial_whoever_is_due(&mut self) {
+    fn dial_due_peers(&mut self) {
         let now = self.clocks.waiting.now();
         while let Some(dial) = {
             let behaviour = self.swarm.behaviour();
             self.dialler
-                .next(now, |peer| behaviour.limits.is_refused(peer))
+                .next(now, |peer| behaviour.limits.is_banned(peer))
         } {
             if let Err(error) = self.dial(dial.peer, &dial.addresses) {
                 tracing::debug!(peer = %dial.peer, %error, "not dialled");
-                self.dial_ended(dial.peer, DialEnd::from(&error));
+                self.dial_ended(dial.peer, DialOutcome::from(&error));
             }
         }
     }
@@ -463,7 +463,7 @@ impl Driver {
         Ok(())
     }
 
-    fn dial_ended(&mut self, peer: PeerId, end: DialEnd) {
+    fn dial_ended(&mut self, peer: PeerId, end: DialOutcome) {
         self.dialler
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
@@ -479,11 +479,11 @@ impl Driver {
             self.clocks.wall.now(),
             &self.swarm.behaviour().limits.standing,
             &self.dialler,
-            &self.engine.patience(),
+            &self.engine.backoff_states(),
         )
     }
 
-    fn tell(&self, event: NetworkEvent) {
+    fn emit(&self, event: NetworkEvent) {
         // It is fine to have no subscribers.
         let _ = self.events.send(event);
     }

@@ -16,14 +16,14 @@ use super::streams::{Duplex, SyncStream};
 use super::translate;
 
 /// Capacity of the channel to the driver. Each item can contain a 256 KiB frame.
-pub const NEWS_MAX: usize = 16;
+pub const TASK_EVENTS_MAX: usize = 16;
 
 /// Timeout for receiving a request, which is at most 4 KiB.
 const REQUEST_WITHIN: Duration = Duration::from_secs(10);
 
 /// A message from a stream task to the driver.
 #[derive(Debug)]
-pub enum StreamNews {
+pub enum TaskEvent {
     /// A response frame arrived.
     Received { request: RequestId, frame: Vec<u8> },
     /// The stream ended or failed, so no more frames will arrive.
@@ -41,38 +41,38 @@ pub enum StreamNews {
     /// A peer misbehaved.
     Offended { peer: PeerId, offence: Offence },
     /// A peer's request could not be read.
-    Spoilt { peer: PeerId, error: FrameError },
+    InvalidRequest { peer: PeerId, error: FrameError },
 }
 
 /// Sends a request and forwards the response frames until the peer closes the stream.
 ///
 /// A clean close is also reported as a failure, because only the engine knows whether the response
 /// was complete.
-pub async fn ask(
+pub async fn send_request(
     mut stream: impl Duplex,
     request: RequestId,
     bytes: Vec<u8>,
-    news: mpsc::Sender<StreamNews>,
+    events: mpsc::Sender<TaskEvent>,
 ) {
-    let failure = match converse(&mut stream, request, &bytes, &news).await {
+    let failure = match exchange(&mut stream, request, &bytes, &events).await {
         Ok(()) => Failure::Broken,
         Err(error) => translate::failure(&error),
     };
-    let _ = news.send(StreamNews::Failed { request, failure }).await;
+    let _ = events.send(TaskEvent::Failed { request, failure }).await;
 }
 
-async fn converse(
+async fn exchange(
     stream: &mut impl Duplex,
     request: RequestId,
     bytes: &[u8],
-    news: &mpsc::Sender<StreamNews>,
+    events: &mpsc::Sender<TaskEvent>,
 ) -> Result<(), FrameError> {
-    let last = Instant::now() + Duration::from_millis(REQUEST_MS_MAX);
-    frames::write(stream, bytes, REQUEST_BYTES_MAX, idle(last)).await?;
-    frames::finish(stream, idle(last)).await?;
-    while let Some(frame) = frames::read(stream, FRAME_BYTES_MAX, idle(last)).await? {
-        if news
-            .send(StreamNews::Received { request, frame })
+    let deadline = Instant::now() + Duration::from_millis(REQUEST_MS_MAX);
+    frames::write(stream, bytes, REQUEST_BYTES_MAX, idle(deadline)).await?;
+    frames::finish(stream, idle(deadline)).await?;
+    while let Some(frame) = frames::read(stream, FRAME_BYTES_MAX, idle(deadline)).await? {
+        if events
+            .send(TaskEvent::Received { request, frame })
             .await
             .is_err()
         {
@@ -87,32 +87,32 @@ async fn converse(
 /// # Errors
 ///
 /// See [`FrameError`]. Returns [`FrameError::Truncated`] if the response is empty.
-pub async fn ask_once(mut stream: impl Duplex, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
-    let last = idle(Instant::now() + REQUEST_WITHIN);
-    frames::write(&mut stream, bytes, REQUEST_BYTES_MAX, last).await?;
-    frames::finish(&mut stream, last).await?;
-    let frame = frames::read(&mut stream, FRAME_BYTES_MAX, last).await?;
+pub async fn request_once(mut stream: impl Duplex, bytes: &[u8]) -> Result<Vec<u8>, FrameError> {
+    let deadline = idle(Instant::now() + REQUEST_WITHIN);
+    frames::write(&mut stream, bytes, REQUEST_BYTES_MAX, deadline).await?;
+    frames::finish(&mut stream, deadline).await?;
+    let frame = frames::read(&mut stream, FRAME_BYTES_MAX, deadline).await?;
     frame.ok_or(FrameError::Truncated)
 }
 
 /// Reads a peer's request and hands it to the driver with its stream.
-pub async fn listen(mut stream: SyncStream, peer: PeerId, news: mpsc::Sender<StreamNews>) {
+pub async fn read_request(mut stream: SyncStream, peer: PeerId, events: mpsc::Sender<TaskEvent>) {
     let deadline = Instant::now() + REQUEST_WITHIN;
-    let told = match frames::read(&mut stream, REQUEST_BYTES_MAX, deadline).await {
+    let event = match frames::read(&mut stream, REQUEST_BYTES_MAX, deadline).await {
         // Wait for the peer to close its side. Otherwise the peer could fill the receive window
         // with bytes that we never read.
         Ok(Some(request)) => match frames::finished(&mut stream, deadline).await {
-            Ok(()) => StreamNews::Requested {
+            Ok(()) => TaskEvent::Requested {
                 peer,
                 request,
                 stream,
             },
-            Err(error) => StreamNews::Spoilt { peer, error },
+            Err(error) => TaskEvent::InvalidRequest { peer, error },
         },
         Ok(None) => return,
-        Err(error) => StreamNews::Spoilt { peer, error },
+        Err(error) => TaskEvent::InvalidRequest { peer, error },
     };
-    let _ = news.send(told).await;
+    let _ = events.send(event).await;
 }
 
 /// Sends a complete response.
@@ -122,10 +122,10 @@ pub async fn listen(mut stream: SyncStream, peer: PeerId, news: mpsc::Sender<Str
 /// See [`FrameError`]. Errors can be ignored, since the peer will retry.
 pub async fn respond(
     stream: impl Duplex + 'static,
-    answer: Vec<Vec<u8>>,
+    response: Vec<Vec<u8>>,
 ) -> Result<(), FrameError> {
     let mut sink = FrameSink::new(stream);
-    for frame in answer {
+    for frame in response {
         sink.send(&frame).await?;
     }
     sink.finish().await
@@ -134,7 +134,7 @@ pub async fn respond(
 /// Writes the frames of a response, with backpressure from the peer.
 pub struct FrameSink {
     stream: Box<dyn Duplex>,
-    last: Instant,
+    deadline: Instant,
 }
 
 impl std::fmt::Debug for FrameSink {
@@ -149,7 +149,7 @@ impl FrameSink {
     pub fn new(stream: impl Duplex + 'static) -> Self {
         Self {
             stream: Box::new(stream),
-            last: Instant::now() + Duration::from_millis(REQUEST_MS_MAX),
+            deadline: Instant::now() + Duration::from_millis(REQUEST_MS_MAX),
         }
     }
 
@@ -159,7 +159,13 @@ impl FrameSink {
     ///
     /// See [`FrameError`]. The sink is unusable after an error.
     pub async fn send(&mut self, frame: &[u8]) -> Result<(), FrameError> {
-        frames::write(&mut self.stream, frame, FRAME_BYTES_MAX, idle(self.last)).await
+        frames::write(
+            &mut self.stream,
+            frame,
+            FRAME_BYTES_MAX,
+            idle(self.deadline),
+        )
+        .await
     }
 
     /// Ends the response and checks that the peer sent no trailing data.
@@ -168,11 +174,11 @@ impl FrameSink {
     ///
     /// See [`FrameError`].
     pub async fn finish(mut self) -> Result<(), FrameError> {
-        frames::finish(&mut self.stream, idle(self.last)).await?;
-        frames::finished(&mut self.stream, idle(self.last)).await
+        frames::finish(&mut self.stream, idle(self.deadline)).await?;
+        frames::finished(&mut self.stream, idle(self.deadline)).await
     }
 }
 
-fn idle(last: Instant) -> Instant {
-    last.min(Instant::now() + Duration::from_millis(IDLE_MS_MAX))
+fn idle(deadline: Instant) -> Instant {
+    deadline.min(Instant::now() + Duration::from_millis(IDLE_MS_MAX))
 }

@@ -18,9 +18,9 @@ const READ_STEP: usize = 16 * 1024;
 #[derive(Debug, thiserror::Error)]
 pub enum FrameError {
     /// The frame exceeds the limit. Its body was not read or written.
-    #[error("a frame of {bytes} bytes where {limit} are allowed")]
+    #[error("frame of {bytes} bytes exceeds the limit of {limit}")]
     TooLarge { bytes: usize, limit: usize },
-    #[error("the peer took too long")]
+    #[error("the peer timed out")]
     Deadline,
     #[error("the stream ended inside a frame")]
     Truncated,
@@ -191,7 +191,10 @@ mod tests {
             _: &mut Context<'_>,
             buffer: &mut [u8],
         ) -> Poll<std::io::Result<usize>> {
-            assert!(buffer.len() <= self.largest_read, "memory was taken early");
+            assert!(
+                buffer.len() <= self.largest_read,
+                "memory was allocated before the data arrived"
+            );
             let count = buffer.len().min(self.bytes.len());
             if count == 0 {
                 return Poll::Pending;

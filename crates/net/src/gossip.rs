@@ -34,7 +34,7 @@ const ID_BYTES: usize = 20;
 
 const _: () = assert!(
     IDS_SENT_MAX * (ID_BYTES + 2) + 256 <= CONTROL_BYTES_MAX,
-    "the longest IHAVE we send is one that we would take"
+    "our largest IHAVE must be within our own receive limit"
 );
 
 /// Maximum length of a peer's send queue: 3.5 MiB of changes, or 16 MiB of maximum-size heads.
@@ -72,7 +72,7 @@ pub fn topic(network: &NetworkId) -> Topic {
 
 /// The gossipsub configuration is invalid. Indicates a bug in this module.
 #[derive(Debug, thiserror::Error)]
-#[error("gossipsub refused its settings: {0}")]
+#[error("invalid gossipsub configuration: {0}")]
 pub struct GossipError(String);
 
 /// Builds gossipsub and subscribes to `topic`.

@@ -7,20 +7,22 @@ use std::time::Duration;
 use kreisnetz_catalog::{Admission, Chain, FrontierItem, Head, Position};
 use kreisnetz_identity::{Identity, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::{
-    ClockDifference, DialledBack, NodeOwners, Offence, Reason, Request, Response, SmallDelta,
+    ClockDifference, DialBackResult, Input, NodeOwners, Offence, Reason, Request, Response,
+    SmallDelta,
 };
 use libp2p::{Multiaddr, PeerId};
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep};
 
 use super::addresses::AddressSource;
+use super::clock::millis;
 use super::dial_failure::DialFailure;
 use super::dialler::Unreached;
-use super::exchange::ask_once;
+use super::exchange::request_once;
 use super::memory::NetworkMemory;
 use super::peer_address::Contact;
 use super::streams::{OpenError, SyncStream};
-use super::traffic::TrafficFigures;
+use super::traffic::TrafficStats;
 use super::translate::{Carrier, Direction};
 
 /// Capacity of the command queue. Senders wait while it is full.
@@ -30,13 +32,14 @@ pub const COMMANDS_MAX: usize = 64;
 pub const EVENTS_MAX: usize = 256;
 
 /// Timeout for a dial-back request. The peer's dials can take 15 s.
-const DIALLED_BACK_WITHIN: Duration = Duration::from_secs(25);
+const DIAL_BACK_TIMEOUT: Duration = Duration::from_secs(25);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("the network has stopped")]
 pub struct NetworkStopped;
 
-/// A handle to the network task. The task ends when the last handle is dropped.
+/// A handle to the network task. The task ends when the last handle is dropped. Once it has ended,
+/// all calls return [`NetworkStopped`].
 #[derive(Clone, Debug)]
 pub struct NetworkHandle {
     pub(super) commands: mpsc::Sender<Command>,
@@ -46,35 +49,14 @@ pub struct NetworkHandle {
 
 #[derive(Debug)]
 pub(super) enum Command {
-    Published {
-        head: Box<Verified<Head>>,
-        change: Option<SmallDelta>,
-        done: oneshot::Sender<()>,
-    },
-    Losers {
-        heads: Vec<Signed<Head>>,
-        done: oneshot::Sender<()>,
-    },
-    Imported {
-        heads: Vec<Verified<Head>>,
-        identities: Vec<Arc<Identity>>,
+    /// Passes inputs to the engine.
+    Feed {
+        inputs: Vec<Input<PeerId>>,
         done: oneshot::Sender<()>,
     },
     Witnesses {
         publisher: PublisherId,
         reply: oneshot::Sender<Vec<Vec<u8>>>,
-    },
-    WantIdentities {
-        publishers: Vec<PublisherId>,
-        done: oneshot::Sender<()>,
-    },
-    Charter {
-        chain: Arc<Chain>,
-        done: oneshot::Sender<()>,
-    },
-    CatalogDeleted {
-        publisher: PublisherId,
-        done: oneshot::Sender<()>,
     },
     Admission {
         admission: Arc<Admission>,
@@ -92,21 +74,6 @@ pub(super) enum Command {
     },
     ReconcileNow {
         reply: oneshot::Sender<usize>,
-    },
-    Follow {
-        nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
-        done: oneshot::Sender<()>,
-    },
-    GreetEverybody {
-        done: oneshot::Sender<()>,
-    },
-    Intake {
-        is_open: bool,
-        done: oneshot::Sender<()>,
-    },
-    ReconcileEvery {
-        every: Duration,
-        done: oneshot::Sender<()>,
     },
     Dial {
         contact: Contact,
@@ -178,9 +145,9 @@ pub struct NetworkStatus {
     /// Time of the last reconciliation with another member's node.
     pub reconciled_at: Option<Timestamp>,
     /// Stream and gossip traffic since start-up.
-    pub traffic: TrafficFigures,
+    pub traffic: TrafficStats,
     /// Connectivity to other members over time.
-    pub company: Company,
+    pub connectivity: Connectivity,
     /// Up to eight unreachable peers, most recently tried first.
     pub unreached: Vec<Unreached>,
     /// Host and port of the proxy, if any.
@@ -189,23 +156,25 @@ pub struct NetworkStatus {
 
 /// The current and past numbers of connected nodes that belong to other members. Excludes guests.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Company {
+pub struct Connectivity {
     connected: usize,
     running: Duration,
     /// Maps each count to the time since the number of connected nodes last dropped to that count.
-    fell_to: BTreeMap<usize, Duration>,
+    dropped_to: BTreeMap<usize, Duration>,
 }
 
-impl Company {
-    pub(super) fn new(
+impl Connectivity {
+    /// `running` is the time since start-up. `dropped_to` maps each count to the time since the number
+    /// of connected nodes last dropped to it.
+    pub const fn new(
         connected: usize,
         running: Duration,
-        fell_to: BTreeMap<usize, Duration>,
+        dropped_to: BTreeMap<usize, Duration>,
     ) -> Self {
         Self {
             connected,
             running,
-            fell_to,
+            dropped_to,
         }
     }
 
@@ -220,7 +189,12 @@ impl Company {
         let too_few = wanted
             .checked_sub(1)
             .filter(|too_few| self.connected <= *too_few)?;
-        Some(self.fell_to.get(&too_few).copied().unwrap_or(self.running))
+        Some(
+            self.dropped_to
+                .get(&too_few)
+                .copied()
+                .unwrap_or(self.running),
+        )
     }
 }
 
@@ -310,30 +284,17 @@ pub enum NetworkEvent {
 
 impl NetworkHandle {
     /// Announces one of our own heads, which must already be stored.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn published(
         &self,
         head: Verified<Head>,
         change: Option<SmallDelta>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Published {
-            head: Box::new(head),
-            change,
-            done,
-        })
-        .await
+        self.feed([Input::Published { head, change }]).await
     }
 
     /// Replaces the list of losing heads that are offered to their publishers' nodes.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Losers { heads, done }).await
+        self.feed([Input::Losers { heads }]).await
     }
 
     /// Whether [`Self::caught_up`] would return immediately.
@@ -343,10 +304,6 @@ impl NetworkHandle {
 
     /// Waits until the first reconciliation has finished and no newer version of our own catalog is
     /// pending.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn caught_up(&self) -> Result<(), NetworkStopped> {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
@@ -355,64 +312,40 @@ impl NetworkHandle {
 
     /// Asks all connected peers for witnesses. A witness is one of the peer's own heads that
     /// attests to a head of `publisher`. The results are unverified.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
-        self.ask(|reply| Command::Witnesses { publisher, reply })
+        self.call(|reply| Command::Witnesses { publisher, reply })
             .await
     }
 
     /// Reports catalogs that were imported from a file and stored, along with the identities they
     /// depend on.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn imported(
         &self,
         heads: Vec<Verified<Head>>,
         identities: Vec<Arc<Identity>>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Imported {
-            heads,
-            identities,
-            done,
-        })
-        .await
+        let identities = (identities.into_iter()).map(|identity| Input::IdentityAdded { identity });
+        let heads = heads.into_iter().map(|head| Input::Imported { head });
+        self.feed(Vec::from_iter(identities.chain(heads))).await
     }
 
     /// Sets the charter offered to peers. It must already be persisted.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn set_charter(&self, chain: Arc<Chain>) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Charter { chain, done }).await
+        self.feed([Input::CharterChanged { chain }]).await
     }
 
     /// Reports that the store has deleted a publisher's catalog.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn catalog_deleted(&self, publisher: PublisherId) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::CatalogDeleted { publisher, done })
-            .await
+        self.feed([Input::CatalogDeleted { publisher }]).await
     }
 
     /// Sets the members and their nodes. All other peers are guests.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn set_admission(
         &self,
         admission: Arc<Admission>,
         owners: NodeOwners<PeerId>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Admission {
+        self.call(|done| Command::Admission {
             admission,
             owners,
             done,
@@ -422,29 +355,20 @@ impl NetworkHandle {
 
     /// Sets the publishers that have been vouched for but whose identities are missing, so that
     /// they are requested from peers. Replaces the previous list.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn want_identities(
         &self,
         publishers: Vec<PublisherId>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::WantIdentities { publishers, done })
-            .await
+        self.feed([Input::IdentitiesWanted { publishers }]).await
     }
 
     /// Updates the peer addresses from `source`. Addresses from other sources are unaffected.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn learn(
         &self,
         source: AddressSource,
         contacts: Vec<Contact>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Learn {
+        self.call(|done| Command::Learn {
             source,
             contacts,
             done,
@@ -453,62 +377,38 @@ impl NetworkHandle {
     }
 
     /// Sets the nodes of silent publishers, which are dialled last.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn set_silent(&self, peers: BTreeSet<PeerId>) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::SetSilent { peers, done }).await
+        self.call(|done| Command::SetSilent { peers, done }).await
     }
 
     /// Sets the publishers whose work is used here, with their nodes. These nodes are always
     /// queried for updates.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn follow(
         &self,
         nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
     ) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Follow { nodes, done }).await
+        self.feed([Input::Followed { nodes }]).await
     }
 
     /// Greets all connected peers now, so that urgent updates do not depend on gossip alone.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
-    pub async fn greet_everybody(&self) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::GreetEverybody { done }).await
+    pub async fn greet_all(&self) -> Result<(), NetworkStopped> {
+        self.feed([Input::Unannounced]).await
     }
 
     /// Pauses or resumes pulling catalogs. Used when the store runs out of space.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn set_intake(&self, is_open: bool) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Intake { is_open, done }).await
+        self.feed([Input::Intake { is_open }]).await
     }
 
     /// Sets the reconciliation interval.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn reconcile_every(&self, every: Duration) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::ReconcileEvery { every, done })
-            .await
+        let millis = millis(every);
+        self.feed([Input::ReconcileEvery { millis }]).await
     }
 
     /// Reconciles with all connected peers now, and returns their number.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn reconcile_now(&self) -> Result<usize, NetworkStopped> {
-        self.ask(|reply| Command::ReconcileNow { reply }).await
+        self.call(|reply| Command::ReconcileNow { reply }).await
     }
 
     /// Dials a peer at an address given by the operator, ignoring back-off, and remembers the
@@ -516,12 +416,8 @@ impl NetworkHandle {
     ///
     /// The inner result only covers starting the dial. Success is reported as an event, and failure
     /// in [`PeerReport::unreached`].
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn dial(&self, contact: Contact) -> Result<Result<(), DialFailure>, NetworkStopped> {
-        self.ask(|reply| Command::Dial { contact, reply }).await
+        self.call(|reply| Command::Dial { contact, reply }).await
     }
 
     /// Ensures that a peer is connected or being dialled. Uses its known addresses, or those in
@@ -529,55 +425,48 @@ impl NetworkHandle {
     ///
     /// The connection stays open for a minute after the last call, and while files are being
     /// transferred.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn connect(&self, contact: Contact) -> Result<bool, NetworkStopped> {
-        self.ask(|reply| Command::Connect { contact, reply }).await
+        self.call(|reply| Command::Connect { contact, reply }).await
     }
 
     /// Disconnects and bans a peer at the operator's request.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn refuse(&self, peer: PeerId) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Refuse { peer, done }).await
+        self.call(|done| Command::Refuse { peer, done }).await
     }
 
     /// Opens a file stream to a connected peer. Never dials.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn open_files(
         &self,
         peer: PeerId,
     ) -> Result<Result<SyncStream, OpenError>, NetworkStopped> {
-        self.ask(|reply| Command::OpenFiles { peer, reply }).await
+        self.call(|reply| Command::OpenFiles { peer, reply }).await
+    }
+
+    /// Sends a request to a connected peer, bypassing the engine, and returns the first frame of
+    /// the response. Returns `None` if the stream fails or the frame is invalid.
+    pub async fn request(
+        &self,
+        peer: PeerId,
+        request: &Request,
+    ) -> Result<Option<Response>, NetworkStopped> {
+        let Ok(stream) = self.call(|reply| Command::OpenSync { peer, reply }).await? else {
+            return Ok(None);
+        };
+        let frame = request_once(stream, &request.encode()).await.ok();
+        Ok(frame.and_then(|frame| Response::decode(&frame).ok()))
     }
 
     /// Asks a connected peer whether it can reach this node at its published addresses. Returns
     /// `None` if the peer gives no usable response.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
-    pub async fn ask_dial_back(
+    pub async fn request_dial_back(
         &self,
         peer: PeerId,
-    ) -> Result<Option<Vec<DialledBack>>, NetworkStopped> {
-        let end = Instant::now() + DIALLED_BACK_WITHIN;
+    ) -> Result<Option<Vec<DialBackResult>>, NetworkStopped> {
+        let end = Instant::now() + DIAL_BACK_TIMEOUT;
         while Instant::now() < end {
-            let opened = self.ask(|reply| Command::OpenSync { peer, reply }).await?;
-            let Ok(stream) = opened else {
-                return Ok(None);
-            };
-            let answer = ask_once(stream, &Request::DialBack.encode()).await;
-            match answer.as_deref().map(Response::decode) {
-                Ok(Ok(Response::DialledBack(places))) => return Ok(Some(places)),
-                Ok(Ok(Response::Busy(millis))) => {
+            match self.request(peer, &Request::DialBack).await? {
+                Some(Response::DialBack(results)) => return Ok(Some(results)),
+                Some(Response::Busy(millis)) => {
                     let wait = Duration::from_millis(millis);
                     sleep(wait.min(end.saturating_duration_since(Instant::now()))).await;
                 }
@@ -588,12 +477,8 @@ impl NetworkHandle {
     }
 
     /// Counts an offence against a peer.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn offended(&self, peer: PeerId, offence: Offence) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Offended {
+        self.call(|done| Command::Offended {
             peer,
             offence,
             done,
@@ -602,69 +487,41 @@ impl NetworkHandle {
     }
 
     /// Clears a peer's penalties and lifts any ban.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn pardon(&self, peer: PeerId) -> Result<(), NetworkStopped> {
-        self.ask(|done| Command::Pardon { peer, done }).await
+        self.call(|done| Command::Pardon { peer, done }).await
     }
 
     /// Returns all connected or known peers, sorted by ID.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn peers(&self) -> Result<Vec<PeerReport>, NetworkStopped> {
-        self.ask(|reply| Command::Peers { reply }).await
+        self.call(|reply| Command::Peers { reply }).await
     }
 
     /// Returns a snapshot of the network's state.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn status(&self) -> Result<NetworkStatus, NetworkStopped> {
-        self.ask(|reply| Command::Status { reply }).await
+        self.call(|reply| Command::Status { reply }).await
     }
 
     /// Returns the latest stored heads, sorted by publisher. Used for the `seen_root` of our next
     /// head.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn frontier(&self) -> Result<Vec<FrontierItem>, NetworkStopped> {
-        self.ask(|reply| Command::Frontier { reply }).await
+        self.call(|reply| Command::Frontier { reply }).await
     }
 
     /// Returns when a publisher's recent heads arrived by gossip, in wall time since the Unix
     /// epoch. Covers only the current run.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn heard(
         &self,
         publisher: PublisherId,
     ) -> Result<Vec<(Position, Duration)>, NetworkStopped> {
-        self.ask(|reply| Command::Heard { publisher, reply }).await
+        self.call(|reply| Command::Heard { publisher, reply }).await
     }
 
     /// Returns the state to persist across restarts.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub async fn memory(&self) -> Result<NetworkMemory, NetworkStopped> {
-        self.ask(|reply| Command::Memory { reply }).await
+        self.call(|reply| Command::Memory { reply }).await
     }
 
     /// Subscribes to events. A subscriber that lags behind misses the oldest ones.
-    ///
-    /// # Errors
-    ///
-    /// [`NetworkStopped`].
     pub fn events(&self) -> Result<broadcast::Receiver<NetworkEvent>, NetworkStopped> {
         self.events
             .upgrade()
@@ -672,16 +529,21 @@ impl NetworkHandle {
             .ok_or(NetworkStopped)
     }
 
-    async fn ask<T>(
+    async fn feed(&self, inputs: impl Into<Vec<Input<PeerId>>>) -> Result<(), NetworkStopped> {
+        let inputs = inputs.into();
+        self.call(|done| Command::Feed { inputs, done }).await
+    }
+
+    async fn call<T>(
         &self,
         command: impl FnOnce(oneshot::Sender<T>) -> Command,
     ) -> Result<T, NetworkStopped> {
-        let (reply, answer) = oneshot::channel();
+        let (reply, result) = oneshot::channel();
         self.commands
             .send(command(reply))
             .await
             .map_err(|_| NetworkStopped)?;
-        answer.await.map_err(|_| NetworkStopped)
+        result.await.map_err(|_| NetworkStopped)
     }
 }
 
@@ -690,20 +552,21 @@ mod tests {
     use std::collections::BTreeMap;
     use std::time::Duration;
 
-    use super::Company;
+    use super::Connectivity;
 
     #[test]
     fn measures_time_below_threshold() {
         let at = Duration::from_secs;
-        let alone = Company::new(0, at(900), BTreeMap::new());
+        let alone = Connectivity::new(0, at(900), BTreeMap::new());
         assert_eq!(
             (alone.fewer_than(1), alone.fewer_than(0)),
             (Some(at(900)), None)
         );
         // Three peers connected and two left 500 s ago. One of those returned briefly.
-        let company = Company::new(1, at(900), BTreeMap::from([(2, at(500)), (1, at(40))]));
+        let connectivity =
+            Connectivity::new(1, at(900), BTreeMap::from([(2, at(500)), (1, at(40))]));
         assert_eq!(
-            [1, 2, 3, 4].map(|wanted| company.fewer_than(wanted)),
+            [1, 2, 3, 4].map(|wanted| connectivity.fewer_than(wanted)),
             [None, Some(at(40)), Some(at(500)), Some(at(900))]
         );
     }

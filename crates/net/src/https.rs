@@ -27,14 +27,14 @@ mod session;
 mod transport;
 mod visit;
 
-pub use certificate::{CertificateFault, Untrusted};
+pub use certificate::{CertificateProblem, Untrusted};
 pub(super) use client::Web;
 pub use client::{Hello, HttpsError};
 pub use download::download;
 pub use forwarded::WebServers;
 pub(super) use transport::HttpTransport;
 pub(super) use visit::visit;
-pub use visit::{Errand, Visit};
+pub use visit::{TestRequest, Visit};
 
 use std::io;
 use std::time::Duration;

@@ -1,17 +1,17 @@
 //! The libp2p layer: transports, connection limits, gossip and streams.
 //!
 //! No other crate uses libp2p's network types. The logic lives in I/O-free state machines
-//! ([`reputation`], [`anchors`], `arrivals`, the dial rules) that take the time as an argument and
+//! ([`reputation`], [`anchors`], `accept_rate`, the dial rules) that take the time as an argument and
 //! are called by thin behaviours. Replication is implemented in `protocol/`; this crate only moves,
 //! counts and limits bytes.
 //!
 //! Deliberately absent: Noise, a DHT, mDNS, UPnP, port mapping, relays, an AutoNAT server, and
 //! `libp2p-stream` (see [`streams`]).
 
+mod accept_rate;
 pub mod addresses;
 mod agent;
 pub mod anchors;
-mod arrivals;
 pub mod behaviour;
 pub mod client;
 pub mod clock;
@@ -22,6 +22,7 @@ mod dial_filter;
 pub mod dial_rules;
 pub mod dialler;
 pub mod driver;
+pub mod eviction;
 pub mod exchange;
 pub mod frames;
 pub mod gossip;
@@ -34,12 +35,12 @@ pub mod memory;
 mod metered_gossip;
 pub mod peer_address;
 mod pings;
-pub mod places;
 pub mod probe;
 pub mod proxy;
 mod public_ip;
 pub mod reputation;
 mod slots;
+mod staggered_dial;
 pub mod storing;
 pub mod streams;
 pub mod swarm;
@@ -47,7 +48,6 @@ mod tls;
 pub mod traffic;
 pub mod translate;
 mod transport;
-mod turns;
 mod web_address;
 
 #[cfg(test)]

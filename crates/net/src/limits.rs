@@ -59,10 +59,10 @@ pub const BUSY_FILE_STREAMS_MAX: usize = 1;
 pub const OPENED_FILE_STREAMS_MAX: usize = 2;
 
 /// Maximum number of concurrent file responses across all peers. Each is up to 1 MiB.
-pub const FILE_ANSWERS_MAX: usize = 32;
+pub const FILE_RESPONSES_MAX: usize = 32;
 
 /// The share of file responses available to guests. The rest is reserved for members.
-pub const FILE_ANSWERS_TO_GUESTS_MAX: usize = FILE_ANSWERS_MAX / 2;
+pub const FILE_RESPONSES_TO_GUESTS_MAX: usize = FILE_RESPONSES_MAX / 2;
 
 const _: () = assert!(
     SERVICE_STREAMS_MAX
@@ -73,12 +73,12 @@ const _: () = assert!(
         + BUSY_FILE_STREAMS_MAX
         + OPENED_FILE_STREAMS_MAX
         <= CONNECTION_STREAMS_MAX,
-    "an honest peer hears BUSY before its connection is ended"
+    "the stream limits must leave capacity to respond with BUSY"
 );
 
 const _: () = assert!(
     REQUESTS_PER_PEER <= OPENED_STREAMS_MAX && OPENED_STREAMS_MAX <= SERVED_STREAMS_MAX,
-    "what the engine asks is carried"
+    "the stream limits must cover the engine's requests"
 );
 
 /// QUIC receive window per stream.
@@ -103,11 +103,11 @@ pub const DEAD_CONNECTION_MAX: Duration = Duration::from_secs(45);
 const _: () = assert!(
     QUIC_KEEP_ALIVE.as_secs() + QUIC_IDLE_MAX.as_secs() < DEAD_CONNECTION_MAX.as_secs()
         && TCP_SILENCE_MAX.as_secs() < DEAD_CONNECTION_MAX.as_secs(),
-    "what is dead is noticed in time"
+    "idle timeouts must be below DEAD_CONNECTION_MAX"
 );
 const _: () = assert!(
     PING_EVERY.as_secs() + 15 < TCP_SILENCE_MAX.as_secs(),
-    "an answer may take a while on a busy line"
+    "the TCP idle timeout must allow for a slow ping"
 );
 
 /// Maximum number of concurrent inbound handshakes per carrier. Carriers are counted separately
@@ -205,10 +205,10 @@ impl GossipRate {
 /// Number of dropped messages after which the guests of an IP block are banned. The count resets
 /// when the block's bucket is full again. No honest node sends that many, whatever its view of the
 /// membership.
-pub const SHUT_OUT_AFTER: u32 = 1_000;
+pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
 /// How long the guests of an IP block stay banned for flooding gossip.
-pub const SHUT_OUT_FOR: Duration = Duration::from_secs(60);
+pub const FLOOD_BAN_DURATION: Duration = Duration::from_secs(60);
 
 /// A guest that has been idle this long can be evicted by any new guest.
 pub const GUEST_IDLE: Duration = Duration::from_secs(600);

@@ -21,7 +21,7 @@ pub enum ListenReason {
     #[error("the port is in use")]
     Busy,
     /// Permission denied, e.g. for a port below 1024.
-    #[error("the port needs a privilege")]
+    #[error("the port requires privileges")]
     Forbidden,
     #[error("the machine has no such address")]
     NoSuchAddress,
@@ -64,7 +64,7 @@ impl Listeners {
             match swarm.listen_on(address.clone()) {
                 Ok(id) => self.open.push((id, address)),
                 Err(error) => {
-                    tracing::debug!(%address, %error, "not listening again yet");
+                    tracing::debug!(%address, %error, "failed to reopen listener");
                     self.ended.push(address);
                 }
             }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_protocol::Patience;
+use kreisnetz_protocol::BackoffState;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +12,7 @@ use super::addresses::AddressSource;
 use super::anchors::AnchorRecord;
 use super::dialler::Dialler;
 use super::peer_address::Contact;
-use super::reputation::{Standing, StandingRecord};
+use super::reputation::{Reputation, ReputationRecord};
 
 /// Maximum number of address records per source.
 const ADDRESSES_MAX: usize = 1_024;
@@ -22,23 +22,23 @@ const ADDRESSES_MAX: usize = 1_024;
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct NetworkMemory {
     /// Peers with penalties or bans.
-    pub standing: Vec<StandingRecord>,
+    pub standing: Vec<ReputationRecord>,
     pub anchors: Vec<AnchorRecord>,
     /// Addresses that last worked, and those entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
     /// Reconciliation back-off per peer.
     #[serde(default)]
-    pub patience: Vec<PatienceRecord>,
+    pub patience: Vec<BackoffRecord>,
 }
 
 impl NetworkMemory {
     /// Captures the state to persist.
     pub fn of(
         now: Duration,
-        standing: &Standing,
+        standing: &Reputation,
         dialler: &Dialler,
-        patience: &[Patience<PeerId>],
+        patience: &[BackoffState<PeerId>],
     ) -> Self {
         let anchors = dialler.anchors().map(|(peer, held)| AnchorRecord {
             peer: peer.to_base58(),
@@ -56,7 +56,7 @@ impl NetworkMemory {
                         addresses: addresses.iter().map(ToString::to_string).collect(),
                     })
             });
-        let patience = patience.iter().map(|waiting| PatienceRecord {
+        let patience = patience.iter().map(|waiting| BackoffRecord {
             peer: waiting.peer.to_base58(),
             failures: waiting.failures,
             until_seconds: now.as_secs() + waiting.left_ms.div_ceil(1_000),
@@ -70,17 +70,17 @@ impl NetworkMemory {
     }
 
     /// Restores the reputation table.
-    pub fn standing(&self, now: Duration) -> Standing {
-        let mut standing = Standing::default();
+    pub fn standing(&self, now: Duration) -> Reputation {
+        let mut standing = Reputation::default();
         standing.restore(now, self.standing.iter().cloned());
         standing
     }
 
     /// Returns the remaining reconciliation back-off per peer. Skips invalid records.
-    pub fn patience(&self, now: Duration) -> Vec<Patience<PeerId>> {
-        let read = |record: &PatienceRecord| {
+    pub fn patience(&self, now: Duration) -> Vec<BackoffState<PeerId>> {
+        let read = |record: &BackoffRecord| {
             let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
-            Some(Patience {
+            Some(BackoffState {
                 peer: record.peer.parse().ok()?,
                 failures: record.failures,
                 left_ms,
@@ -127,7 +127,7 @@ pub struct AddressRecord {
 /// The reconciliation back-off of one peer.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct PatienceRecord {
+pub struct BackoffRecord {
     /// Peer ID in base58.
     pub peer: String,
     /// Number of consecutive failures.

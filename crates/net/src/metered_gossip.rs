@@ -25,7 +25,7 @@ use super::clock::{Clock, millis};
 use super::dial_rules::DialRules;
 use super::gossip::Gossip;
 use super::ip_block::IpBlock;
-use super::limits::{GossipRate, SHUT_OUT_AFTER, SHUT_OUT_FOR};
+use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 
 /// Number of initial packets that do not count against the budget. They carry the protocol
 /// negotiation, subscription and graft, which gossipsub never resends. If they were dropped, a peer
@@ -63,8 +63,8 @@ impl Hasher for ByteCount {
 
 /// A connection was refused because its IP block is temporarily banned for flooding gossip.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("guests of this address gossip too much")]
-struct ShutOut;
+#[error("guests from this address are banned for flooding gossip")]
+struct FloodBan;
 
 /// Gossipsub with rate limits on inbound traffic.
 pub struct MeteredGossip {
@@ -92,7 +92,7 @@ struct Guests {
     budget: Bucket,
     /// Messages dropped since the bucket was last full.
     dropped: u32,
-    shut_out_until: u64,
+    banned_until: u64,
 }
 
 impl MeteredGossip {
@@ -193,12 +193,12 @@ impl MeteredGossip {
         }
         if !self.of_blocks.contains_key(&block) {
             self.of_blocks
-                .retain(|_, guests| !guests.budget.is_full(now) || guests.shut_out_until > now);
+                .retain(|_, guests| !guests.budget.is_full(now) || guests.banned_until > now);
         }
         let guests = self.of_blocks.entry(block).or_insert_with(|| Guests {
             budget: GossipRate::BLOCK.bucket(now),
             dropped: 0,
-            shut_out_until: 0,
+            banned_until: 0,
         });
         if guests.budget.is_full(now) {
             guests.dropped = 0;
@@ -207,16 +207,16 @@ impl MeteredGossip {
             return self.of_all_guests.take(now) == Taken::Yes;
         }
         guests.dropped += 1;
-        if guests.dropped >= SHUT_OUT_AFTER && guests.shut_out_until <= now {
+        if guests.dropped >= FLOOD_BAN_AFTER && guests.banned_until <= now {
             guests.dropped = 0;
-            guests.shut_out_until = now + millis(SHUT_OUT_FOR);
-            tracing::warn!(event = "guests_shut_out", %peer, "guests of one address gossip more than any honest node; it has none for a minute");
-            let loud = self
+            guests.banned_until = now + millis(FLOOD_BAN_DURATION);
+            tracing::warn!(event = "guests_shut_out", %peer, "guests from one address are flooding gossip; banned for a minute");
+            let flooding = self
                 .blocks
                 .iter()
                 .filter(|(peer, of)| **of == block && !self.members.contains(peer))
                 .map(|(peer, _)| *peer);
-            self.closing.extend(loud);
+            self.closing.extend(flooding);
         }
         false
     }
@@ -234,12 +234,12 @@ impl NetworkBehaviour for MeteredGossip {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         let now = millis(self.clock.now());
-        let is_shut_out = self
+        let is_banned = self
             .of_blocks
             .get(&IpBlock::of(remote))
-            .is_some_and(|guests| guests.shut_out_until > now);
-        if is_shut_out && !self.members.contains(&peer) {
-            return Err(ConnectionDenied::new(ShutOut));
+            .is_some_and(|guests| guests.banned_until > now);
+        if is_banned && !self.members.contains(&peer) {
+            return Err(ConnectionDenied::new(FloodBan));
         }
         self.gossip
             .handle_established_inbound_connection(connection, peer, local, remote)
@@ -331,7 +331,7 @@ mod tests {
     use super::MeteredGossip;
     use crate::clock::Clock;
     use crate::gossip::{Topic, build};
-    use crate::limits::{GossipRate, SHUT_OUT_AFTER};
+    use crate::limits::{FLOOD_BAN_AFTER, GossipRate};
     use crate::test_peers::{UELZEN, numbered, peer};
 
     fn arrive(gossip: &mut MeteredGossip, ip: &str, peer: PeerId) -> bool {
@@ -395,9 +395,9 @@ mod tests {
             "of the same address"
         );
         assert_eq!(heard(&mut gossip, &numbered(3), 9), 9);
-        assert!(gossip.closing.is_empty(), "nobody is blamed");
+        assert!(gossip.closing.is_empty(), "no peer is penalised");
 
-        heard(&mut gossip, &numbered(1), SHUT_OUT_AFTER);
+        heard(&mut gossip, &numbered(1), FLOOD_BAN_AFTER);
         assert_eq!(
             gossip
                 .closing

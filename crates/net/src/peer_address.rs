@@ -22,13 +22,13 @@ pub struct Contact {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ContactError {
     /// Invalid multiaddress.
-    #[error("no multiaddress such as /ip4/198.51.100.7/tcp/4480/p2p/12D3Koo…")]
+    #[error("expected a multiaddress such as /ip4/198.51.100.7/tcp/4480/p2p/12D3Koo…")]
     Address,
     /// The address does not end in `/p2p/ID`, so the peer could not be authenticated.
-    #[error("the address does not end in /p2p/ and the id of the peer")]
+    #[error("the address must end in /p2p/ and the peer ID")]
     NoPeer,
     /// Invalid peer ID.
-    #[error("no id of a peer")]
+    #[error("invalid peer ID")]
     Peer,
 }
 
@@ -195,7 +195,10 @@ mod tests {
             .collect();
         assert_eq!(addresses, texts[1..3]);
         let own = format!("{}/p2p/{}", texts[0], peer(UELZEN));
-        assert!(Contact::parse(&own).is_ok(), "a person may name any");
+        assert!(
+            Contact::parse(&own).is_ok(),
+            "the operator may use any name"
+        );
     }
 
     #[test]

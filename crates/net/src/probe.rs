@@ -11,7 +11,7 @@ use libp2p::{Multiaddr, PeerId, Transport};
 
 use super::dial_failure::{DialFailure, transport_failure};
 use super::dial_rules::{Destination, DialRules};
-use super::https::{Errand, Visit, Web, WebServers, visit};
+use super::https::{TestRequest, Visit, Web, WebServers, visit};
 use super::proxy::ProxyError;
 use super::transport;
 use super::web_address::WebAddress;
@@ -51,8 +51,8 @@ impl Probe {
     }
 
     /// Returns the routes over which the node would dial an address.
-    pub fn ways(&self, address: &Multiaddr) -> Vec<Multiaddr> {
-        self.rules.ways(address).collect()
+    pub fn routes(&self, address: &Multiaddr) -> Vec<Multiaddr> {
+        self.rules.routes(address).collect()
     }
 
     /// Dials one route and returns the ID of the peer that responded.
@@ -62,14 +62,14 @@ impl Probe {
     /// If the dial fails or times out.
     pub fn dial(
         &mut self,
-        way: &Multiaddr,
+        route: &Multiaddr,
     ) -> impl Future<Output = Result<PeerId, DialFailure>> + use<> {
         let options = DialOpts {
             role: Endpoint::Dialer,
             port_use: PortUse::New,
         };
-        let dial = self.transport.dial(way.clone(), options);
-        let lacks_route = lacks_ipv6_route(way);
+        let dial = self.transport.dial(route.clone(), options);
+        let lacks_route = lacks_ipv6_route(route);
         async move {
             let dial = dial.map_err(|error| match transport_failure(&error) {
                 failure if lacks_route && failure != DialFailure::NotAllowed => DialFailure::NoIpv6,
@@ -85,7 +85,7 @@ impl Probe {
 
     /// Tests whether the proxy opens a tunnel to `address`. Returns `None` if the proxy does not
     /// apply to it.
-    pub async fn ask_proxy(&self, address: &Multiaddr) -> Option<Result<(), ProxyError>> {
+    pub async fn test_proxy(&self, address: &Multiaddr) -> Option<Result<(), ProxyError>> {
         let (host, port) = match Destination::of(address).ok()? {
             Destination::Socket(socket) | Destination::Http(socket) => {
                 (socket.ip().to_string(), socket.port())
@@ -107,9 +107,9 @@ impl Probe {
     /// # Errors
     ///
     /// An OS error, or a wrapped [`HttpsError`](super::https::HttpsError) or [`ProxyError`].
-    pub async fn visit(&self, address: &Multiaddr, errand: Errand) -> io::Result<Visit> {
+    pub async fn visit(&self, address: &Multiaddr, test: TestRequest) -> io::Result<Visit> {
         let address = WebAddress::of(address).ok_or(io::ErrorKind::InvalidInput)?;
-        visit(&self.web, &address, errand).await
+        visit(&self.web, &address, test).await
     }
 }
 

@@ -1,7 +1,6 @@
 //! HTTP proxy support: selects the destinations to proxy and tunnels to them with `CONNECT` (RFC
 //! 9110 §9.3.6).
 
-use std::fmt::Write as _;
 use std::io;
 use std::sync::Arc;
 
@@ -12,6 +11,7 @@ use hyper::http::uri::{Authority, Scheme};
 use hyper::{Method, Request, StatusCode, Uri, client, upgrade};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use tokio::net::TcpStream;
 
 /// The `User-Agent` header. Some proxies and firewalls reject requests without one.
@@ -29,8 +29,8 @@ pub struct Proxy {
 
 /// The proxy URL is invalid or unsupported.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("no address such as http://proxy.intern:3128")]
-pub struct WrongProxyAddress;
+#[error("expected a URL such as http://proxy.intern:3128")]
+pub struct InvalidProxyUrl;
 
 /// Error opening a tunnel. Dials return it wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
@@ -38,19 +38,19 @@ pub enum ProxyError {
     #[error("the proxy cannot be reached: {0}")]
     Unreachable(io::Error),
     /// Credentials are missing or wrong.
-    #[error("the proxy wants a name and a password ({schemes})")]
+    #[error("the proxy requires authentication ({schemes})")]
     Password {
         /// The authentication schemes offered, such as `Basic` or `Negotiate`.
         schemes: String,
     },
     /// The proxy denied access to the destination.
-    #[error("the proxy refuses the way ({0})")]
+    #[error("the proxy denied access ({0})")]
     Refused(StatusCode),
     /// The proxy could not reach the destination.
     #[error("the proxy did not reach the destination ({0})")]
     NotReached(StatusCode),
     /// The proxy's response was not valid HTTP.
-    #[error("the proxy's answer is none: {0}")]
+    #[error("invalid response from the proxy: {0}")]
     Broken(hyper::Error),
 }
 
@@ -76,20 +76,17 @@ impl Proxy {
     ///
     /// # Errors
     ///
-    /// [`WrongProxyAddress`] if the URL is invalid or its scheme is not `http:`.
-    pub fn new(url: &str, except: &str, password: Option<&str>) -> Result<Self, WrongProxyAddress> {
-        let uri: Uri = url.parse().map_err(|_| WrongProxyAddress)?;
+    /// [`InvalidProxyUrl`] if the URL is invalid or its scheme is not `http:`.
+    pub fn new(url: &str, except: &str, password: Option<&str>) -> Result<Self, InvalidProxyUrl> {
+        let uri: Uri = url.parse().map_err(|_| InvalidProxyUrl)?;
         let is_http = uri.scheme().is_none_or(|scheme| *scheme == Scheme::HTTP);
-        let authority = uri
-            .authority()
-            .filter(|_| is_http)
-            .ok_or(WrongProxyAddress)?;
+        let authority = uri.authority().filter(|_| is_http).ok_or(InvalidProxyUrl)?;
         let host = authority
             .as_str()
             .rsplit_once('@')
             .map_or(authority.as_str(), |(_, host)| host);
         let url = match password {
-            Some(password) => format!("http://{}@{host}", encoded(password)),
+            Some(password) => format!("http://{}@{host}", userinfo(password)),
             None => format!("http://{authority}"),
         };
         let matcher = Matcher::builder().https(url).no(except).build();
@@ -133,19 +130,10 @@ fn destination(host: &str, port: u16) -> String {
     }
 }
 
-/// Percent-encodes `name:password` for a URL, escaping every byte except the first colon.
-fn encoded(password: &str) -> String {
-    let mut text = String::new();
-    let colon = password.find(':');
-    for (place, byte) in password.bytes().enumerate() {
-        if Some(place) == colon {
-            text.push(':');
-        } else {
-            // Writing to a string does not fail.
-            let _ = write!(text, "%{byte:02X}");
-        }
-    }
-    text
+/// Percent-encodes `name:password` for a URL. Only the first colon is a separator.
+fn userinfo(credentials: &str) -> String {
+    let encode = |part| utf8_percent_encode(part, NON_ALPHANUMERIC).to_string();
+    Vec::from_iter(credentials.splitn(2, ':').map(encode)).join(":")
 }
 
 async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyError> {
@@ -172,14 +160,14 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
     if let Ok(authority) = Authority::try_from(destination) {
         *request.uri_mut() = Uri::from(authority);
     }
-    let answer = sender
+    let response = sender
         .send_request(request)
         .await
         .map_err(ProxyError::Broken)?;
-    match answer.status() {
+    match response.status() {
         status if status.is_success() => {}
         StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
-            let schemes = answer.headers().get_all(PROXY_AUTHENTICATE).iter();
+            let schemes = response.headers().get_all(PROXY_AUTHENTICATE).iter();
             let schemes: Vec<&str> = schemes
                 .filter_map(|value| value.to_str().ok()?.split(' ').next())
                 .collect();
@@ -190,7 +178,7 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         status if status.is_server_error() => return Err(ProxyError::NotReached(status)),
         status => return Err(ProxyError::Refused(status)),
     }
-    let tunnel = upgrade::on(answer).await.map_err(ProxyError::Broken)?;
+    let tunnel = upgrade::on(response).await.map_err(ProxyError::Broken)?;
     // The client speaks first in every tunnelled protocol, so no data was buffered beyond the
     // response.
     match tunnel.downcast::<TokioIo<TcpStream>>() {
@@ -202,7 +190,7 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use super::{Proxy, WrongProxyAddress, encoded};
+    use super::{InvalidProxyUrl, Proxy, userinfo};
 
     #[test]
     fn exceptions_match_hosts_domains_and_ranges() {
@@ -231,7 +219,7 @@ mod tests {
         ] {
             assert_eq!(
                 Proxy::new(wrong, "", None).err(),
-                Some(WrongProxyAddress),
+                Some(InvalidProxyUrl),
                 "{wrong}"
             );
         }
@@ -246,6 +234,6 @@ mod tests {
             header.basic_auth().unwrap(),
             "Basic dWVsemVuOmFAYjpjL2Qgw6k="
         );
-        assert_eq!(encoded("a:b"), "%61:%62");
+        assert_eq!(userinfo("a@:b:/"), "a%40:b%3A%2F");
     }
 }

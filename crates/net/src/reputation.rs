@@ -14,19 +14,19 @@ use super::clock::millis;
 pub const POINTS_MIN: f64 = -100.0;
 
 /// A peer at or below this threshold is disconnected and banned.
-pub const POINTS_REFUSED: f64 = -50.0;
+pub const POINTS_BANNED: f64 = -50.0;
 
 /// Half-life of points as they decay towards 0.
 const HALF_LIFE: Duration = Duration::from_secs(600);
 
 /// Duration of the first ban. Doubles with each further ban.
-const REFUSED_FIRST: Duration = Duration::from_secs(12 * 3600);
+const BAN_MIN: Duration = Duration::from_secs(12 * 3600);
 
 /// Maximum duration of a ban.
-const REFUSED_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
+const BAN_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// The ban count resets this long after the last ban ended.
-const REFUSALS_FORGOTTEN: Duration = Duration::from_secs(30 * 24 * 3600);
+const BAN_COUNT_RESET: Duration = Duration::from_secs(30 * 24 * 3600);
 
 /// Maximum number of tracked peers, since keys cost nothing to generate. When the table is full,
 /// the least significant record is evicted.
@@ -37,14 +37,14 @@ const POINTS_NEGLIGIBLE: f64 = 0.5;
 
 /// Outcome of a penalty.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Sentence {
+pub enum Penalty {
     /// The peer may stay connected.
     Kept {
         /// Points after the penalty.
         points: f64,
     },
     /// The peer is banned. The caller must disconnect it.
-    Refused {
+    Banned {
         /// End of the ban, in wall time.
         until: Duration,
     },
@@ -53,7 +53,7 @@ pub enum Sentence {
 /// The persisted form of a peer's reputation.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct StandingRecord {
+pub struct ReputationRecord {
     /// Peer ID in base58.
     pub peer: String,
     /// Points at `at_ms`.
@@ -67,42 +67,42 @@ pub struct StandingRecord {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Conduct {
+struct Score {
     points: f64,
     at: Duration,
     refusals: u32,
-    refused_until: Duration,
+    banned_until: Duration,
 }
 
-impl Conduct {
+impl Score {
     fn points_at(&self, now: Duration) -> f64 {
         let elapsed = now.saturating_sub(self.at).as_secs_f64();
         self.points * 0.5_f64.powf(elapsed / HALF_LIFE.as_secs_f64())
     }
 
-    fn is_refused(&self, now: Duration) -> bool {
-        now < self.refused_until
+    fn is_banned(&self, now: Duration) -> bool {
+        now < self.banned_until
     }
 
     fn is_forgettable(&self, now: Duration) -> bool {
-        let refusal_over = self.refusals == 0 || now > self.refused_until + REFUSALS_FORGOTTEN;
-        refusal_over && self.points_at(now).abs() < POINTS_NEGLIGIBLE
+        let ban_expired = self.refusals == 0 || now > self.banned_until + BAN_COUNT_RESET;
+        ban_expired && self.points_at(now).abs() < POINTS_NEGLIGIBLE
     }
 
-    fn refuse(&mut self, now: Duration) -> Duration {
-        if now > self.refused_until + REFUSALS_FORGOTTEN {
+    fn ban(&mut self, now: Duration) -> Duration {
+        if now > self.banned_until + BAN_COUNT_RESET {
             self.refusals = 0;
         }
-        let doubled = REFUSED_FIRST.saturating_mul(1 << self.refusals.min(8));
+        let doubled = BAN_MIN.saturating_mul(1 << self.refusals.min(8));
         self.refusals = self.refusals.saturating_add(1);
-        self.refused_until = now + doubled.min(REFUSED_MAX);
-        self.refused_until
+        self.banned_until = now + doubled.min(BAN_MAX);
+        self.banned_until
     }
 
     /// Eviction order: the record with the lowest weight is evicted first.
     fn weight(&self, now: Duration) -> (Duration, u32, f64) {
         (
-            self.refused_until.saturating_sub(now),
+            self.banned_until.saturating_sub(now),
             self.refusals,
             self.points_at(now).abs(),
         )
@@ -111,27 +111,27 @@ impl Conduct {
 
 /// Reputation of all tracked peers.
 #[derive(Debug, Default)]
-pub struct Standing {
-    peers: BTreeMap<PeerId, Conduct>,
+pub struct Reputation {
+    peers: BTreeMap<PeerId, Score>,
 }
 
-impl Standing {
+impl Reputation {
     /// Deducts points from a peer.
-    pub fn penalise(&mut self, now: Duration, peer: PeerId, points: u32) -> Sentence {
-        let conduct = self.conduct(now, peer);
-        conduct.points = (conduct.points - f64::from(points)).max(POINTS_MIN);
-        if conduct.points > POINTS_REFUSED {
-            return Sentence::Kept {
-                points: conduct.points,
+    pub fn penalise(&mut self, now: Duration, peer: PeerId, points: u32) -> Penalty {
+        let score = self.score(now, peer);
+        score.points = (score.points - f64::from(points)).max(POINTS_MIN);
+        if score.points > POINTS_BANNED {
+            return Penalty::Kept {
+                points: score.points,
             };
         }
         // Offences that were still in flight must not extend an active ban.
-        let until = if conduct.is_refused(now) {
-            conduct.refused_until
+        let until = if score.is_banned(now) {
+            score.banned_until
         } else {
-            conduct.refuse(now)
+            score.ban(now)
         };
-        Sentence::Refused { until }
+        Penalty::Banned { until }
     }
 
     /// Clears a peer's points and bans at the operator's request.
@@ -140,37 +140,37 @@ impl Standing {
     }
 
     /// Returns whether a peer is banned, i.e. neither dialled nor accepted.
-    pub fn is_refused(&self, now: Duration, peer: &PeerId) -> bool {
+    pub fn is_banned(&self, now: Duration, peer: &PeerId) -> bool {
         self.peers
             .get(peer)
-            .is_some_and(|conduct| conduct.is_refused(now))
+            .is_some_and(|score| score.is_banned(now))
     }
 
     /// Returns a peer's points, 0 for an unknown one.
     pub fn points(&self, now: Duration, peer: &PeerId) -> f64 {
         self.peers
             .get(peer)
-            .map_or(0.0, |conduct| conduct.points_at(now))
+            .map_or(0.0, |score| score.points_at(now))
     }
 
     /// Returns the records to persist.
-    pub fn records(&self, now: Duration) -> Vec<StandingRecord> {
+    pub fn records(&self, now: Duration) -> Vec<ReputationRecord> {
         self.peers
             .iter()
-            .filter(|(_, conduct)| !conduct.is_forgettable(now))
-            .map(|(peer, conduct)| StandingRecord {
+            .filter(|(_, score)| !score.is_forgettable(now))
+            .map(|(peer, score)| ReputationRecord {
                 peer: peer.to_base58(),
-                points: conduct.points_at(now),
+                points: score.points_at(now),
                 at_ms: millis(now),
-                refusals: conduct.refusals,
-                refused_until_ms: millis(conduct.refused_until),
+                refusals: score.refusals,
+                refused_until_ms: millis(score.banned_until),
             })
             .collect()
     }
 
-    /// Restores the output of [`Standing::records`]. Drops invalid records and caps overlong bans,
+    /// Restores the output of [`Reputation::records`]. Drops invalid records and caps overlong bans,
     /// since the file may be stale or the clock may have been wrong.
-    pub fn restore(&mut self, now: Duration, records: impl IntoIterator<Item = StandingRecord>) {
+    pub fn restore(&mut self, now: Duration, records: impl IntoIterator<Item = ReputationRecord>) {
         for record in records.into_iter().take(PEERS_MAX) {
             let Ok(peer) = record.peer.parse() else {
                 continue;
@@ -178,28 +178,27 @@ impl Standing {
             if !record.points.is_finite() {
                 continue;
             }
-            let conduct = Conduct {
+            let score = Score {
                 points: record.points.clamp(POINTS_MIN, 0.0),
                 at: Duration::from_millis(record.at_ms).min(now),
                 refusals: record.refusals,
-                refused_until: Duration::from_millis(record.refused_until_ms)
-                    .min(now + REFUSED_MAX),
+                banned_until: Duration::from_millis(record.refused_until_ms).min(now + BAN_MAX),
             };
-            self.peers.insert(peer, conduct);
+            self.peers.insert(peer, score);
         }
     }
 
-    fn conduct(&mut self, now: Duration, peer: PeerId) -> &mut Conduct {
+    fn score(&mut self, now: Duration, peer: PeerId) -> &mut Score {
         if !self.peers.contains_key(&peer) && self.peers.len() >= PEERS_MAX {
-            self.forget_one(now);
+            self.evict_one(now);
         }
-        let conduct = self.peers.entry(peer).or_default();
-        conduct.points = conduct.points_at(now);
-        conduct.at = now;
-        conduct
+        let score = self.peers.entry(peer).or_default();
+        score.points = score.points_at(now);
+        score.at = now;
+        score
     }
 
-    fn forget_one(&mut self, now: Duration) {
+    fn evict_one(&mut self, now: Duration) {
         let least = self
             .peers
             .iter()
@@ -224,7 +223,7 @@ mod tests {
 
     use libp2p::PeerId;
 
-    use super::{PEERS_MAX, Sentence, Standing};
+    use super::{PEERS_MAX, Penalty, Reputation};
     use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
     const HOUR: u64 = 3600;
@@ -233,17 +232,17 @@ mod tests {
         Duration::from_secs(1_800_000_000 + seconds)
     }
 
-    fn refused(seconds: u64) -> Sentence {
-        Sentence::Refused { until: at(seconds) }
+    fn refused(seconds: u64) -> Penalty {
+        Penalty::Banned { until: at(seconds) }
     }
 
     #[test]
     fn points_halve_every_ten_minutes() {
-        let mut standing = Standing::default();
+        let mut standing = Reputation::default();
         let uelzen = peer(UELZEN);
         assert_eq!(
             standing.penalise(at(0), uelzen, 20),
-            Sentence::Kept { points: -20.0 }
+            Penalty::Kept { points: -20.0 }
         );
         assert!((standing.points(at(600), &uelzen) + 10.0).abs() < 1e-9);
         assert!((standing.points(at(1200), &uelzen) + 5.0).abs() < 1e-9);
@@ -255,7 +254,7 @@ mod tests {
 
     #[test]
     fn ban_doubles_up_to_one_week() {
-        let mut standing = Standing::default();
+        let mut standing = Reputation::default();
         let peer = peer(COESFELD);
         let mut now = 0;
         for hours in [12, 24, 48, 96, 168, 168] {
@@ -263,21 +262,21 @@ mod tests {
                 standing.penalise(at(now), peer, 50),
                 refused(now + hours * HOUR)
             );
-            assert!(standing.is_refused(at(now + hours * HOUR - 1), &peer));
+            assert!(standing.is_banned(at(now + hours * HOUR - 1), &peer));
             now += hours * HOUR;
-            assert!(!standing.is_refused(at(now), &peer));
+            assert!(!standing.is_banned(at(now), &peer));
         }
         now += 31 * 24 * HOUR;
         assert_eq!(
             standing.penalise(at(now), peer, 50),
             refused(now + 12 * HOUR),
-            "a month of peace is remembered too"
+            "the ban count resets after a month"
         );
     }
 
     #[test]
     fn inflight_offence_does_not_extend_ban() {
-        let mut standing = Standing::default();
+        let mut standing = Reputation::default();
         let peer = peer(COESFELD);
         assert_eq!(standing.penalise(at(0), peer, 50), refused(12 * HOUR));
         assert_eq!(standing.penalise(at(1), peer, 50), refused(12 * HOUR));
@@ -286,25 +285,25 @@ mod tests {
 
     #[test]
     fn only_frequent_small_penalties_ban() {
-        let mut standing = Standing::default();
+        let mut standing = Reputation::default();
         let (fast, slow) = (peer(UELZEN), peer(COESFELD));
         for second in 0..12 {
             standing.penalise(at(second), fast, 5);
             standing.penalise(at(second * 600), slow, 5);
         }
-        assert!(standing.is_refused(at(12), &fast));
-        assert!(!standing.is_refused(at(12 * 600), &slow));
+        assert!(standing.is_banned(at(12), &fast));
+        assert!(!standing.is_banned(at(12 * 600), &slow));
     }
 
     #[test]
     fn restore_keeps_bans_and_sanitises_records() {
-        let mut before = Standing::default();
+        let mut before = Reputation::default();
         before.penalise(at(0), peer(COESFELD), 50);
         before.penalise(at(0), peer(UELZEN), 20);
         let mut records = before.records(at(60));
         let json = serde_json::to_string(&records).unwrap();
         records = serde_json::from_str(&json).unwrap();
-        records.push(super::StandingRecord {
+        records.push(super::ReputationRecord {
             peer: "nobody".into(),
             points: -100.0,
             at_ms: 0,
@@ -316,18 +315,18 @@ mod tests {
         eternal.refused_until_ms = u64::MAX;
         records.push(eternal);
 
-        let mut after = Standing::default();
+        let mut after = Reputation::default();
         after.restore(at(60), records);
-        assert!(after.is_refused(at(60), &peer(COESFELD)));
-        assert!(!after.is_refused(at(60), &peer(UELZEN)));
+        assert!(after.is_banned(at(60), &peer(COESFELD)));
+        assert!(!after.is_banned(at(60), &peer(UELZEN)));
         assert!(after.points(at(60), &peer(UELZEN)) < -18.0);
-        assert!(!after.is_refused(at(60 + 8 * 24 * HOUR), &numbered(7)));
+        assert!(!after.is_banned(at(60 + 8 * 24 * HOUR), &numbered(7)));
         assert_eq!(after.peers.len(), 3);
     }
 
     #[test]
     fn key_flood_does_not_evict_ban() {
-        let mut standing = Standing::default();
+        let mut standing = Reputation::default();
         standing.penalise(at(0), peer(COESFELD), 50);
         let crowd: Vec<PeerId> = (0..u64::try_from(PEERS_MAX).unwrap() + 50)
             .map(numbered)
@@ -336,6 +335,6 @@ mod tests {
             standing.penalise(at(1), *stranger, 2);
         }
         assert_eq!(standing.peers.len(), PEERS_MAX);
-        assert!(standing.is_refused(at(2), &peer(COESFELD)));
+        assert!(standing.is_banned(at(2), &peer(COESFELD)));
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{Chain, Conflict, Delta, Head};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
-use kreisnetz_protocol::{Offence, Reading, StoreOutcome};
+use kreisnetz_protocol::{Offence, StoreOutcome, StoreRead};
 use libp2p::PeerId;
 use tokio::sync::oneshot;
 
@@ -60,14 +60,14 @@ pub struct Examined {
 
 /// Serves peers from the store.
 pub trait Source: Send + Sync {
-    /// Sends the frames described by [`Reading`], then finishes the sink. Responds with
-    /// [`Answer::absent`](kreisnetz_protocol::Answer::absent) if the data is not stored.
+    /// Sends the frames described by [`StoreRead`], then finishes the sink. Responds with
+    /// [`ResponseFrames::absent`](kreisnetz_protocol::ResponseFrames::absent) if the data is not stored.
     ///
     /// Must not block the runtime. Buffer only one frame at a time, since a slow peer can stall
     /// sending for up to two minutes.
     fn serve(
         &self,
-        reading: Reading,
+        reading: StoreRead,
         sink: FrameSink,
     ) -> BoxFuture<'static, Result<(), FrameError>>;
 }

@@ -27,7 +27,7 @@ pub use behaviour::Streams;
 
 /// The protocol of a stream. Each has its own limits, so that file transfers never block catalogs.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub enum Dialect {
+pub enum StreamKind {
     /// Heads and catalogs.
     #[default]
     Sync,
@@ -35,7 +35,7 @@ pub enum Dialect {
     Files,
 }
 
-impl Dialect {
+impl StreamKind {
     pub const fn protocol(self) -> StreamProtocol {
         match self {
             Self::Sync => StreamProtocol::new("/kreisnetz/sync/1"),
@@ -46,8 +46,8 @@ impl Dialect {
 
 /// A stream event, tagged with its protocol.
 #[derive(Debug)]
-pub struct Spoken {
-    pub dialect: Dialect,
+pub struct ProtocolEvent {
+    pub kind: StreamKind,
     pub event: StreamEvent,
 }
 
@@ -78,7 +78,7 @@ pub enum OpenError {
     /// The connection's stream limit was reached.
     #[error("too many open streams")]
     TooMany,
-    #[error("the peer does not speak our protocol")]
+    #[error("the peer does not support the protocol")]
     Unsupported,
     #[error("the peer did not answer in time")]
     Timeout,
@@ -169,10 +169,10 @@ impl AsyncWrite for SyncStream {
 /// As for [`frames::write`]. Errors can be ignored.
 pub async fn refuse(
     mut stream: impl Duplex,
-    answer: &[u8],
+    response: &[u8],
     deadline: Instant,
 ) -> Result<(), FrameError> {
-    frames::write(&mut stream, answer, answer.len(), deadline).await?;
+    frames::write(&mut stream, response, response.len(), deadline).await?;
     frames::finish(&mut stream, deadline).await?;
     let request = stream.take(REFUSED_BYTES_MAX as u64);
     let mut nowhere = futures::io::sink();

@@ -20,7 +20,7 @@ use super::limits::{
 };
 use super::listening::{self, ListenError, Listeners};
 use super::proxy::Proxy;
-use super::reputation::Standing;
+use super::reputation::Reputation;
 use super::transport::{self, TransportError};
 
 /// Start all addresses of a dial concurrently. The transport staggers them.
@@ -106,7 +106,7 @@ fn with_cause(error: &libp2p::swarm::DialError) -> String {
 /// See [`StartError`]. A busy port yields [`StartError::Listen`] and leaves no socket open.
 pub fn build(
     settings: &NetworkSettings,
-    standing: Standing,
+    standing: Reputation,
 ) -> Result<(Swarm<Behaviour>, Listeners), StartError> {
     let key = Keypair::ed25519_from_bytes(settings.transport_key.seed().as_mut_slice())?;
     let rules = dial_rules(settings);
@@ -156,21 +156,21 @@ pub fn dial(
     addresses: &[Multiaddr],
 ) -> Result<ConnectionId, DialRefused> {
     let mut refusal = None;
-    let mut fit = Vec::new();
+    let mut allowed = Vec::new();
     for address in addresses {
-        match rules.judge(address) {
-            Ok(()) if fit.len() < ADDRESSES_PER_DIAL_MAX => fit.push(address.clone()),
+        match rules.check(address) {
+            Ok(()) if allowed.len() < ADDRESSES_PER_DIAL_MAX => allowed.push(address.clone()),
             Ok(()) => break,
             Err(reason) => refusal = Some(reason),
         }
     }
-    if fit.is_empty() {
+    if allowed.is_empty() {
         return Err(refusal.map_or(DialRefused::NoAddress, DialRefused::Addresses));
     }
-    let mut ways: Vec<Multiaddr> = Vec::new();
-    for way in fit.iter().flat_map(|address| rules.ways(address)) {
-        if !ways.contains(&way) {
-            ways.push(way);
+    let mut routes: Vec<Multiaddr> = Vec::new();
+    for route in allowed.iter().flat_map(|address| rules.routes(address)) {
+        if !routes.contains(&route) {
+            routes.push(route);
         }
     }
     // Dial from a new port. If we dialled from the listening port, TIME-WAIT would block redialling
@@ -178,7 +178,7 @@ pub fn dial(
     // hole punching.
     let options = DialOpts::peer_id(peer)
         .condition(PeerCondition::DisconnectedAndNotDialing)
-        .addresses(ways)
+        .addresses(routes)
         .override_dial_concurrency_factor(ALL_AT_ONCE)
         .allocate_new_port()
         .build();

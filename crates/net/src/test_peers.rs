@@ -11,8 +11,8 @@ pub(crate) const COESFELD: &str = "Coesfeld";
 /// Derives a peer ID from a name.
 pub(crate) fn peer(name: &str) -> PeerId {
     let mut seed = [0_u8; 32];
-    for (place, byte) in seed.iter_mut().zip(name.bytes()) {
-        *place = byte;
+    for (slot, byte) in seed.iter_mut().zip(name.bytes()) {
+        *slot = byte;
     }
     from_seed(seed)
 }
@@ -29,6 +29,6 @@ pub(crate) fn numbered(number: u64) -> PeerId {
 fn from_seed(seed: [u8; 32]) -> PeerId {
     match Keypair::ed25519_from_bytes(seed) {
         Ok(pair) => PeerId::from(pair.public()),
-        Err(_) => unreachable!("every 32 bytes are an Ed25519 secret"),
+        Err(_) => unreachable!("any 32 bytes are a valid Ed25519 key"),
     }
 }

@@ -8,4 +8,4 @@ mod gossiping;
 mod limiting;
 mod small_buffers;
 mod streaming;
-mod town;
+mod swarms;

@@ -20,7 +20,7 @@ struct Counters {
 
 /// Traffic since start-up.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub struct TrafficFigures {
+pub struct TrafficStats {
     /// Number of outbound streams, one per request.
     pub asked: u64,
     /// Bytes received on streams, including length prefixes.
@@ -56,9 +56,9 @@ impl Traffic {
     }
 
     /// Returns a snapshot of the counters.
-    pub fn figures(&self) -> TrafficFigures {
+    pub fn figures(&self) -> TrafficStats {
         let of = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
-        TrafficFigures {
+        TrafficStats {
             asked: of(&self.0.asked),
             stream_in: of(&self.0.stream_in),
             stream_out: of(&self.0.stream_out),

@@ -27,16 +27,16 @@ use super::limits::{
     CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, QUIC_CONNECTION_BYTES_MAX,
     QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX, TCP_SILENCE_MAX,
 };
+use super::staggered_dial::{Handshakes, StaggeredDial};
 use super::tls::Tls;
 use super::translate::{Carrier, carrier};
-use super::turns::{Handshakes, Turns};
 
 /// Size of the socket read buffer. Without it, rustls makes one system call per 4 KiB.
 const READ_BYTES: usize = 32 * 1024;
 
 /// Generating a certificate from the transport key failed.
 #[derive(Debug, thiserror::Error)]
-#[error("no certificate from the transport key: {0}")]
+#[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
 /// Preserves an error through libp2p's upgrades, which expose only an error's source.
@@ -54,7 +54,7 @@ pub(super) fn build(
     rules: &DialRules,
     servers: WebServers,
 ) -> Result<Boxed<(PeerId, StreamMuxerBox)>, TransportError> {
-    begin_randomness();
+    warm_up_rng();
     let quic = DialFilter::new(quic::tokio::Transport::new(quic_config(key)), rules.clone())
         .map(|(peer, connection), _| (peer, StreamMuxerBox::new(connection)))
         .map_err(|error| {
@@ -74,7 +74,7 @@ pub(super) fn build(
         if endpoint.is_dialer() {
             begun.begin(endpoint.get_remote_address());
         }
-        BufReader::with_capacity(READ_BYTES, ended_by_silence(stream)).compat()
+        BufReader::with_capacity(READ_BYTES, with_idle_timeout(stream)).compat()
     });
     let http = HttpTransport::new(key.public().into(), rules.clone(), servers);
     let streams = OrTransport::new(tcp, http)
@@ -93,15 +93,15 @@ pub(super) fn build(
         .map(|output, _| output.into_inner())
         .map_err(|error| error.into_inner());
     let inbound =
-        TransportTimeout::with_ingoing_timeout(either, HANDSHAKE_IN_MAX).map_err(without_layer);
-    let outbound =
-        TransportTimeout::with_outgoing_timeout(inbound, HANDSHAKE_OUT_MAX).map_err(without_layer);
-    Ok(Turns::new(outbound, handshakes).boxed())
+        TransportTimeout::with_ingoing_timeout(either, HANDSHAKE_IN_MAX).map_err(flatten_timeout);
+    let outbound = TransportTimeout::with_outgoing_timeout(inbound, HANDSHAKE_OUT_MAX)
+        .map_err(flatten_timeout);
+    Ok(StaggeredDial::new(outbound, handshakes).boxed())
 }
 
 /// Flattens a timeout into `ErrorKind::TimedOut`, so that dial failures can be classified
 /// uniformly.
-fn without_layer(error: TransportTimeoutError<io::Error>) -> io::Error {
+fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
     match error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
         TransportTimeoutError::TimerError(error) | TransportTimeoutError::Other(error) => error,
@@ -109,7 +109,7 @@ fn without_layer(error: TransportTimeoutError<io::Error>) -> io::Error {
 }
 
 /// Adds read and write timeouts to a TCP stream. QUIC has its own idle timeout.
-fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
+fn with_idle_timeout(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
     let mut stream = TimeoutStream::new(TcpStream::from(stream));
     stream.set_read_timeout(Some(TCP_SILENCE_MAX));
     stream.set_write_timeout(Some(TCP_SILENCE_MAX));
@@ -118,7 +118,7 @@ fn ended_by_silence(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpS
 
 /// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which
 /// would delay the first connection.
-fn begin_randomness() {
+fn warm_up_rng() {
     std::thread::spawn(|| {
         // Any error will resurface in the first handshake.
         let _ = aws_lc_rs::rand::fill(&mut [0; 1]);

@@ -32,12 +32,12 @@ impl WebAddress {
         let Protocol::Tcp(port) = parts.next()? else {
             return None;
         };
-        let is_whole = parts.next() == Some(Protocol::Https)
+        let is_valid = parts.next() == Some(Protocol::Https)
             && matches!(
                 (parts.next(), parts.next()),
                 (None | Some(Protocol::P2p(_)), None)
             );
-        (is_whole && is_host_name(&name)).then(|| Self {
+        (is_valid && is_host_name(&name)).then(|| Self {
             name: name.into_owned(),
             port,
         })

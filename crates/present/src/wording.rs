@@ -14,9 +14,8 @@ pub mod findings;
 pub mod heads;
 pub mod labels;
 pub mod notices;
-mod praise;
 pub mod related;
 pub mod text;
+mod value;
 
 pub use fact::Fact;
-pub use praise::praise;

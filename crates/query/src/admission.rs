@@ -6,15 +6,15 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    AdmissionPath, AdmissionRule, Answer, LackNote, LackWhat, LocalRule, Members, PendingData,
-    PendingNote, PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest, VouchCounts,
-    VouchData, VouchNote, VouchesRequest,
+    AdmissionPath, AdmissionRule, Answer, ApiResult, LackNote, LackWhat, LocalRule, Members,
+    PendingData, PendingNote, PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest,
+    VouchCounts, VouchData, VouchNote, VouchesRequest,
 };
 use kreisnetz_catalog::admission::{Counting, Lack, Membership, Reason, VOUCHES_ADVISED};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
@@ -280,20 +280,14 @@ impl QueryView {
     }
 }
 
-impl Question for VouchesRequest {
-    const PATH: &'static str = "/v1/vouch";
-    type Data = VouchData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<VouchData> {
+impl Query for VouchesRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<VouchData> {
         context.catalogs.vouches()
     }
 }
 
-impl Question for PendingRequest {
-    const PATH: &'static str = "/v1/pending";
-    type Data = PendingData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<PendingData> {
+impl Query for PendingRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<PendingData> {
         let mut answer = context.catalogs.pending();
         if !self.all {
             let own = context.catalogs.membership.own.to_string();
@@ -304,11 +298,8 @@ impl Question for PendingRequest {
     }
 }
 
-impl Question for TrustRequest {
-    const PATH: &'static str = "/v1/trust/{county}";
-    type Data = TrustData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<TrustData> {
+impl Query for TrustRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<TrustData> {
         let policy = &context.home.policy;
         let mut answer = context
             .catalogs
@@ -317,7 +308,7 @@ impl Question for TrustRequest {
         Ok(answer)
     }
 
-    fn sought(&self) -> Option<&str> {
+    fn publisher_to_look_up(&self) -> Option<&str> {
         Some(&self.county)
     }
 }

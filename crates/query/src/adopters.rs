@@ -1,11 +1,13 @@
 //! The `adopters` query: the counties that use an entry, according to their signed adoptions.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, CostSummary, Day};
+use kreisnetz_api::{
+    AdopterItem, AdoptersData, AdoptersRequest, Answer, ApiResult, CostSummary, Day,
+};
 use kreisnetz_catalog::Content;
 
 use super::adoptions::cost;
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{AdoptionClass, Effort, RECALL};
 
@@ -78,11 +80,8 @@ impl QueryView {
     }
 }
 
-impl Question for AdoptersRequest {
-    const PATH: &'static str = "/v1/entries/{county}/{slug}/adopters";
-    type Data = AdoptersData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<AdoptersData> {
+impl Query for AdoptersRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<AdoptersData> {
         context.catalogs.adopters(self)
     }
 }

@@ -3,14 +3,14 @@
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, Day, Foreign,
-    Publisher, PublisherKind, choice,
+    Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, ApiResult, Day,
+    Foreign, Publisher, PublisherKind, choice,
 };
 use kreisnetz_entries::entry::{AdoptionView, Entry};
 use kreisnetz_entries::vocabulary::STAGE;
 
 use super::finding::Found;
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, Effort, Subject};
@@ -194,11 +194,8 @@ impl QueryView {
     }
 }
 
-impl Question for AdoptionsRequest {
-    const PATH: &'static str = "/v1/adoptions";
-    type Data = AdoptionsData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<AdoptionsData> {
+impl Query for AdoptionsRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<AdoptionsData> {
         let mut answer = context.catalogs.adoptions(self)?;
         let Some(node) = context.node else {
             return Ok(answer);

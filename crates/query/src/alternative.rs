@@ -3,6 +3,7 @@
 use kreisnetz_api::SearchRequest;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 
 use super::QueryView;
 use super::finding::Found;
@@ -17,7 +18,7 @@ impl QueryView {
     /// have the same type and share a keyword. Best effort: returns `None` on any error.
     pub(super) fn alternative(&self, found: &Found<'_>) -> Option<String> {
         match found.entry.kind()? {
-            Kind::Asset | Kind::Service => found
+            kind if schema::of(kind).solution => found
                 .entry
                 .keywords()
                 .take(SEARCHES_MAX)

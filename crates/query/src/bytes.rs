@@ -1,46 +1,57 @@
 //! Serves signed and hashed data verbatim, for independent verification.
 
+use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ConflictRequest, EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest,
+};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
 
-use super::QueryView;
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 
-/// Selects which of a publisher's signed data to return.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum SignedBytes {
-    /// The latest signed head.
-    Head,
-    /// CBOR array of the leaves, exactly as hashed.
-    Leaves,
-    /// The signed inception.
-    Inception,
-    /// CBOR array of two conflicting heads with the same sequence number.
-    Conflict,
+impl Query for HeadRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        context.catalogs.head_bytes(&self.county).map(Cbor)
+    }
+}
+
+impl Query for LeavesRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        context.catalogs.leaves_cbor(&self.county).map(Cbor)
+    }
+}
+
+impl Query for InceptionRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        context.catalogs.inception_bytes(&self.county).map(Cbor)
+    }
+}
+
+impl Query for ConflictRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        context.catalogs.conflict_bytes(&self.county).map(Cbor)
+    }
+}
+
+impl Query for EntryBytesRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        let digest = self.digest.parse().map_err(|_| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("route")
+                .with("route", &self.digest)
+        })?;
+        context.catalogs.entry_bytes(&digest).map(Cbor)
+    }
 }
 
 impl QueryView {
-    /// Returns the raw signed or hashed data of the publisher named `county`.
-    ///
-    /// # Errors
-    ///
-    /// `not_found` if the publisher is unknown or has no such data, `ambiguous`, `not_admitted`,
-    /// `store_damaged`.
-    pub fn signed_bytes(&self, county: &str, which: SignedBytes) -> Result<Vec<u8>, Failure> {
-        match which {
-            SignedBytes::Head => self.head_bytes(county),
-            SignedBytes::Leaves => self.leaves_cbor(county),
-            SignedBytes::Inception => Ok(self.publisher(county)?.identity.bytes().to_vec()),
-            SignedBytes::Conflict => self.conflict_bytes(county),
-        }
-    }
-
     /// Returns a publisher's latest signed head.
     ///
     /// # Errors
     ///
-    /// See [`Self::signed_bytes`].
+    /// `not_found`, `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn head_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let known = self.publisher(county)?;
         let head = known
@@ -54,7 +65,7 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// See [`Self::signed_bytes`].
+    /// `not_found`, `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self
@@ -66,9 +77,13 @@ impl QueryView {
         Ok(kreisnetz_canonical::encode(&leaves))
     }
 
-    fn conflict_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
+    pub(crate) fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
+        Ok(self.publisher(county)?.identity.bytes().to_vec())
+    }
+
+    pub(crate) fn conflict_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let conflict = self.publisher(county)?.conflict.as_ref();
-        Ok(conflict.ok_or(Failure::new(ErrorCode::NotFound))?.encode())
+        Ok(conflict.ok_or(ErrorCode::NotFound)?.encode())
     }
 
     /// Returns the raw bytes of the entry with this digest.

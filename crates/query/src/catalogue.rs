@@ -2,30 +2,22 @@
 
 use kreisnetz_api::CatalogueRequest;
 use kreisnetz_api::choice;
+use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::schema;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_interop::dcat::{self, Catalogue, Document, Format, Item, Page, Profile};
 
-use super::QueryView;
 use super::filters::not_among;
 use super::finding::Found;
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::files::{AssetFiles, write_failure};
-
-/// The result of an RDF export.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Rdf {
-    /// The triples, serialised in the requested format.
-    pub bytes: Vec<u8>,
-    /// Number of files omitted because they have no download URL: their publisher's `node` entry
-    /// lacks an `export_url`.
-    pub left_out: usize,
-}
 
 /// A publisher and its entries selected for export.
 struct Chosen<'a> {
@@ -42,7 +34,7 @@ struct Going {
 }
 
 /// Parses the `--format` value.
-pub fn format(text: Option<&str>) -> Result<Format, Failure> {
+fn format(text: Option<&str>) -> Result<Format, Failure> {
     named("--format", text, &Format::ALL, Format::name)
 }
 
@@ -66,6 +58,12 @@ fn named<T: Copy + Default>(
                 .join(", "),
         )
     })
+}
+
+impl Query for CatalogueRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Rdf, Failure> {
+        context.catalogs.catalogue(self)
+    }
 }
 
 impl QueryView {
@@ -133,6 +131,7 @@ impl QueryView {
         };
         Ok(Rdf {
             bytes: written.map_err(Failure::internal)?,
+            media_type: format.media_type().to_owned(),
             left_out,
         })
     }
@@ -178,8 +177,7 @@ impl QueryView {
             // The leaf has the entry's kind, so unwanted entries can be skipped without loading
             // them.
             let is_asked = |kind: Kind| {
-                !matches!(kind, Kind::County | Kind::Node)
-                    && (kinds.is_empty() || kinds.contains(&kind))
+                !schema::of(kind).singleton && (kinds.is_empty() || kinds.contains(&kind))
             };
             if !leaf.kind().parse().is_ok_and(is_asked) {
                 continue;
@@ -213,7 +211,7 @@ impl QueryView {
             return Err(not_found());
         };
         let mut chosen = self.chosen_none(known)?;
-        if !matches!(entry.kind(), Some(Kind::County | Kind::Node)) {
+        if !entry.schema().is_some_and(|schema| schema.singleton) {
             chosen.entries.push(self.going(entry)?);
         }
         Ok(chosen)
@@ -236,9 +234,7 @@ impl QueryView {
     }
 
     fn going(&self, entry: Entry) -> Result<Going, Failure> {
-        let named = files_of_assets(&entry)
-            .into_iter()
-            .map(|to| self.document(to));
+        let named = entry.documents().into_iter().map(|to| self.document(to));
         Ok(Going {
             documents: named
                 .filter_map(Result::transpose)
@@ -299,33 +295,6 @@ impl Chosen<'_> {
                 .collect(),
         }
     }
-}
-
-/// Returns the asset files referenced by a strategy, evaluation or training entry.
-fn files_of_assets(entry: &Entry) -> Vec<EntryRef> {
-    let Some(body) = entry.body() else {
-        return Vec::new();
-    };
-    let mut named: Vec<EntryRef> = match entry.kind() {
-        Some(Kind::Strategy) => body
-            .map("document")
-            .and_then(EntryRef::of)
-            .into_iter()
-            .collect(),
-        Some(Kind::Evaluation) => body
-            .map("report")
-            .and_then(EntryRef::of)
-            .into_iter()
-            .collect(),
-        Some(Kind::Training) => body
-            .items("material")
-            .iter()
-            .filter_map(|item| EntryRef::of(item.as_map()?))
-            .collect(),
-        _ => Vec::new(),
-    };
-    named.retain(|to| to.part().is_some());
-    named
 }
 
 fn is_of(entry: &Entry, programme: Option<&Subject>) -> bool {

@@ -9,14 +9,14 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    Answer, CharterData, CharterEffect, CharterOperation, CharterProposal, CharterRelation,
-    CharterRequest, CharterStatus, CharterTaking, Warning,
+    Answer, ApiResult, CharterData, CharterEffect, CharterOperation, CharterProposal,
+    CharterRelation, CharterRequest, CharterStatus, CharterTaking, Warning,
 };
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_identity::PublisherId;
 
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::charter_file::{self, Update};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE};
@@ -26,11 +26,8 @@ use report::Names;
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
-impl Question for CharterRequest {
-    const PATH: &'static str = "/v1/charter";
-    type Data = CharterData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<CharterData> {
+impl Query for CharterRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<CharterData> {
         let view = context.catalogs;
         let chain = &view.membership.charter;
         Ok(view.answer(CharterData {

@@ -3,17 +3,25 @@
 
 mod plans;
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::FactValue::{
+    Adoptions, Amount, Cents, CostRange, Counties, Day, Decimal, Effort, Equivalent, Evidence,
+    Json, Number, State, Term, Time, UnitPrice,
+};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, CompareData, CompareRequest, CompareRow, JudgementNote, Stated, StatedRange,
+    Answer, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, Foreign, JudgementNote,
+    StatedRange,
 };
 use kreisnetz_entries::entry::{CountyView, Entry};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, OPERATING_MODEL, RURAL_TYPE, TOPIC, Vocabulary};
 use serde_json::{Value, json};
 
 use super::finding::Found;
 use super::{QueryView, evidence_of};
-use crate::{Answered, Context, Question};
+use crate::{Context, Query};
 use kreisnetz_replica::derived::AdoptionClass;
 
 /// Allowed number of entries in a comparison.
@@ -21,8 +29,9 @@ const ENTRIES: std::ops::RangeInclusive<usize> = 2..=6;
 /// The `like_mine` row considers this many of the counties most similar to ours.
 const LIKE_MAX: usize = 10;
 
-/// One entry's column: row keys and values, in display order.
-type Cells = Vec<(&'static str, Value)>;
+/// One entry's column: row keys and values, in display order. Clients restore the type of a value
+/// from its key (see `decode` in the API's `compare` module).
+type Cells = Vec<(&'static str, Option<FactValue>)>;
 
 impl QueryView {
     /// Compares 2 to 6 entries.
@@ -51,18 +60,18 @@ impl QueryView {
         let lang = request.lang.as_deref();
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
-        for (place, one) in found.iter().enumerate() {
+        for (index, one) in found.iter().enumerate() {
             let item = self.item(one, lang);
             let others: Vec<&Entry> = found
                 .iter()
                 .enumerate()
-                .filter(|(other, _)| *other != place)
+                .filter(|(other, _)| *other != index)
                 .map(|(_, other)| &other.entry)
                 .collect();
             let mut cells = self.cells(one, &item, &others)?;
             if found.iter().any(|found| found.entry.mirror().is_some()) {
                 let source = one.entry.mirror().and_then(|mirror| mirror.source());
-                cells.insert(0, ("mirrored_from", text(source)));
+                cells.insert(0, ("mirrored_from", source.map(FactValue::text)));
             }
             columns.push(cells);
             items.push(item);
@@ -89,7 +98,7 @@ impl QueryView {
     ) -> Result<Cells, Failure> {
         match found.entry.kind() {
             Some(Kind::County) => self.county_cells(found),
-            Some(Kind::Asset | Kind::Service) => self.offer_cells(found, item),
+            Some(Kind::Asset | Kind::Service) => self.solution_cells(found, item),
             Some(Kind::Strategy) => Ok(self.strategy_cells(&found.entry, others)),
             Some(Kind::Programme) => Ok(self.programme_cells(&found.entry, &item.lang)),
             _ => Ok(self.field_cells(&found.entry)),
@@ -99,16 +108,16 @@ impl QueryView {
     fn county_cells(&self, found: &Found<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
         let view = found.entry.county();
-        let mut counts = [0_u64; 2];
-        let mut topics = std::collections::BTreeSet::new();
-        let mut given = std::collections::BTreeSet::new();
+        let mut counts = [0; 2];
+        let mut topics = BTreeSet::new();
+        let mut adopters = BTreeSet::new();
         for leaf in self
             .reader
             .leaves(&id)
             .map_err(kreisnetz_home::store::read_failure)?
         {
             let subject = (id, leaf.slug().clone());
-            let place = match leaf.kind().parse() {
+            let index = match leaf.kind().parse() {
                 Ok(Kind::Service) => 0,
                 Ok(Kind::Asset) => 1,
                 _ => continue,
@@ -119,19 +128,19 @@ impl QueryView {
             if held.entry.mirror().is_some() {
                 continue;
             }
-            counts[place] += 1;
+            counts[index] += 1;
             topics.extend(held.entry.topics().map(str::to_owned));
             let counted = self
                 .derived
                 .counted(&subject, &self.membership, self.today());
-            given.extend(
+            adopters.extend(
                 counted
                     .into_iter()
                     .filter(|(_, _, class)| *class != AdoptionClass::Ended)
                     .map(|(known, _, _)| known.slug()),
             );
         }
-        let taken = self
+        let adopted = self
             .derived
             .ledger
             .by(id)
@@ -144,42 +153,27 @@ impl QueryView {
             .iter()
             .flat_map(CountyView::programmes)
             .map(|(of, _)| self.target_of(&of));
+        let population = view.and_then(|view| view.population());
+        let area = view.and_then(|view| view.area_km2());
+        let rural_type = view.and_then(|view| view.rural_type());
+        let land = found.known.county().map(|county| county.land());
         Ok(vec![
-            (
-                "population",
-                view.and_then(|view| view.population())
-                    .map_or(Value::Null, |(people, _)| Value::from(people)),
-            ),
-            (
-                "population_date",
-                text(
-                    view.and_then(|view| view.population())
-                        .map(|(_, day)| day.to_string()),
-                ),
-            ),
-            ("area_km2", text(view.and_then(|view| view.area_km2()))),
-            ("density", text(density)),
-            (
-                "rural_type",
-                text(
-                    view.and_then(|view| view.rural_type())
-                        .map(|(_, code)| code),
-                ),
-            ),
-            (
-                "land",
-                text(found.known.county().map(|county| county.land())),
-            ),
-            ("programmes", list(programmes)),
-            ("services", Value::from(counts[0])),
-            ("assets", Value::from(counts[1])),
-            ("adopted", Value::from(taken)),
-            ("adopted_by", Value::from(given.len())),
-            ("topics", list(topics)),
+            ("population", population.map(|(people, _)| Number(people))),
+            ("population_date", population.map(|(_, on)| Day(on.into()))),
+            ("area_km2", area.map(|area| Decimal(area.into()))),
+            ("density", density.map(Decimal)),
+            ("rural_type", term(&RURAL_TYPE, rural_type.map(|it| it.1))),
+            ("land", land.map(FactValue::text)),
+            ("programmes", texts(programmes)),
+            ("services", count(counts[0])),
+            ("assets", count(counts[1])),
+            ("adopted", count(adopted)),
+            ("adopted_by", count(adopters.len())),
+            ("topics", terms(&TOPIC, topics)),
         ])
     }
 
-    fn offer_cells(
+    fn solution_cells(
         &self,
         found: &Found<'_>,
         item: &kreisnetz_api::Entry,
@@ -207,155 +201,87 @@ impl QueryView {
             .filter_map(|(_, adoption, _)| adoption.since)
             .max();
         let stated = self.stated(&subject);
-        let range = |of: fn(Stated) -> Option<StatedRange>| {
-            stated
-                .and_then(of)
-                .map_or(Value::Null, |range| json!(range))
+        let stated_year = stated.and_then(|stated| stated.year_cents_range);
+        let stated_once = stated.and_then(|stated| stated.once_cents_range);
+        let stated_effort = stated.and_then(|stated| stated.effort_days_range);
+        let untyped = |range: StatedRange| Json(json!(range));
+        let (asset, service) = (asset.as_ref(), service.as_ref());
+        let asset_type = asset.and_then(|asset| asset.asset_type());
+        let licence = asset.and_then(|asset| asset.licence());
+        let effort_days = asset.and_then(|asset| asset.effort_days());
+        let privacy = asset.and_then(|asset| asset.privacy());
+        let standards = asset.into_iter().flat_map(|asset| asset.standards());
+        let until = asset.and_then(|asset| asset.maintenance()?.1);
+        let models = match asset {
+            Some(asset) => asset.operating_models(),
+            None => Vec::from_iter(service.and_then(|service| service.operating_model())),
         };
-        let judged = self.judgements(&subject, &item.lang)?;
-        let models: Vec<String> = match (&asset, &service) {
-            (Some(asset), _) => asset
-                .operating_models()
-                .into_iter()
-                .map(str::to_owned)
-                .collect(),
-            (None, Some(service)) => service
-                .operating_model()
-                .into_iter()
-                .map(str::to_owned)
-                .collect(),
-            (None, None) => Vec::new(),
-        };
-        let accessibility = asset
-            .as_ref()
-            .and_then(|asset| asset.accessibility())
-            .or_else(|| service.as_ref()?.accessibility());
-        let usage = self.usage(found, self.population()?, Some(&item.lang))?;
-        let offered = &usage.costs.publisher;
+        let accessibility =
+            (asset.and_then(|asset| asset.accessibility())).or_else(|| service?.accessibility());
         let maintenance = entry.body().and_then(|body| body.map("maintenance"));
+        let maintenance = maintenance.map(|fields| Json(self.body(fields).into()));
+        let usage = self.usage(found, self.population()?, Some(&item.lang))?;
+        let (costs, offered) = (&usage.costs, &usage.costs.publisher);
+        let complete_year = offered.year.filter(|year| !year.at_least);
+        let unit_prices = costs.unit_prices.iter().cloned().map(UnitPrice);
+        let evidence = evidence_of(self, &subject).into_iter();
+        let evidence = evidence.map(|name| Evidence(name.to_owned()));
+        let rating = average_rating(&self.judgements(&subject, &item.lang)?);
+        let same = self.same(found, &item.lang)?;
+        let same = same.iter().filter_map(|note| {
+            Some(Equivalent {
+                why: note.why().to_owned(),
+                reference: note.reference.clone()?,
+            })
+        });
+        let text = |text: &Foreign| FactValue::Text(text.clone());
         Ok(vec![
-            ("title", json!(item.title)),
-            ("publisher", json!(item.publisher.name)),
-            ("kind", Value::from(item.kind.as_str())),
-            (
-                "type",
-                text(asset.as_ref().and_then(|asset| asset.asset_type())),
-            ),
-            ("topics", list(item.topics.iter().cloned())),
-            ("state", text(item.state.as_deref())),
-            (
-                "evidence",
-                list(evidence_of(self, &subject).into_iter().map(str::to_owned)),
-            ),
-            ("in_use", json!(item.adopters)),
-            (
-                "used_by",
-                list(
-                    usage
-                        .used_by
-                        .iter()
-                        .map(|name| name.as_untrusted().to_owned()),
-                ),
-            ),
-            ("confirmed", Value::from(item.adopters.confirmed)),
-            ("unconfirmed", Value::from(item.adopters.unconfirmed)),
-            ("on_the_way", Value::from(item.adopters.on_the_way)),
-            ("ended", Value::from(item.adopters.ended)),
-            ("like_mine", Value::from(like_mine)),
-            ("latest_adoption", text(latest.map(|day| day.to_string()))),
-            ("five_years", json!(offered.five_years)),
-            ("once", json!(offered.once)),
-            ("year", json!(offered.year)),
-            (
-                "unit_prices",
-                json!(Some(&usage.costs.unit_prices).filter(|prices| !prices.is_empty())),
-            ),
-            ("five_years_range", json!(usage.costs.five_years)),
-            ("once_range", json!(usage.costs.once)),
-            ("year_range", json!(usage.costs.year)),
-            ("effort_days_range", json!(usage.costs.effort_days)),
-            (
-                "licence",
-                text(asset.as_ref().and_then(|asset| asset.licence())),
-            ),
-            ("operating_models", list(models)),
-            (
-                "year_cents",
-                json!(
-                    offered
-                        .year
-                        .filter(|year| !year.at_least)
-                        .map(|year| year.cents)
-                ),
-            ),
-            (
-                "effort_days",
-                asset
-                    .as_ref()
-                    .and_then(|asset| asset.effort_days())
-                    .map_or(Value::Null, Value::from),
-            ),
-            (
-                "adopters_year_cents",
-                range(|stated| stated.year_cents_range),
-            ),
-            (
-                "adopters_once_cents",
-                range(|stated| stated.once_cents_range),
-            ),
-            (
-                "adopters_effort_days",
-                range(|stated| stated.effort_days_range),
-            ),
-            (
-                "privacy",
-                text(asset.as_ref().and_then(|asset| asset.privacy())),
-            ),
-            ("accessibility", text(accessibility)),
-            (
-                "standards",
-                list(
-                    asset
-                        .iter()
-                        .flat_map(|asset| asset.standards())
-                        .map(str::to_owned),
-                ),
-            ),
-            (
-                "maintained_until",
-                text(
-                    asset
-                        .as_ref()
-                        .and_then(|asset| asset.maintenance()?.1)
-                        .map(|day| day.to_string()),
-                ),
-            ),
-            (
-                "maintenance",
-                json!(maintenance.map(|fields| self.body(fields))),
-            ),
-            (
-                "contact",
-                json!(usage.contact.as_ref().map(|contact| &contact.email)),
-            ),
-            ("updated", Value::from(item.updated.to_string())),
-            ("evaluations", Value::from(item.evaluations)),
-            ("feedback", text(average(&judged))),
-            (
-                "same",
-                list(self.same(found, &item.lang)?.iter().filter_map(|note| {
-                    Some(format!("{}:{}", note.why(), note.reference.as_ref()?))
-                })),
-            ),
+            ("title", Some(text(&item.title))),
+            ("publisher", Some(text(&item.publisher.name))),
+            ("kind", Some(FactValue::Kind(item.kind.clone()))),
+            ("type", term(&ASSET_TYPE, asset_type)),
+            ("topics", terms(&TOPIC, &item.topics)),
+            ("state", item.state.clone().map(State)),
+            ("evidence", FactValue::list(evidence)),
+            ("in_use", Some(Adoptions(item.adopters))),
+            ("used_by", texts(usage.used_by.iter().cloned())),
+            ("confirmed", Some(Number(item.adopters.confirmed))),
+            ("unconfirmed", Some(Number(item.adopters.unconfirmed))),
+            ("on_the_way", Some(Number(item.adopters.on_the_way))),
+            ("ended", Some(Number(item.adopters.ended))),
+            ("like_mine", Some(Counties(like_mine as u64))),
+            ("latest_adoption", latest.map(|on| Day(on.into()))),
+            ("five_years", offered.five_years.map(Amount)),
+            ("once", offered.once.map(Amount)),
+            ("year", offered.year.map(Amount)),
+            ("unit_prices", FactValue::list(unit_prices)),
+            ("five_years_range", costs.five_years.map(CostRange)),
+            ("once_range", costs.once.map(CostRange)),
+            ("year_range", costs.year.map(CostRange)),
+            ("effort_days_range", costs.effort_days.map(Effort)),
+            ("licence", licence.map(FactValue::text)),
+            ("operating_models", terms(&OPERATING_MODEL, models)),
+            ("year_cents", complete_year.map(|year| Cents(year.cents))),
+            ("effort_days", effort_days.map(Number)),
+            ("adopters_year_cents", stated_year.map(untyped)),
+            ("adopters_once_cents", stated_once.map(untyped)),
+            ("adopters_effort_days", stated_effort.map(Effort)),
+            ("privacy", privacy.map(|value| Json(value.into()))),
+            ("accessibility", accessibility.map(|it| Json(it.into()))),
+            ("standards", texts(standards)),
+            ("maintained_until", until.map(|on| Day(on.into()))),
+            ("maintenance", maintenance),
+            ("contact", usage.contact.as_ref().map(|it| text(&it.email))),
+            ("updated", Some(Time(item.updated))),
+            ("evaluations", Some(Number(item.evaluations))),
+            ("feedback", rating.map(Decimal)),
+            ("same", FactValue::list(same)),
         ])
     }
 }
 
-impl Question for CompareRequest {
-    const PATH: &'static str = "/v1/compare";
-    type Data = CompareData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<CompareData> {
+impl Query for CompareRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<CompareData> {
         context.catalogs.compare(self)
     }
 }
@@ -400,13 +326,12 @@ fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
     })
 }
 
-/// Returns the average rating (1 to 5) to one decimal place. Each county has equal weight,
+/// Returns the average rating (1 to 5) to one decimal index. Each county has equal weight,
 /// regardless of how many people it surveyed.
 #[expect(clippy::cast_precision_loss, reason = "scores are small")]
-fn average(judged: &[JudgementNote]) -> Option<String> {
-    let mut by_county: std::collections::BTreeMap<&str, Vec<u64>> =
-        std::collections::BTreeMap::new();
-    for note in judged
+fn average_rating(notes: &[JudgementNote]) -> Option<String> {
+    let mut by_county = BTreeMap::<&str, Vec<u64>>::new();
+    for note in notes
         .iter()
         .filter(|note| note.kind == Kind::Feedback.name())
     {
@@ -429,15 +354,15 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
     };
     let mut equal = 0;
     let mut rows = Vec::new();
-    for (place, (key, _)) in first.iter().enumerate() {
-        let cells: Vec<Value> = columns
+    for (index, (key, _)) in first.iter().enumerate() {
+        let cells: Vec<_> = columns
             .iter()
-            .filter_map(|column| column.get(place))
+            .filter_map(|column| column.get(index))
             .map(|(_, cell)| cell.clone())
             .collect();
         let differs = cells.windows(2).any(|pair| pair[0] != pair[1]);
         // Skip rows that are empty for every entry.
-        if cells.iter().all(Value::is_null) {
+        if cells.iter().all(Option::is_none) {
             continue;
         }
         if only_diff && !differs {
@@ -453,15 +378,21 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
     (rows, equal)
 }
 
-fn text(value: Option<impl Into<String>>) -> Value {
-    value.map_or(Value::Null, |value| Value::String(value.into()))
+fn count(count: usize) -> Option<FactValue> {
+    Some(Number(count as u64))
 }
 
-fn list(values: impl IntoIterator<Item = String>) -> Value {
-    let values: Vec<Value> = values.into_iter().map(Value::String).collect();
-    if values.is_empty() {
-        Value::Null
-    } else {
-        Value::Array(values)
-    }
+fn texts(values: impl IntoIterator<Item: Into<Foreign>>) -> Option<FactValue> {
+    FactValue::list(values.into_iter().map(FactValue::text))
+}
+
+fn term(vocabulary: &'static Vocabulary, value: Option<&str>) -> Option<FactValue> {
+    Some(Term(vocabulary, value?.to_owned()))
+}
+
+fn terms(
+    vocabulary: &'static Vocabulary,
+    values: impl IntoIterator<Item: Into<String>>,
+) -> Option<FactValue> {
+    FactValue::list(values.into_iter().map(|it| Term(vocabulary, it.into())))
 }

@@ -8,6 +8,7 @@ use kreisnetz_api::i18n::args;
 
 use super::QueryView;
 use super::finding::Found;
+use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
@@ -43,7 +44,9 @@ impl QueryView {
         }
         if low.iter().any(|(id, _)| *id == own) {
             let leaves = self.reader.leaves(&own).unwrap_or_default();
-            let assets = leaves.iter().filter(|leaf| leaf.kind() == "asset");
+            let assets = leaves
+                .iter()
+                .filter(|leaf| schema::named(leaf.kind()).is_some_and(Schema::has_files));
             subjects.extend(assets.map(|leaf| (own, leaf.slug().clone())));
         }
         let names: Vec<String> = subjects

@@ -2,12 +2,14 @@
 
 use kreisnetz_api::health::{CheckId, Checks, Part};
 use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
-use kreisnetz_api::{Check, KeysStatus, Unreached};
+use kreisnetz_api::{Check, KeysStatus};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_net::dial_rules::display_address;
+use kreisnetz_net::handle::NetworkStatus;
 
 use super::status::Disk;
 use super::stopped::last_written;
-use super::{ChangedSettings, NetworkView, QueryView, StatusContext, Thresholds};
+use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds};
 use kreisnetz_home::config::Share;
 use kreisnetz_home::system::clock::{ClockComparison, moment_of};
 use kreisnetz_home::{Home, Space};
@@ -44,7 +46,8 @@ impl QueryView {
             }
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
-        let clock = ClockComparison::new(self.now, context.node.and_then(|node| node.clock));
+        let clock =
+            ClockComparison::new(self.now, context.node.and_then(|node| node.network.clock));
         if clock.is_off() {
             let [own, others] = clock.local_times();
             checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
@@ -62,7 +65,7 @@ impl QueryView {
     }
 
     /// Checks that all node components are working and the configured settings are in effect.
-    fn check_parts(&self, checks: &mut Checks, node: &NetworkView) {
+    fn check_parts(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let index = self.index.state();
         let failed = node
             .failed
@@ -109,27 +112,28 @@ impl QueryView {
         }
     }
 
-    fn check_network(&self, checks: &mut Checks, node: &NetworkView, thresholds: &Thresholds) {
-        if node.connected_members < thresholds.peers_min
-            && node.lonely_seconds >= thresholds.no_peers_after_seconds
-        {
-            let tries = tries(node, checks.language());
+    fn check_network(&self, checks: &mut Checks, node: &RuntimeStatus, thresholds: &Thresholds) {
+        let network = &node.network;
+        let peers_min = usize::try_from(thresholds.peers_min).unwrap_or(usize::MAX);
+        let shortage = network.connectivity.fewer_than(peers_min);
+        if shortage.is_some_and(|time| time.as_secs() >= thresholds.no_peers_after_seconds) {
+            let tries = tries(network, checks.language());
             checks.report(
                 CheckId::NoPeers,
                 &args![
-                    "connected" => node.connected_members,
+                    "connected" => network.connectivity.connected(),
                     "tried" => tries.len(),
                     "tries" => tries.join(", "),
-                    "proxy" => node.proxy.as_deref().unwrap_or("none"),
-                    "cause" => cause(node),
+                    "proxy" => network.proxy.as_deref().unwrap_or("none"),
+                    "cause" => cause(network),
                 ],
             );
         }
-        let lag = node
+        let lag = network
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));
         if lag > thresholds.lag_max_seconds {
-            let last = node
+            let last = network
                 .reconciled_at
                 .map(|at| ago(checks.language(), moment_of(at), moment_of(self.now)));
             checks.report(
@@ -170,12 +174,12 @@ impl QueryView {
         }
     }
 
-    fn check_version(&self, checks: &mut Checks, node: Option<&NetworkView>) {
+    fn check_version(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
         let is_searched = |subject: &&Subject| {
             self.membership.is_searched(&subject.0) && !self.membership.blocks(subject)
         };
         let entries = self.derived.left_out.iter().filter(is_searched).count();
-        let statements = node.map_or(0, |node| node.left_out);
+        let statements = node.map_or(0, |node| node.network.left_out);
         if entries + statements > 0 {
             let args = args!["entries" => entries, "statements" => statements];
             checks.report(CheckId::UpgradeNeeded, &args);
@@ -213,15 +217,16 @@ impl QueryView {
 }
 
 /// Formats the recent dial failures, without duplicates.
-fn tries(node: &NetworkView, language: Language) -> Vec<String> {
+fn tries(network: &NetworkStatus, language: Language) -> Vec<String> {
     let mut tries = Vec::new();
-    for Unreached { address, reason } in &node.unreached {
-        let reason = language.say(&format!("unreached-{reason}"));
-        let told = address
-            .as_ref()
-            .map_or_else(|| reason.clone(), |address| format!("{address}: {reason}"));
-        if !tries.contains(&told) {
-            tries.push(told);
+    for peer in &network.unreached {
+        let reason = language.say(&format!("unreached-{}", peer.failure.as_str()));
+        let text = match &peer.address {
+            Some(address) => format!("{}: {reason}", display_address(address)),
+            None => reason,
+        };
+        if !tries.contains(&text) {
+            tries.push(text);
         }
     }
     tries.truncate(TRIES_TOLD_MAX);
@@ -229,8 +234,13 @@ fn tries(node: &NetworkView, language: Language) -> Vec<String> {
 }
 
 /// Returns the local cause of the dial failures, or `unknown`.
-fn cause(node: &NetworkView) -> &'static str {
-    let has = |cause: &&str| node.unreached.iter().any(|peer| peer.reason == **cause);
+fn cause(network: &NetworkStatus) -> &'static str {
+    let has = |cause: &&str| {
+        network
+            .unreached
+            .iter()
+            .any(|peer| peer.failure.as_str() == *cause)
+    };
     OWN_CAUSES.into_iter().find(has).unwrap_or("unknown")
 }
 

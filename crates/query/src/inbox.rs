@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use jiff::ToSpan;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, Foreign, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
+    Answer, ApiResult, Foreign, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
 };
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::{Entry, Status};
@@ -18,7 +18,7 @@ use kreisnetz_identity::Digest;
 
 use super::item::title;
 use super::matching::counterpart;
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{midnight, moment_of};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
@@ -427,11 +427,8 @@ impl QueryView {
     }
 }
 
-impl Question for InboxRequest {
-    const PATH: &'static str = "/v1/inbox";
-    type Data = InboxData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<InboxData> {
+impl Query for InboxRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<InboxData> {
         context.catalogs.inbox(self)
     }
 }

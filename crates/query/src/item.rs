@@ -12,7 +12,6 @@ use super::finding::Found;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
-use kreisnetz_replica::index::last_day;
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";
@@ -132,7 +131,11 @@ impl QueryView {
         if found.is_recalled() {
             return Freshness::Withdrawn;
         }
-        if last_day(&found.entry).is_some_and(|last| last < self.today()) {
+        if found
+            .entry
+            .last_day()
+            .is_some_and(|last| last < self.today())
+        {
             Freshness::Expired
         } else if found.known.is_silent(self.now) {
             Freshness::Silent

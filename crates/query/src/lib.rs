@@ -1,6 +1,6 @@
 //! Read-only queries over the stored catalogs.
 //!
-//! Each request type implements [`Question`] next to its handler. Handlers read from a
+//! Each request type implements [`Query`] next to its handler. Handlers read from a
 //! [`QueryView`], a snapshot of the store, the index and the derived state. A running node creates
 //! one view per query. For a stopped node, the CLI opens one with [`open_stopped`]. Queries never
 //! write, sign or contact a peer.
@@ -14,10 +14,11 @@ mod adoptions;
 mod alternative;
 mod asset;
 mod bytes;
-pub mod catalogue;
+mod catalogue;
 pub mod charter;
 mod compare;
 mod contact;
+mod context;
 mod copies;
 mod difference;
 mod events;
@@ -45,8 +46,6 @@ mod proof;
 pub mod proof_report;
 mod publiccode;
 mod publisher;
-mod question;
-mod reading;
 mod running_node;
 mod same;
 mod search;
@@ -66,16 +65,12 @@ mod web;
 mod witnesses;
 
 pub use admission::vouch_notes;
-pub use bytes::SignedBytes;
-pub use catalogue::Rdf;
-pub use difference::between;
+pub use context::{Context, Query};
 pub use finding::naming_failure;
 pub use home_view::{HomeView, Thresholds};
 pub use inbox::READ_MEMORY;
 pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
-pub use question::{Answered, Context, Question, Visitor, each};
-pub use reading::Reading;
-pub use running_node::{ChangedSettings, NetworkView, RunningNode};
+pub use running_node::{ChangedSettings, RunningNode, RuntimeStatus};
 pub use software_item::{
     ADDRESS_MAX, CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, id, publisher_id,
 };
@@ -106,44 +101,21 @@ pub struct QueryView {
     blobs: Arc<Path>,
     derived: Arc<Derived>,
     membership: Arc<MembershipView>,
-    settings: QuerySettings,
     now: Timestamp,
     as_of: Moment,
     source: Source,
 }
 
-/// Settings that affect query results.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct QuerySettings {
-    /// Default number of items per response, 1 to 1000.
-    pub limit: u64,
-}
-
-impl Default for QuerySettings {
-    fn default() -> Self {
-        Self { limit: 20 }
-    }
-}
-
-impl From<&kreisnetz_home::config::Search> for QuerySettings {
-    fn from(settings: &kreisnetz_home::config::Search) -> Self {
-        Self {
-            limit: settings.limit.into(),
-        }
-    }
-}
-
 impl QueryView {
     /// Takes a snapshot of a running node.
     #[must_use]
-    pub fn of_node(store_view: &StoreView, settings: QuerySettings, now: Timestamp) -> Self {
+    pub fn of_node(store_view: &StoreView, now: Timestamp) -> Self {
         Self {
             reader: store_view.reader.clone(),
             index: store_view.index(),
             blobs: Arc::clone(&store_view.blobs),
             derived: store_view.derived(),
             membership: store_view.membership(),
-            settings,
             now,
             as_of: moment_of(now),
             source: Source::Node,

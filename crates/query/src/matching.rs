@@ -14,7 +14,6 @@ use kreisnetz_search::limits::HITS_MAX;
 use super::QueryView;
 use super::finding::Found;
 use kreisnetz_replica::derived::Subject;
-use kreisnetz_replica::index::last_day;
 
 /// Maximum number of matches returned.
 const MATCHES_MAX: usize = 20;
@@ -81,7 +80,7 @@ impl QueryView {
             forms: fit.forms,
             topics: fit.topics,
             about: fit.about as u64,
-            until: last_day(&other.entry).map(Day::from),
+            until: other.entry.last_day().map(Day::from),
         }
     }
 }

@@ -1,11 +1,11 @@
 //! Reports the origin of mirrored entries, and the originals that supersede them.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Day, Mirror, MirrorsData, MirrorsRequest, Warning};
+use kreisnetz_api::{ApiResult, Day, Mirror, MirrorsData, MirrorsRequest, Warning};
 use kreisnetz_entries::entry::Entry;
 
 use super::QueryView;
-use crate::{Answered, Context, Question};
+use crate::{Context, Query};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::mirrors::{is_retired, superseded_by};
 
@@ -63,11 +63,8 @@ pub(super) fn warnings(entry: &kreisnetz_api::Entry) -> Vec<Warning> {
     warnings
 }
 
-impl Question for MirrorsRequest {
-    const PATH: &'static str = "/v1/mirrors";
-    type Data = MirrorsData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<MirrorsData> {
+impl Query for MirrorsRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<MirrorsData> {
         let catalogs = context.catalogs;
         let own = catalogs.membership.own;
         let mut data = MirrorsData::default();

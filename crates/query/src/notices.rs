@@ -9,7 +9,7 @@ use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Foreign, InboxItem, InboxKind, Moment};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 
 use super::QueryView;
 use super::finding::Found;
@@ -172,7 +172,7 @@ impl QueryView {
         };
         let silence = held.known.silent_since(self.now).filter(|_| is_in_touch());
         let silence = silence.map(|since| {
-            let at = moment_of(since.plus(kreisnetz_replica::derived::SILENT_AFTER_SECONDS));
+            let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
             (InboxKind::PublisherSilent, at, Some(day_of(since)))
         });
         maintenance.into_iter().chain(silence).collect()
@@ -220,17 +220,7 @@ impl QueryView {
             return Ok(slugs);
         }
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            // Reports describe the past, and adoptions and mirrors have their own renewal process.
-            let is_exempt = matches!(
-                leaf.kind().parse(),
-                Ok(Kind::Node
-                    | Kind::Vouch
-                    | Kind::Adoption
-                    | Kind::Evaluation
-                    | Kind::Pilot
-                    | Kind::Feedback)
-            );
-            if !is_exempt
+            if schema::named(leaf.kind()).is_none_or(|schema| schema.goes_stale)
                 && let Some(held) = self.live_of(&(id, leaf.slug().clone()))?
                 && held.entry.mirror().is_none()
                 && !held.entry.is_discontinued()

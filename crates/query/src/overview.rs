@@ -1,8 +1,8 @@
 //! The `overview` query: members, data freshness and news.
 
-use kreisnetz_api::{OverviewData, OverviewRequest};
+use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
 
-use super::{Answered, Context, Question, RunningNode};
+use super::{Context, Query, RunningNode};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 
@@ -13,11 +13,8 @@ const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 /// the initial sync is still running.
 const STARTING_SECONDS: u64 = 10 * 60;
 
-impl Question for OverviewRequest {
-    const PATH: &'static str = "/v1/overview";
-    type Data = OverviewData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<OverviewData> {
+impl Query for OverviewRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<OverviewData> {
         let view = context.catalogs;
         let (own, node) = (
             view.own()?,
@@ -38,7 +35,7 @@ impl Question for OverviewRequest {
             as u64;
         let compared_at = node
             .as_ref()
-            .and_then(|node| node.reconciled_at)
+            .and_then(|node| node.network.reconciled_at)
             .or_else(|| {
                 let others = view
                     .searched()

@@ -4,13 +4,13 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Admission, AdoptionCounts, Answer, Freshness, OpenPoint, PaperData, PaperItem, PaperRequest,
-    ShowData, ShowRequest, Sureness,
+    Admission, AdoptionCounts, Answer, ApiResult, Freshness, OpenPoint, PaperData, PaperItem,
+    PaperRequest, ShowData, ShowRequest, Sureness,
 };
 use kreisnetz_entries::entry::{Entry, EntryRef};
 
 use super::finding::Found;
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 
 /// Number of solutions that fit on one sheet.
 const ENTRIES: std::ops::RangeInclusive<usize> = 1..=4;
@@ -90,11 +90,8 @@ impl QueryView {
     }
 }
 
-impl Question for PaperRequest {
-    const PATH: &'static str = "/v1/paper";
-    type Data = PaperData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<PaperData> {
+impl Query for PaperRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<PaperData> {
         context.catalogs.paper(self)
     }
 }

@@ -1,15 +1,12 @@
 //! The `peers` query: the peers known to a running node.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{PeersData, PeersRequest};
+use kreisnetz_api::{ApiResult, PeersData, PeersRequest};
 
-use super::{Answered, Context, Question};
+use super::{Context, Query};
 
-impl Question for PeersRequest {
-    const PATH: &'static str = "/v1/peers";
-    type Data = PeersData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<PeersData> {
+impl Query for PeersRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<PeersData> {
         let Some(node) = context.node else {
             let socket = context.home.socket.display();
             return Err(Failure::new(ErrorCode::NodeNotRunning).with("socket", socket));

@@ -1,12 +1,20 @@
 //! Builds proof files, which show that a slug is live, withdrawn or absent in a catalog.
 
+use kreisnetz_api::ProofRequest;
+use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 
-use super::QueryView;
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
+
+impl Query for ProofRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
+        context.catalogs.proof(&self.reference).map(Cbor)
+    }
+}
 
 impl QueryView {
     /// Resolves a reference to its publisher, so that the caller can collect witness statements.

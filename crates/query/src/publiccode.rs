@@ -2,20 +2,27 @@
 //! generates one otherwise.
 
 use kreisnetz_api::PubliccodeRequest;
+use kreisnetz_api::endpoint::Yaml;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::read_whole;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_interop::publiccode::export::{Around, NoPubliccode, export};
 use kreisnetz_interop::publiccode::{BYTES_MAX, still_says};
 
-use super::QueryView;
 use super::finding::Found;
+use super::{Context, Query, QueryView};
 use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 
 /// Slug of a publisher's profile entry.
 const PROFILE: &str = "county";
 /// File role of the imported publiccode.yml.
 const ROLE: &str = "publiccode";
+
+impl Query for PubliccodeRequest {
+    fn run(&self, context: &Context<'_>) -> Result<Yaml, Failure> {
+        context.catalogs.publiccode(self).map(Yaml)
+    }
+}
 
 impl QueryView {
     /// Returns an asset's publiccode.yml. A generated file lists the adopters that confirmed their

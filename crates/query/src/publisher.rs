@@ -2,14 +2,14 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Answer, ConflictHead, ConflictNote, HeadLink, HeadNote, Publisher, PublisherData,
+    Answer, ApiResult, ConflictHead, ConflictNote, HeadLink, HeadNote, Publisher, PublisherData,
     PublisherRequest,
 };
 use kreisnetz_catalog::{Conflict, Head};
 use kreisnetz_identity::{Digest, Verified};
 use kreisnetz_store::HISTORY_HEADS_MAX;
 
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::KnownPublisher;
@@ -71,11 +71,8 @@ impl QueryView {
     }
 }
 
-impl Question for PublisherRequest {
-    const PATH: &'static str = "/v1/publishers/{county}";
-    type Data = PublisherData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<PublisherData> {
+impl Query for PublisherRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<PublisherData> {
         let mut answer = context.catalogs.publisher_shown(self)?;
         if let (Some(node), Ok(id)) = (context.node, answer.data.publisher.id.parse()) {
             let heard = node.heard(id)?;

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Part;
-use kreisnetz_api::{File, PeerItem, TrafficStatus, Unreached};
+use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
-use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_protocol::ClockDifference;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::handle::NetworkStatus;
 
 use kreisnetz_home::Space;
 use kreisnetz_replica::files::NamedAsset;
@@ -19,7 +19,7 @@ use kreisnetz_replica::files::NamedAsset;
 #[allow(clippy::missing_errors_doc)]
 pub trait RunningNode: fmt::Debug + Sync {
     /// Returns the state of the node and its connections.
-    fn status(&self) -> Result<NetworkView, Failure>;
+    fn status(&self) -> Result<RuntimeStatus, Failure>;
     /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
     /// Returns the publisher's heads received since startup, with their arrival times.
@@ -30,30 +30,11 @@ pub trait RunningNode: fmt::Debug + Sync {
 
 /// The state of a running node and its connections.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct NetworkView {
+pub struct RuntimeStatus {
     pub uptime_seconds: u64,
-    /// Number of connected nodes.
-    pub connected: u64,
-    /// Number of connected nodes that belong to other members.
-    pub connected_members: u64,
-    /// Number of nodes in the address book.
-    pub known: u64,
-    /// How long `connected_members` has been below the configured minimum, or 0 if it is not.
-    pub lonely_seconds: u64,
-    /// Recent dial failures, newest first.
-    pub unreached: Vec<Unreached>,
-    /// Host and port of the outbound proxy, if any.
-    pub proxy: Option<String>,
-    /// Number of catalogs and charters skipped because they need a newer program version.
-    pub left_out: usize,
+    pub network: NetworkStatus,
     /// Number of connected member nodes that have our latest head, if they were asked.
     pub held_by: Option<u64>,
-    /// Last time the frontier was compared with a peer.
-    pub reconciled_at: Option<Timestamp>,
-    /// Offset of the local clock from other members' clocks.
-    pub clock: Option<ClockDifference>,
-    /// Network traffic counters.
-    pub traffic: TrafficStatus,
     /// Components that are currently failing, excluding the index.
     pub failed: Vec<Part>,
     /// Missing files that are required for the next start.

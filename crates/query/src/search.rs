@@ -4,15 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, FacetValue, Foreign, SearchData, SearchHit, SearchRequest};
+use kreisnetz_api::{Answer, ApiResult, FacetValue, Foreign, SearchData, SearchHit, SearchRequest};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
 use kreisnetz_search::{Answer as Found, Hit, PublisherKey, Query, as_written};
 
 use super::filters::{SIMILAR, not_among, sort};
-use super::{Answered, Context, QueryView, Question};
+use super::{Context, QueryView};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 use kreisnetz_replica::index::{IndexState, hidden};
+
+const DEFAULT_LIMIT: u64 = 20;
 
 impl QueryView {
     /// Searches the index. An empty result is not an error.
@@ -39,11 +41,7 @@ impl QueryView {
                 Some(SIMILAR) => self.use_by_similar_counties()?,
                 _ => Vec::new(),
             },
-            limit: bounded(
-                "--limit",
-                request.limit.unwrap_or(self.settings.limit),
-                HITS_MAX,
-            )?,
+            limit: bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?,
             offset: bounded("--offset", request.offset, OFFSET_MAX)?,
             still_used: self.still_used(&silent),
             silent_publishers: silent,
@@ -161,11 +159,8 @@ impl QueryView {
     }
 }
 
-impl Question for SearchRequest {
-    const PATH: &'static str = "/v1/search";
-    type Data = SearchData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<SearchData> {
+impl crate::Query for SearchRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<SearchData> {
         context.catalogs.search(self)
     }
 }

@@ -2,7 +2,8 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote, Warning,
+    Answer, ApiResult, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote,
+    Warning,
 };
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
@@ -10,7 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use super::finding::Found;
 use super::judging::evaluations;
 use super::{QueryView, evidence_of};
-use crate::{Answered, Context, Question};
+use crate::{Context, Query};
 use kreisnetz_home::system::clock::moment_of;
 
 impl QueryView {
@@ -34,7 +35,7 @@ impl QueryView {
 
     /// Like `show`, but skips the expensive parts: the alternative (several searches) and the
     /// witnesses (one signature check per member).
-    pub(super) fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
+    pub(super) fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());
         let lang = entry.lang.clone();
@@ -124,18 +125,15 @@ impl QueryView {
     }
 }
 
-impl Question for ShowRequest {
-    const PATH: &'static str = "/v1/entries/{county}/{slug}";
-    type Data = ShowData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<ShowData> {
+impl Query for ShowRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<ShowData> {
         context.with_files(context.catalogs.show(self)?)
     }
 }
 
 impl Context<'_> {
     /// Adds the file list and download progress, if a node is running.
-    pub(super) fn with_files(&self, mut answer: Answer<ShowData>) -> Answered<ShowData> {
+    pub(super) fn with_files(&self, mut answer: Answer<ShowData>) -> ApiResult<ShowData> {
         let shown = &mut answer.data;
         let Some(counts) = shown.entry.files.filter(|files| files.count > 0) else {
             return Ok(answer);

@@ -6,15 +6,16 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::state_of;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus, Network,
-    PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
+    Answer, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus,
+    Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus, TrafficStatus,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::FIRST_EPOCH;
+use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_store::Reader;
 
-use super::{Answered, Context, NetworkView, QueryView, Question, RunningNode, Thresholds};
+use super::{Context, Query, QueryView, RunningNode, RuntimeStatus, Thresholds};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
 use kreisnetz_home::proposals::ProposalFolder;
@@ -31,7 +32,7 @@ pub struct StatusContext<'a> {
     pub drafts: &'a Path,
     pub thresholds: Thresholds,
     /// `None` if the node is stopped.
-    pub node: Option<&'a NetworkView>,
+    pub node: Option<&'a RuntimeStatus>,
     /// Language of the health check messages.
     pub language: Language,
 }
@@ -60,8 +61,10 @@ impl QueryView {
                 name: self.membership.charter.name.clone(),
                 charter: self.charter_status(),
             },
-            peers: node.map(peer_counts).unwrap_or_default(),
-            traffic: node.map(|node| node.traffic),
+            peers: node
+                .map(|node| peer_counts(&node.network))
+                .unwrap_or_default(),
+            traffic: node.map(|node| traffic(&node.network)),
             catalog: self.own_catalog(known, node)?,
             replica: self.replica(node)?,
             members: self.members(known),
@@ -109,7 +112,7 @@ impl QueryView {
     fn own_catalog(
         &self,
         known: &KnownPublisher,
-        node: Option<&NetworkView>,
+        node: Option<&RuntimeStatus>,
     ) -> Result<CatalogStatus, Failure> {
         let leaves = self
             .reader
@@ -125,9 +128,9 @@ impl QueryView {
         })
     }
 
-    fn replica(&self, node: Option<&NetworkView>) -> Result<Replica, Failure> {
+    fn replica(&self, node: Option<&RuntimeStatus>) -> Result<Replica, Failure> {
         let figures = self.reader.figures().map_err(read_failure)?;
-        let reconciled = node.and_then(|node| node.reconciled_at);
+        let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
             entries: figures.entries,
@@ -138,11 +141,8 @@ impl QueryView {
     }
 }
 
-impl Question for StatusRequest {
-    const PATH: &'static str = "/v1/status";
-    type Data = StatusData;
-
-    fn answer(&self, context: &Context<'_>) -> Answered<StatusData> {
+impl Query for StatusRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<StatusData> {
         let node = context.node.map(RunningNode::status).transpose()?;
         context.catalogs.status(&StatusContext {
             store: &context.home.store,
@@ -182,10 +182,20 @@ impl Disk {
     }
 }
 
-const fn peer_counts(node: &NetworkView) -> PeerCounts {
+const fn peer_counts(network: &NetworkStatus) -> PeerCounts {
     PeerCounts {
-        connected: node.connected,
-        known: node.known,
+        connected: network.connected as u64,
+        known: network.known as u64,
+    }
+}
+
+const fn traffic(network: &NetworkStatus) -> TrafficStatus {
+    TrafficStatus {
+        requests: network.traffic.asked,
+        stream_sent_bytes: network.traffic.stream_out,
+        stream_received_bytes: network.traffic.stream_in,
+        gossip_sent_bytes: network.traffic.gossip_out,
+        gossip_received_bytes: network.traffic.gossip_in,
     }
 }
 

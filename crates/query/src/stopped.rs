@@ -12,7 +12,7 @@ use kreisnetz_identity::Timestamp;
 use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::Reader;
 
-use crate::{QuerySettings, QueryView};
+use crate::QueryView;
 use kreisnetz_home::store::{open_reader, own_identity_of, read_failure};
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
@@ -33,7 +33,6 @@ pub fn open_stopped(
     home: &Home,
     charter: Arc<Chain>,
     policy: Policy,
-    settings: QuerySettings,
     now: Timestamp,
 ) -> Result<QueryView, Failure> {
     HomeLock::require_no_writer(home)?;
@@ -73,7 +72,6 @@ pub fn open_stopped(
         blobs: home.blobs().into(),
         derived,
         membership,
-        settings,
         now,
         as_of,
         source: Source::Store,

@@ -4,6 +4,7 @@
 
 mod catalogue;
 mod charter;
+mod compare;
 mod costs;
 mod counting;
 mod deciding;
@@ -12,7 +13,6 @@ mod entries;
 mod judging;
 mod later_versions;
 #[allow(unreachable_pub)]
-mod new_question;
 mod offices;
 mod pages;
 mod programme;

@@ -3,12 +3,12 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    CompareData, CompareRequest, Foreign, OverviewData, OverviewRequest, PaperData, PaperRequest,
-    PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
-    StatusRequest,
+    ApiResult, CompareData, CompareRequest, Foreign, OverviewData, OverviewRequest, PaperData,
+    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
+    ShowRequest, StatusData, StatusRequest,
 };
 
-use super::{Answered, Context, Question};
+use super::{Context, Query};
 
 impl Context<'_> {
     /// Rejects references to non-members. The CLI shows a non-member's entries when given its id.
@@ -29,40 +29,40 @@ impl Context<'_> {
 }
 
 impl kreisnetz_web::Source for Context<'_> {
-    fn overview(&self, request: &OverviewRequest) -> Answered<OverviewData> {
-        request.answer(self)
+    fn overview(&self, request: &OverviewRequest) -> ApiResult<OverviewData> {
+        request.run(self)
     }
 
-    fn search(&self, request: &SearchRequest) -> Answered<SearchData> {
-        request.answer(self)
+    fn search(&self, request: &SearchRequest) -> ApiResult<SearchData> {
+        request.run(self)
     }
 
-    fn show(&self, request: &ShowRequest) -> Answered<ShowData> {
+    fn show(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         self.refuse_strangers(&[&request.reference])?;
-        request.answer(self)
+        request.run(self)
     }
 
-    fn show_brief(&self, request: &ShowRequest) -> Answered<ShowData> {
+    fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         self.refuse_strangers(&[&request.reference])?;
         self.with_files(self.catalogs.show_brief(request)?)
     }
 
-    fn compare(&self, request: &CompareRequest) -> Answered<CompareData> {
+    fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
         self.refuse_strangers(&request.references)?;
-        request.answer(self)
+        request.run(self)
     }
 
-    fn paper(&self, request: &PaperRequest) -> Answered<PaperData> {
+    fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData> {
         self.refuse_strangers(&request.references)?;
-        request.answer(self)
+        request.run(self)
     }
 
-    fn publisher(&self, request: &PublisherRequest) -> Answered<PublisherData> {
-        request.answer(self)
+    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
+        request.run(self)
     }
 
-    fn status(&self, request: &StatusRequest) -> Answered<StatusData> {
-        request.answer(self)
+    fn status(&self, request: &StatusRequest) -> ApiResult<StatusData> {
+        request.run(self)
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {

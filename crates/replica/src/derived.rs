@@ -32,7 +32,7 @@ pub use erasure::is_erasure;
 pub use evidence::evidence;
 pub use follow::derive;
 pub use judgements::{Client, Judgement, Judgements};
-pub use known_publisher::{KnownPublisher, SILENT_AFTER_SECONDS};
+pub use known_publisher::KnownPublisher;
 pub use membership::MembershipView;
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;

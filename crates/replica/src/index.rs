@@ -11,7 +11,6 @@ pub(crate) mod indexer;
 pub(crate) mod indexing;
 mod view;
 
-pub use document::last_day;
 pub use document::{MIN_ADOPTERS_MAX, hidden};
 pub use indexing::{SYNONYMS, index_in_memory, synonyms};
 pub use view::{IndexState, IndexView};

@@ -169,6 +169,7 @@ pub(crate) fn end(
         return Ok(false);
     }
     meta.remove(META_ALARM)?;
+    drop(meta);
     let mut trusted = transaction.open_table(TRUSTED)?;
     entries::release(transaction, &retained_of(trusted_rows(&trusted)?))?;
     trusted.retain(|_, _| false)?;

@@ -7,8 +7,8 @@ use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::StorageFault;
-use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
+use crate::tables::{ENTRIES, ENTRY_PLACES, Id, META, META_REFERENCES};
+use crate::{StorageFault, record};
 
 /// Applies reference count changes, inserting new entries from `came` and deleting unreferenced
 /// ones.
@@ -25,6 +25,12 @@ pub(crate) fn count<'a>(
         transaction.open_table(ENTRY_PLACES)?,
         transaction.open_table(ENTRIES)?,
     );
+    let change: i64 = changes.values().sum();
+    if change != 0 {
+        let mut meta = transaction.open_table(META)?;
+        let total = total_references(&meta, &places)?.saturating_add_signed(change);
+        record::write(&mut meta, META_REFERENCES, &total.to_be_bytes())?;
+    }
     // Iterate in digest order, which is the fastest insertion order for `ENTRY_PLACES`.
     let mut new = Vec::new();
     for (digest, by) in changes.iter().filter(|(_, by)| **by != 0) {
@@ -78,6 +84,17 @@ pub(crate) fn count<'a>(
     Ok(())
 }
 
+/// Returns the sum of all reference counts. Scans `places` only if the sum is not stored yet.
+pub(crate) fn total_references(
+    meta: &impl ReadableTable<&'static str, &'static [u8]>,
+    places: &impl ReadableTable<Id, (u64, u64)>,
+) -> Result<u64, StorageFault> {
+    match record::read(meta, META_REFERENCES)? {
+        Some(total) => Ok(u64::from_be_bytes(total)),
+        None => places.iter()?.map(|row| Ok(row?.1.value().1)).sum(),
+    }
+}
+
 /// Adds a reference to the entry of each live leaf. `came` must contain any entries that are not
 /// stored yet.
 pub(crate) fn retain(
@@ -94,7 +111,7 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
 }
 
 /// Sums references per entry, counting `each` for every live leaf.
-pub(crate) fn references(leaves: &[Leaf], each: i64) -> BTreeMap<Digest, i64> {
+fn references(leaves: &[Leaf], each: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {
         *references.entry(digest).or_default() += each;

@@ -1,11 +1,10 @@
 //! Store statistics.
 
-use kreisnetz_catalog::parse_head;
-use kreisnetz_identity::Digest;
+use kreisnetz_catalog::{Leaf, parse_head};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
 use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
-use crate::{ReadError, Reader, StorageFault, alarm, entries, kept, past, record};
+use crate::{ReadError, Reader, StorageFault, alarm, entries, past, record};
 
 /// Statistics about the contents of the store.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -66,16 +65,11 @@ fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
         alarm::retained(transaction)?,
     ]
     .concat();
-    let mut references = entries::references(&retained, 1);
-    for (_, _, digest) in kept::versions(&transaction.open_table(KEPT)?)? {
-        *references.entry(digest).or_default() += 1;
-    }
-    let mut count = 0;
-    for row in transaction.open_table(ENTRY_PLACES)?.iter()? {
-        let (digest, place) = row?;
-        let retained = references.get(&Digest::from_bytes(*digest.value()));
-        let (_, uses) = place.value();
-        count += uses.saturating_sub(retained.map_or(0, |it| it.unsigned_abs()));
-    }
-    Ok(count)
+    let retained = retained.iter().filter_map(Leaf::entry).count() as u64;
+    let pinned = transaction.open_table(KEPT)?.len()?;
+    let total = entries::total_references(
+        &transaction.open_table(META)?,
+        &transaction.open_table(ENTRY_PLACES)?,
+    )?;
+    Ok(total.saturating_sub(retained + pinned))
 }

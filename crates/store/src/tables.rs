@@ -140,6 +140,8 @@ pub(crate) const META_REWRITE: &str = "rewrite";
 pub(crate) const META_NETWORK: &str = "network";
 /// 32 bytes: this node's publisher ID. Absent until set.
 pub(crate) const META_OWN: &str = "own";
+/// `u64`: sum of the reference counts in [`ENTRY_PLACES`]. Absent until they next change.
+pub(crate) const META_REFERENCES: &str = "references";
 /// `u64`: sequence number of the last change, initially 0. The index stores it as its watermark.
 pub(crate) const META_SEQUENCE: &str = "sequence";
 

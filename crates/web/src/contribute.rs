@@ -14,7 +14,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
 
 pub use self::answers::Proposal;
-use self::answers::{Answers, Mistake};
+use self::answers::{Answers, FieldError};
 use self::questions::{FORMS, Form};
 use crate::exchange::{Request, Response, Settings, Source};
 use crate::links::{Link, mailto};
@@ -33,7 +33,7 @@ pub trait Proposals {
 
 /// A request from an authenticated user.
 #[derive(Clone, Debug)]
-pub struct Visit {
+pub struct FormRequest {
     /// The login name.
     pub user: String,
     /// The body of a POST, as `application/x-www-form-urlencoded`.
@@ -70,7 +70,7 @@ impl Refusal {
     }
 }
 
-/// The response to a [`Visit`].
+/// The response to a [`FormRequest`].
 #[derive(Clone, Debug)]
 pub enum Outcome {
     Page(Response),
@@ -88,24 +88,27 @@ pub fn contribute(
     proposals: &dyn Proposals,
     settings: &Settings,
     request: &Request,
-    visit: Result<Visit, Refusal>,
+    form_request: Result<FormRequest, Refusal>,
 ) -> Result<Outcome, Failure> {
     let ui = &Ui::new(source, settings, request)?;
-    let page = match (visit, FORMS.iter().find(|form| form.path() == ui.path)) {
-        (Ok(visit), Some(form)) => return fill_in(ui, proposals, form, &visit),
+    let page = match (
+        form_request,
+        FORMS.iter().find(|form| form.path() == ui.path),
+    ) {
+        (Ok(form_request), Some(form)) => return handle_form(ui, proposals, form, &form_request),
         (Err(refusal), _) => refused(ui, refusal),
-        (Ok(visit), None) if visit.form.is_some() => refused(ui, Refusal::Method),
+        (Ok(form_request), None) if form_request.form.is_some() => refused(ui, Refusal::Method),
         _ if ui.path == THANKS => Message::new(ui, "form-thanks", "form-thanks-text").page(200),
         _ => respond(source, settings, request),
     };
     page.map(Outcome::Page)
 }
 
-fn fill_in(
+fn handle_form(
     ui: &Ui<'_>,
     proposals: &dyn Proposals,
     form: &Form,
-    visit: &Visit,
+    form_request: &FormRequest,
 ) -> Result<Outcome, Failure> {
     let about = ui.parameter("ref").filter(|_| form.kind != Kind::Asset);
     let about = about.and_then(|reference| Some(ui.show(reference).ok()?.data));
@@ -128,18 +131,18 @@ fn fill_in(
         }
     }
     let about = about.as_ref().map(|about| &about.entry);
-    let answers = visit
+    let answers = form_request
         .form
         .as_deref()
         .map_or_else(|| Answers::suggested(ui), Answers::parse);
-    let show = |status, mistakes: &[Mistake], alert: Option<&str>| {
+    let show = |status, errors: &[FieldError], alert: Option<&str>| {
         let page = form::Page {
             ui,
             form,
-            user: &visit.user,
+            user: &form_request.user,
             about: about.and_then(|about| ui.entry_link(&about.reference)),
             answers: &answers,
-            mistakes,
+            errors,
             alert: alert.map(|key| ui.say(key)),
         };
         Ok(Outcome::Page(Response {
@@ -147,16 +150,16 @@ fn fill_in(
             ..Response::html(&page)?
         }))
     };
-    if visit.form.is_none() || answers.wants_cost_row() {
+    if form_request.form.is_none() || answers.wants_cost_row() {
         return show(200, &[], None);
     }
     let proposal = answers.proposal(ui, form, about);
-    let mistakes = answers.mistakes(ui, form, &proposals.check(&proposal)?);
-    if !mistakes.is_empty() {
-        return show(422, &mistakes, None);
+    let errors = answers.errors(ui, form, &proposals.check(&proposal)?);
+    if !errors.is_empty() {
+        return show(422, &errors, None);
     }
     match proposals
-        .save(&proposal, &visit.user)
+        .save(&proposal, &form_request.user)
         .map_err(|failure| failure.slug())
     {
         Ok(()) => Ok(Outcome::SeeOther(ui.to(THANKS))),

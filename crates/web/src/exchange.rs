@@ -93,10 +93,10 @@ impl Response {
     }
 
     pub(crate) fn csv(name: &str, text: String) -> Self {
-        Self::new("text/csv; charset=utf-8", text).saved_as(format!("{name}.csv"))
+        Self::new("text/csv; charset=utf-8", text).attachment(format!("{name}.csv"))
     }
 
-    pub(crate) fn saved_as(self, name: String) -> Self {
+    pub(crate) fn attachment(self, name: String) -> Self {
         Self {
             file_name: Some(name),
             ..self

@@ -31,7 +31,7 @@ pub(crate) struct Cell {
     /// Small print below the text.
     pub(crate) note: String,
     /// Badge for the best value in a row, such as "die meisten".
-    pub(crate) praise: String,
+    pub(crate) badge: String,
     /// A small chart that illustrates the row.
     pub(crate) bars: Vec<Bar>,
     /// For a heading, whether its column is numeric.

@@ -1,9 +1,8 @@
 //! Summary of an entry for lists.
 
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::{AdoptionCounts, Freshness, SearchHit};
+use kreisnetz_api::SearchHit;
 use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{adopters, costs, labels, notices};
+use kreisnetz_present::wording::{costs, labels, notices};
 
 use crate::rich_text::Span;
 use crate::ui::Ui;
@@ -37,19 +36,9 @@ impl Teaser {
             Span::plain(&labels::kind(language, &entry.kind)),
             Span::plain(entry.publisher.name.as_untrusted()),
         ];
-        if entry.freshness != Freshness::Current {
-            facts.push(strong(labels::freshness(language, entry)));
-        }
-        facts.extend(notices::unsupported(language, hit).map(strong));
-        if entry.adopters != AdoptionCounts::default() {
-            facts.push(strong(adopters::in_use(language, entry.adopters, &[])));
-        }
+        facts.extend(notices::badges(language, hit).map(strong));
         facts.push(Span::plain(&costs::brief(language, &hit.usage.costs)));
-        if let Some(mirror) = &entry.mirror {
-            facts.push(Span::plain(
-                &ui.text("mirror-mark", &args!["source" => &mirror.source]),
-            ));
-        }
+        facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
         Self {
             reference: entry.reference.clone(),

@@ -8,8 +8,8 @@ use kreisnetz_api::{
     ShowData, ShowRequest,
 };
 use kreisnetz_entries::county::{self, County};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence;
+use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_present::wording::text::line;
 
 use crate::assets;
@@ -196,13 +196,11 @@ impl<'a> Ui<'a> {
         Some(self.language.tag().to_owned())
     }
 
-    /// Returns a search request for all kinds except the administrative `node` and `vouch`.
+    /// Returns a search request for all kinds that are not hidden.
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
-        let kinds = Kind::ALL
-            .iter()
-            .filter(|kind| !matches!(kind, Kind::Node | Kind::Vouch));
+        let kinds = schema::names(|schema| schema.listing >= Listing::Search);
         SearchRequest {
-            kind: (kinds.map(|kind| kind.name()).chain([OTHER_KINDS]))
+            kind: (kinds.into_iter().chain([OTHER_KINDS]))
                 .map(str::to_owned)
                 .collect(),
             limit: Some(limit),

@@ -9,6 +9,8 @@
 //! audited at a slow, fixed rate. Reading an entry never triggers an audit, so peers cannot learn
 //! what users view.
 
+mod schedule;
+
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
@@ -16,15 +18,18 @@ use std::time::Duration;
 
 use futures::{AsyncReadExt, StreamExt, stream};
 use kreisnetz_blobs::{Blob, Reason};
-use kreisnetz_catalog::STEWARDS;
 use kreisnetz_catalog::groups::{Groups, group_count};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_net::handle::Link;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
-use kreisnetz_protocol::{TransferAnswer, TransferRequest};
+use kreisnetz_protocol::{TransferRequest, TransferResponse};
 use tokio::time::{Instant, sleep, timeout};
 
+use self::schedule::{
+    AssetKey, Due, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Results, Schedule, Watched,
+};
 use super::housekeeping::Known;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
@@ -37,9 +42,6 @@ const FIRST_AFTER: Duration = Duration::from_secs(15);
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Maximum number of assets per round. Keeps a guest below the rate limit for `Have` and `Manifest`
-/// requests.
-const ROUND_ASSETS_MAX: usize = 12;
 /// Minimum interval between audits of assets that this node neither stores nor is shortlisted for.
 const OTHERS_EVERY: Duration = Duration::from_secs(5 * 60);
 /// Maximum number of members challenged concurrently.
@@ -48,74 +50,14 @@ const CONCURRENT_MAX: usize = 8;
 const ADOPTERS_MAX: usize = 8;
 /// Timeout for all challenges to one peer in a round, and for fetching one manifest.
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
-/// Initial back-off after an incomplete audit. Doubles up to [`RETRY_MAX`].
-const RETRY_MIN: Duration = Duration::from_secs(5);
-const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
-/// Audit interval for assets that this node stores or is shortlisted for.
-const RENEW_SECONDS: u64 = 24 * 60 * 60;
+/// Audit interval for assets that this node neither stores nor is shortlisted for.
 const RENEW_OTHERS_SECONDS: u64 = 21 * RENEW_SECONDS;
-/// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
-const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// Grace period before a reachable steward that lacks the files is replaced.
-const LACKING_GRACE: Duration = Duration::from_secs(15 * 60);
 
-/// An asset to audit and the members to challenge.
-#[derive(Debug)]
-struct Job {
-    asset: AssetFiles,
-    targets: BTreeSet<PublisherId>,
-    stewards: Vec<PublisherId>,
-}
-
-/// Audit schedule of an asset that this node stores or is shortlisted for.
+/// The challenges of one round. The fields are parallel.
 #[derive(Debug, Default)]
-struct Progress {
-    /// Members challenged since startup. An audit is due if a member to be challenged is not in
-    /// this set.
-    asked: BTreeSet<PublisherId>,
-    failures: u32,
-    retry_at: Option<Instant>,
-    failing_since: BTreeMap<PublisherId, Instant>,
-    passed_over: BTreeSet<PublisherId>,
-}
-
-impl Progress {
-    /// Records an audit. `answers` maps each member that was reached to whether it passed.
-    fn note(&mut self, job: &Job, answers: &BTreeMap<PublisherId, bool>, now: Instant) {
-        let has_passed = |id: &PublisherId| answers.get(id) == Some(&true);
-        self.asked.extend(&job.targets);
-        for id in &job.targets {
-            let grace = match answers.get(id) {
-                Some(true) => {
-                    self.failing_since.remove(id);
-                    self.passed_over.remove(id);
-                    continue;
-                }
-                Some(false) => LACKING_GRACE,
-                None => UNREACHABLE_GRACE,
-            };
-            if now - *self.failing_since.entry(*id).or_insert(now) >= grace
-                && self.passed_over.insert(*id)
-                && job.stewards.contains(id)
-            {
-                // Reset the back-off for the substitute.
-                self.failures = 0;
-            }
-        }
-        let passed = answers.values().filter(|has_passed| **has_passed).count();
-        let is_complete =
-            job.stewards.iter().all(has_passed) && passed >= job.targets.len().min(STEWARDS);
-        let pause = RETRY_MIN.saturating_mul(1 << self.failures.min(16));
-        self.retry_at = (!is_complete).then(|| now + pause.min(RETRY_MAX));
-        self.failures = if is_complete { 0 } else { self.failures + 1 };
-    }
-
-    /// Records an audit attempted while offline. It does not count against the stewards.
-    fn note_offline(&mut self, job: &Job, now: Instant) {
-        self.asked.extend(&job.targets);
-        self.failing_since.clear();
-        (self.failures, self.retry_at) = (0, Some(now + ROUND_PAUSE_MAX));
-    }
+struct Round {
+    assets: Vec<AssetFiles>,
+    due: Vec<Due>,
 }
 
 /// State kept across audit rounds.
@@ -125,7 +67,9 @@ struct Auditor {
     audits: BTreeMap<PublisherId, Audits>,
     /// Publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
-    progress: BTreeMap<(PublisherId, Digest), Progress>,
+    schedule: Schedule,
+    /// Whether the last plan replaced a steward, so that its substitute is due.
+    has_substitutes: bool,
     others_at: Option<Instant>,
 }
 
@@ -135,22 +79,20 @@ pub(super) async fn audit(assets: Assets) {
     let mut auditor = Auditor::default();
     sleep(FIRST_AFTER).await;
     loop {
+        (auditor.schedule).set_connected(assets.connected_members().await);
         let (planning, began) = (assets.clone(), Instant::now());
         let planned = tokio::task::spawn_blocking(move || (auditor.plan(&planning), auditor));
-        let Ok((jobs, returned)) = planned.await else {
+        let Ok((round, returned)) = planned.await else {
             return;
         };
         auditor = returned;
         let rest = throttle::rest_after(began.elapsed(), ROUND_PAUSE_MIN);
-        let answers = assets.challenge_all(&jobs).await;
-        let is_online = assets.net.status().await.is_ok_and(|net| net.connected > 0);
-        for (job, answers) in jobs.iter().zip(answers) {
-            auditor.record(&assets, job, &answers, is_online);
-        }
+        let results = assets.challenge_all(&round).await;
+        auditor.record(&assets, &round.due, &results);
         auditor.save(&assets.storage).await;
-        if jobs.is_empty() {
-            let retries = auditor.progress.values().filter_map(|one| one.retry_at);
-            let next = retries.fold(Instant::now() + ROUND_PAUSE_MAX, Instant::min);
+        if round.due.is_empty() && !auditor.has_substitutes {
+            let latest = Instant::now() + ROUND_PAUSE_MAX;
+            let next = auditor.schedule.retry_at().unwrap_or(latest).min(latest);
             tokio::select! {
                 changed = changes.changed() => if changed.is_err() { return },
                 () = tokio::time::sleep_until(next) => {}
@@ -161,49 +103,56 @@ pub(super) async fn audit(assets: Assets) {
 }
 
 impl Auditor {
-    /// Returns the audits that are due, our own assets first. Blocking.
-    fn plan(&mut self, assets: &Assets) -> Vec<Job> {
+    /// Returns the audits that are due, and updates the stewards. Blocking.
+    fn plan(&mut self, assets: &Assets) -> Round {
         assets.learn(&mut self.known);
         self.forget_removed(assets);
         let (own, now) = (assets.store_view.membership().own, assets.clock.now());
         let (derived, kept) = (assets.store_view.derived(), assets.store.kept());
         assets.update_candidates();
-        let (mut due, mut others, mut progress) = (Vec::new(), Vec::new(), BTreeMap::new());
-        for asset in self.known.values().flat_map(|(_, assets)| assets) {
-            let key = asset.key();
+        // Entries of a publisher that have the same files share one audit.
+        let live = self.known.values().flat_map(|(_, assets)| assets);
+        let live: BTreeMap<AssetKey, &AssetFiles> = live.map(|it| (it.key(), it)).collect();
+        let (mut watched, mut others) = (Vec::new(), Vec::new());
+        for (key, asset) in &live {
             let audit = self.audits.get(&key.0).and_then(|all| all.get(&key.1));
             let age = audit.map_or(u64::MAX, |audit| audit.age(now));
             let kept = kept.get(&key.1);
-            if key.0 != own && kept.is_none() && !assets.stewardship().is_shortlisted(asset, own) {
-                if age > RENEW_OTHERS_SECONDS {
-                    let adopters = derived.ledger.of(&asset.subject).len();
-                    others.push((Reverse((age, adopters)), asset, audit));
-                }
-                continue;
-            }
-            let state = self.progress.remove(&key).unwrap_or_default();
-            let state: &Progress = progress.entry(key).or_insert(state);
-            let is_held = kept.is_some_and(|kept| {
-                kept.valid == Some(true) || kept.reasons.contains(&Reason::Own)
-            });
-            let job = assets.job(asset, audit, is_held);
-            let is_retried = state.retry_at.is_some_and(|at| at <= Instant::now());
-            if age > RENEW_SECONDS || is_retried || !job.targets.is_subset(&state.asked) {
-                due.push((state.failures, key.0 != own, job));
+            if key.0 == own || kept.is_some() || assets.stewardship().is_shortlisted(asset, own) {
+                let is_held = kept.is_some_and(|kept| {
+                    kept.valid == Some(true) || kept.reasons.contains(&Reason::Own)
+                });
+                watched.push(assets.watched(asset, audit, is_held));
+            } else if age > RENEW_OTHERS_SECONDS {
+                let adopters = derived.ledger.of(&asset.subject).len();
+                others.push((Reverse((age, adopters)), asset, audit));
             }
         }
-        self.progress = progress;
-        due.sort_by_key(|(failures, is_foreign, _)| (*failures, *is_foreign));
-        let mut jobs: Vec<Job> = due.into_iter().map(|(.., job)| job).collect();
-        jobs.truncate(ROUND_ASSETS_MAX);
+        let mut due = self.schedule.plan(&watched, Instant::now());
+        self.has_substitutes = false;
+        for Watched { key, .. } in &watched {
+            let mut passed_over = self.schedule.passed_over(key);
+            passed_over.remove(&own);
+            self.has_substitutes |= assets.stewardship().pass_over(live[key], passed_over);
+        }
+        if self.has_substitutes {
+            assets.substituted.notify_one();
+        }
         let is_turn = (self.others_at).is_none_or(|at| at.elapsed() >= OTHERS_EVERY);
         if is_turn && !others.is_empty() {
             self.others_at = Some(Instant::now());
             others.sort_by_key(|(order, ..)| *order);
             let chosen = others.into_iter().take(ROUND_ASSETS_MAX);
-            jobs.extend(chosen.map(|(_, asset, audit)| assets.job(asset, audit, false)));
+            due.extend(chosen.map(|(_, asset, audit)| Due {
+                key: asset.key(),
+                members: assets.watched(asset, audit, false).targets,
+                is_full: true,
+            }));
         }
-        jobs
+        Round {
+            assets: due.iter().map(|due| live[&due.key].clone()).collect(),
+            due,
+        }
     }
 
     /// Loads stored audits, and drops those of assets that are no longer live.
@@ -221,32 +170,25 @@ impl Auditor {
         }
     }
 
-    fn record(
-        &mut self,
-        assets: &Assets,
-        job: &Job,
-        answers: &BTreeMap<PublisherId, bool>,
-        is_online: bool,
-    ) {
-        let (own, key) = (assets.store_view.membership().own, job.asset.key());
-        if let Some(progress) = self.progress.get_mut(&key) {
-            if is_online {
-                progress.note(job, answers, Instant::now());
-            } else {
-                progress.note_offline(job, Instant::now());
+    fn record(&mut self, assets: &Assets, round: &[Due], results: &[Results]) {
+        self.schedule.record(round, results, Instant::now());
+        for (due, results) in round.iter().zip(results) {
+            let (publisher, digest) = due.key;
+            let audits = self.audits.entry(publisher).or_default();
+            let previous = audits.get(&digest);
+            let passed = results.iter().filter(|(_, has_passed)| **has_passed);
+            let mut holders = self.schedule.holders(&due.key);
+            holders.extend(passed.map(|(id, _)| *id));
+            let mut audit = Audit::after(previous, holders, assets.clock.now());
+            // A retry must not make the earlier confirmations look fresh.
+            if let Some(previous) = previous.filter(|_| !due.is_full) {
+                audit.at = previous.at;
             }
-            let mut passed_over = progress.passed_over.clone();
-            passed_over.remove(&own);
-            if assets.stewardship().pass_over(&job.asset, passed_over) {
-                assets.substituted.notify_one();
+            if previous != Some(&audit) {
+                audits.insert(digest, audit);
+                self.unsaved.insert(publisher);
             }
         }
-        let passed = answers.iter().filter(|(_, has_passed)| **has_passed);
-        let holders = passed.map(|(id, _)| *id).collect();
-        let audits = self.audits.entry(key.0).or_default();
-        let audit = Audit::after(audits.get(&key.1), holders, assets.clock.now());
-        audits.insert(key.1, audit);
-        self.unsaved.insert(key.0);
     }
 
     async fn save(&mut self, storage: &StorageHandle) {
@@ -261,7 +203,22 @@ impl Auditor {
 }
 
 impl Assets {
-    fn job(&self, asset: &AssetFiles, last: Option<&Audit>, is_held: bool) -> Job {
+    async fn connected_members(&self) -> Members {
+        let reports = self.net.peers().await.unwrap_or_default();
+        let connected: BTreeSet<_> = (reports.into_iter())
+            .filter(|report| matches!(report.link, Link::Connected { .. }))
+            .map(|report| report.peer)
+            .collect();
+        let mut nodes = self.nodes();
+        nodes.retain(|_, nodes| {
+            nodes
+                .iter()
+                .any(|it| connected.contains(&it.contact.peer()))
+        });
+        nodes.into_keys().collect()
+    }
+
+    fn watched(&self, asset: &AssetFiles, last: Option<&Audit>, is_held: bool) -> Watched {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let now = self.clock.now();
         let is_live = |id: &PublisherId| {
@@ -271,10 +228,10 @@ impl Assets {
         let mut stewardship = self.stewardship();
         let stewards = stewardship.stewards(asset);
         let adopters = self.adopters(asset).into_iter().filter(is_live);
-        let holders = last.into_iter().flat_map(|audit| &audit.holders).copied();
-        let mut targets: BTreeSet<PublisherId> = adopters
+        let holders = last.map(|audit| audit.holders.clone()).unwrap_or_default();
+        let mut targets: Members = adopters
             .take(ADOPTERS_MAX)
-            .chain(holders)
+            .chain(holders.iter().copied())
             .chain([asset.subject.0])
             .chain(stewardship.passed_over(asset))
             .filter(is_live)
@@ -283,25 +240,28 @@ impl Assets {
             .collect();
         targets.extend(is_held.then_some(membership.own));
         let stewards = stewards.into_iter().filter(|id| *id != membership.own);
-        Job {
-            asset: asset.clone(),
+        Watched {
+            key: asset.key(),
+            is_own: asset.subject.0 == membership.own,
             targets,
             stewards: stewards.collect(),
+            holders,
+            age: last.map(|audit| audit.age(now)),
         }
     }
 
-    /// Runs the jobs. Returns one map per job, from each member reached to whether it passed.
-    async fn challenge_all(&self, jobs: &[Job]) -> Vec<BTreeMap<PublisherId, bool>> {
-        let mut answers = vec![BTreeMap::new(); jobs.len()];
-        if jobs.is_empty() {
+    /// Runs a round and returns the results for each asset.
+    async fn challenge_all(&self, round: &Round) -> Vec<Results> {
+        let mut answers = vec![Results::new(); round.due.len()];
+        if round.due.is_empty() {
             return answers;
         }
-        let finding = jobs.iter().map(|job| self.sample(&job.asset));
+        let finding = round.assets.iter().map(|asset| self.sample(asset));
         let samples = futures::future::join_all(finding).await;
         let mut asks: BTreeMap<PublisherId, Vec<(usize, &Sample)>> = BTreeMap::new();
         let own = self.store_view.membership().own;
-        for (index, (job, sample)) in jobs.iter().zip(&samples).enumerate() {
-            for id in &job.targets {
+        for (index, (due, sample)) in round.due.iter().zip(&samples).enumerate() {
+            for id in &due.members {
                 if *id == own {
                     answers[index].insert(own, self.holds(sample).await);
                 } else {
@@ -353,7 +313,7 @@ impl Assets {
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
 
-    /// Challenges one node. Returns one result per job, or an empty list if the node is
+    /// Challenges one node. Returns one result per asset, or an empty list if the node is
     /// unreachable.
     async fn visit(&self, node: &Contact, asks: &[(usize, &Sample)]) -> Vec<(usize, bool)> {
         let Some(mut stream) = session::open(&self.net, node).await else {
@@ -400,7 +360,7 @@ fn piece(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
 /// Returns whether the peer holds the files, or `None` if the stream is unusable.
 async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
     let digest = sample.digest;
-    let TransferAnswer::Have(have) =
+    let TransferResponse::Have(have) =
         session::ask(stream, &TransferRequest::Have { digest }).await?
     else {
         return None;
@@ -417,52 +377,12 @@ async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
         groups: groups.clone(),
     };
     match session::ask(stream, &request).await? {
-        TransferAnswer::Follows(bytes) if bytes == blob.slice_bytes(groups) => {
+        TransferResponse::Follows(bytes) if bytes == blob.slice_bytes(groups) => {
             let mut slice = vec![0; usize::try_from(bytes).ok()?];
             stream.read_exact(&mut slice).await.ok()?;
             Some(blob.verifies(groups, &slice))
         }
-        TransferAnswer::Absent => Some(false),
+        TransferResponse::Absent => Some(false),
         _ => None,
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use kreisnetz_blobs::Promised;
-
-    use super::*;
-
-    #[test]
-    fn replaces_failing_stewards_after_grace() {
-        let [good, lacking, dead] = [1, 2, 3].map(|byte| PublisherId::from_bytes([byte; 32]));
-        let promised = Promised {
-            digest: Digest::of(b"manifest"),
-            bytes: 1,
-            files: 1,
-        };
-        let job = Job {
-            asset: AssetFiles {
-                subject: (good, "kuubu".parse().unwrap()),
-                promised,
-            },
-            targets: [good, lacking, dead].into(),
-            stewards: vec![good, lacking, dead],
-        };
-        let (mut progress, start) = (Progress::default(), Instant::now());
-        let answers = [(good, true), (lacking, false)].into();
-        for (after, passed_over) in [
-            (Duration::ZERO, vec![]),
-            (UNREACHABLE_GRACE, vec![dead]),
-            (LACKING_GRACE, vec![lacking, dead]),
-        ] {
-            progress.note(&job, &answers, start + after);
-            assert_eq!(Vec::from_iter(progress.passed_over.clone()), passed_over);
-            assert!(progress.retry_at.is_some());
-        }
-        let all = job.targets.iter().map(|id| (*id, true)).collect();
-        progress.note(&job, &all, start + LACKING_GRACE);
-        assert!(progress.passed_over.is_empty() && progress.retry_at.is_none());
     }
 }

@@ -418,7 +418,7 @@ impl<'a> Run<'a> {
 
     async fn perform(&mut self, output: DownloadOutput<PeerId>) -> Result<(), Failure> {
         match output {
-            DownloadOutput::AskHave { peer } => {
+            DownloadOutput::RequestHave { peer } => {
                 self.ask(peer, Ask::Have(self.asset.promised.digest))
             }
             DownloadOutput::Request {
@@ -446,7 +446,7 @@ impl<'a> Run<'a> {
             DownloadOutput::Offence { peer, offence } => {
                 let _ = self.assets.net.offended(peer, offence).await;
             }
-            DownloadOutput::Whole { file } => {
+            DownloadOutput::FileComplete { file } => {
                 self.complete.push(self.blobs[file]);
                 if self.complete.len() >= FINISH_FILES
                     || self.complete.iter().map(Blob::size).sum::<u64>() >= FINISH_BYTES

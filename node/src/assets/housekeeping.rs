@@ -17,7 +17,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{Kept, Reason};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::entry::{Entry, Reading, Status};
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::NetworkEvent;
 use kreisnetz_net::translate::Direction;
@@ -40,6 +40,10 @@ use kreisnetz_replica::storage::throttle;
 const LOOK_EVERY: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const LOOK_AGAIN: Duration = Duration::from_secs(120);
+/// Maximum number of missing assets retried in a round that no event triggered.
+const IDLE_RETRIES_MAX: usize = 12;
+/// Maximum number of idle rounds between two retries.
+const IDLE_BACKOFF_MAX: u64 = 8;
 /// Garbage collection runs at least once in this many rounds, to expire files that were only
 /// fetched on demand.
 const COLLECT_EVERY: u64 = 30;
@@ -57,11 +61,43 @@ struct Memory {
     rejected: BTreeSet<Digest>,
 }
 
+/// Limits the retries of failed fetches while nothing changes.
+#[derive(Debug, Default)]
+struct Retries {
+    /// Whether the last round ended without an event.
+    is_idle: bool,
+    idle_rounds: u64,
+    /// Number of missing assets in the last round.
+    missing: usize,
+    next_batch: usize,
+}
+
+impl Retries {
+    /// Returns the assets to fetch in this round: all of them after an event or a successful
+    /// fetch, otherwise one batch at doubling intervals.
+    fn due<'a, T>(&mut self, missing: &'a [T]) -> &'a [T] {
+        let before = std::mem::replace(&mut self.missing, missing.len());
+        if !std::mem::take(&mut self.is_idle) || missing.len() != before {
+            self.idle_rounds = 0;
+            return missing;
+        }
+        self.idle_rounds += 1;
+        let rounds = self.idle_rounds;
+        if !rounds.is_power_of_two() && !rounds.is_multiple_of(IDLE_BACKOFF_MAX) {
+            return &[];
+        }
+        let mut batches = missing.chunks(IDLE_RETRIES_MAX);
+        self.next_batch = (self.next_batch + 1) % batches.len().max(1);
+        batches.nth(self.next_batch).unwrap_or_default()
+    }
+}
+
 /// Runs housekeeping until `stop` is cancelled.
 pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
     let mut memory = Memory::default();
+    let mut retries = Retries::default();
     for looks in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
             return;
@@ -81,15 +117,16 @@ pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: Cancellat
         };
         memory = looked_at;
         let rest = throttle::rest_after(began.elapsed(), LOOK_EVERY);
+        let due = retries.due(&missing);
         let round = async {
-            if assets.fetch_all(&missing, looks).await {
+            if assets.fetch_all(due, looks).await {
                 tokio::select! {
                     () = arrival(&mut events), if !missing.is_empty() => {}
                     () = assets.substituted.notified() => {}
                     Ok(()) = changes.changed() => {}
                     Ok(()) = fork_changes.changed() => {}
                     () = assets.rejected.notified() => {}
-                    () = sleep(LOOK_AGAIN) => {}
+                    () = sleep(LOOK_AGAIN) => retries.is_idle = true,
                 }
             }
             sleep(rest).await;
@@ -453,5 +490,24 @@ impl Assets {
 }
 
 fn may_have_files(kind: &str) -> bool {
-    matches!(kind.parse(), Ok(Kind::Asset) | Err(_))
+    schema::named(kind).is_none_or(Schema::has_files)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn idle_retries_are_limited_and_cover_all_assets() {
+        let (mut retries, missing) = (Retries::default(), Vec::from_iter(0..60));
+        assert_eq!(retries.due(&missing), missing);
+        let mut retried = Vec::<i32>::new();
+        for _ in 0..20 {
+            retries.is_idle = true;
+            retried.extend(retries.due(&missing));
+        }
+        retried.sort_unstable();
+        assert_eq!(retried, missing);
+        assert_eq!(retries.due(&missing), missing, "an event retries all");
+    }
 }

@@ -7,7 +7,7 @@ use futures::{AsyncReadExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{ManifestRefused, accept_manifest};
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
-use kreisnetz_protocol::{Offence, Reason, TransferAnswer, TransferRequest};
+use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::{sleep, timeout};
 
 use super::holders::Holder;
@@ -101,7 +101,7 @@ impl Assets {
         let mut stream = session::open(&self.net, &holder.contact).await?;
         let digest = asset.promised.digest;
         let answer = session::ask(&mut stream, &TransferRequest::Manifest { digest }).await?;
-        let TransferAnswer::Follows(bytes) = answer else {
+        let TransferResponse::Follows(bytes) = answer else {
             return None;
         };
         let bytes = usize::try_from(bytes)

@@ -10,14 +10,14 @@ use futures::{AsyncReadExt, AsyncWrite, AsyncWriteExt, FutureExt};
 use kreisnetz_blobs::{Blob, BlobStore, SliceError};
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
-use kreisnetz_net::limits::{FILE_ANSWERS_MAX, FILE_ANSWERS_TO_GUESTS_MAX};
+use kreisnetz_net::limits::{FILE_RESPONSES_MAX, FILE_RESPONSES_TO_GUESTS_MAX};
 use kreisnetz_net::storing::FileSource;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_net::translate;
 use kreisnetz_protocol::limits::{
     HAVE_BYTES_MAX, IDLE_MS_MAX, TRANSFER_LISTS_PER_TEN_SECONDS, TRANSFER_REQUEST_BYTES_MAX,
 };
-use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferAnswer, TransferRequest};
+use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
@@ -95,7 +95,7 @@ enum Ended {
 
 /// A response header and body.
 struct Answer {
-    head: TransferAnswer,
+    head: TransferResponse,
     body: Vec<u8>,
 }
 
@@ -118,8 +118,8 @@ type Slot = (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>);
 impl Slots {
     fn new() -> Self {
         Self {
-            all: Arc::new(Semaphore::new(FILE_ANSWERS_MAX)),
-            for_guests: Arc::new(Semaphore::new(FILE_ANSWERS_TO_GUESTS_MAX)),
+            all: Arc::new(Semaphore::new(FILE_RESPONSES_MAX)),
+            for_guests: Arc::new(Semaphore::new(FILE_RESPONSES_TO_GUESTS_MAX)),
         }
     }
 
@@ -166,7 +166,7 @@ impl FileServing {
         })?;
         let busy = |millis| Ready {
             answer: Answer {
-                head: TransferAnswer::Busy(millis),
+                head: TransferResponse::Busy(millis),
                 body: Vec::new(),
             },
             _place: None,
@@ -218,7 +218,7 @@ impl FileServing {
             .await
             .map_err(|_| Ended::Broken)?
             .map_err(|_| Ended::Broken)?;
-        if matches!(answer.head, TransferAnswer::Busy(_)) {
+        if matches!(answer.head, TransferResponse::Busy(_)) {
             Err(Ended::Broken)
         } else {
             Ok(())
@@ -238,12 +238,12 @@ impl From<FrameError> for Ended {
 
 fn answer(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> Answer {
     let absent = || Answer {
-        head: TransferAnswer::Absent,
+        head: TransferResponse::Absent,
         body: Vec::new(),
     };
     match request {
         TransferRequest::Have { .. } if withheld.covers(request) => Answer {
-            head: TransferAnswer::Have(Have::default()),
+            head: TransferResponse::Have(Have::default()),
             body: Vec::new(),
         },
         _ if withheld.covers(request) => absent(),
@@ -251,7 +251,7 @@ fn answer(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> 
             Ok(Some(manifest)) => {
                 let body = manifest.encode();
                 Answer {
-                    head: TransferAnswer::Follows(body.len() as u64),
+                    head: TransferResponse::Follows(body.len() as u64),
                     body,
                 }
             }
@@ -262,13 +262,13 @@ fn answer(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> 
             }
         },
         TransferRequest::Have { digest } => Answer {
-            head: TransferAnswer::Have(have(store, digest)),
+            head: TransferResponse::Have(have(store, digest)),
             body: Vec::new(),
         },
         TransferRequest::Groups { root, size, groups } => {
             match store.slice(&Blob::new(*root, *size), groups) {
                 Ok(body) => Answer {
-                    head: TransferAnswer::Follows(body.len() as u64),
+                    head: TransferResponse::Follows(body.len() as u64),
                     body,
                 },
                 Err(SliceError::NotHeld) => absent(),
@@ -386,14 +386,17 @@ mod tests {
     #[test]
     fn reserves_slots_for_members() {
         let slots = Slots::new();
-        let guests: Vec<_> = (0..FILE_ANSWERS_MAX)
+        let guests: Vec<_> = (0..FILE_RESPONSES_MAX)
             .map_while(|_| slots.take(false))
             .collect();
-        assert_eq!(guests.len(), FILE_ANSWERS_TO_GUESTS_MAX);
-        let members: Vec<_> = (0..FILE_ANSWERS_MAX)
+        assert_eq!(guests.len(), FILE_RESPONSES_TO_GUESTS_MAX);
+        let members: Vec<_> = (0..FILE_RESPONSES_MAX)
             .map_while(|_| slots.take(true))
             .collect();
-        assert_eq!(members.len(), FILE_ANSWERS_MAX - FILE_ANSWERS_TO_GUESTS_MAX);
+        assert_eq!(
+            members.len(),
+            FILE_RESPONSES_MAX - FILE_RESPONSES_TO_GUESTS_MAX
+        );
         drop(members);
         assert!(slots.take(true).is_some() && slots.take(false).is_none());
     }

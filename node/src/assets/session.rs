@@ -17,7 +17,7 @@ use kreisnetz_protocol::limits::{
     HAVE_BYTES_MAX, IDLE_MS_MAX, REQUESTS_PER_HOLDER, TRANSFER_REQUEST_BYTES_MAX,
 };
 use kreisnetz_protocol::{
-    DownloadInput, MessageError, TransferAnswer, TransferId, TransferRequest,
+    DownloadInput, MessageError, TransferId, TransferRequest, TransferResponse,
 };
 use libp2p::PeerId;
 use tokio::sync::mpsc;
@@ -140,13 +140,13 @@ pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncS
 pub(super) async fn ask(
     stream: &mut SyncStream,
     request: &TransferRequest,
-) -> Option<TransferAnswer> {
+) -> Option<TransferResponse> {
     write(stream, request).await.ok()?;
     let deadline = Instant::now() + Duration::from_millis(IDLE_MS_MAX);
     let head = frames::read(stream, HAVE_BYTES_MAX, deadline)
         .await
         .ok()??;
-    TransferAnswer::decode(&head).ok()
+    TransferResponse::decode(&head).ok()
 }
 
 async fn run(
@@ -253,15 +253,15 @@ impl Taker {
     fn take(&self, ask: &Ask, incoming: &mut Incoming) -> Result<(), Over> {
         let peer = self.peer;
         let head = incoming.frame().map_err(|_| Over)?;
-        match (ask, TransferAnswer::decode(&head)) {
-            (_, Ok(TransferAnswer::Busy(millis))) => {
+        match (ask, TransferResponse::decode(&head)) {
+            (_, Ok(TransferResponse::Busy(millis))) => {
                 self.tell(DownloadInput::Busy { peer, millis })?;
                 Err(Over)
             }
-            (Ask::Have(_), Ok(TransferAnswer::Have(have))) => {
+            (Ask::Have(_), Ok(TransferResponse::Have(have))) => {
                 self.tell(DownloadInput::Has { peer, have })
             }
-            (Ask::Groups { request, .. }, Ok(TransferAnswer::Absent)) => {
+            (Ask::Groups { request, .. }, Ok(TransferResponse::Absent)) => {
                 self.tell(DownloadInput::Absent {
                     peer,
                     request: *request,
@@ -273,7 +273,7 @@ impl Taker {
                     blob,
                     groups,
                 },
-                Ok(TransferAnswer::Follows(bytes)),
+                Ok(TransferResponse::Follows(bytes)),
             ) if bytes == blob.slice_bytes(groups) => {
                 self.take_groups(*request, blob, groups, incoming)
             }
@@ -323,7 +323,7 @@ impl Taker {
             })?;
         }
         match taken {
-            Ok(()) => self.tell(DownloadInput::Answered { peer, request }),
+            Ok(()) => self.tell(DownloadInput::Completed { peer, request }),
             Err(TakeError::WrongGroup { group }) => {
                 tracing::warn!(%peer, group, "a holder sent a wrong group");
                 self.tell(DownloadInput::WrongGroup { peer })?;

@@ -3,17 +3,15 @@
 //! The storage thread does the computation; this module schedules it. It also requests missing
 //! identities from peers, for publishers that members vouch for or that local users look up.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkHandle;
-use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use super::settings::InForce;
+use crate::service::{InForce, Lookups};
 use kreisnetz_home::Home;
 use kreisnetz_home::policy;
 use kreisnetz_replica::derived::MembershipView;
@@ -23,8 +21,6 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 const GATHERED: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const LOOK_EVERY: Duration = Duration::from_secs(60);
-/// Maximum number of pending lookups by publisher id.
-const ASKED_FOR_MAX: usize = 16;
 
 /// The local policy as last read, and the settings that determine its path.
 #[derive(Clone, Debug)]
@@ -50,43 +46,19 @@ impl PolicyFile {
     }
 }
 
-/// Publishers that local users looked up by id and that no member vouches for.
-#[derive(Clone, Debug)]
-pub(super) struct AskedFor(watch::Sender<VecDeque<PublisherId>>);
-
-impl Default for AskedFor {
-    fn default() -> Self {
-        Self(watch::Sender::new(VecDeque::new()))
-    }
-}
-
-impl AskedFor {
-    /// Adds a publisher, evicting the oldest if there are more than [`ASKED_FOR_MAX`].
-    pub(super) fn add(&self, publisher: PublisherId) {
-        self.0.send_if_modified(|asked| {
-            if asked.contains(&publisher) {
-                return false;
-            }
-            asked.push_back(publisher);
-            asked.drain(..asked.len().saturating_sub(ASKED_FOR_MAX));
-            true
-        });
-    }
-}
-
 /// Recomputes admission whenever it may have changed, until `stop` is cancelled.
 pub(super) async fn follow(
-    (store_view, storage, net, asked_for): (StoreView, StorageHandle, NetworkHandle, AskedFor),
+    (store_view, storage, net, lookups): (StoreView, StorageHandle, NetworkHandle, Lookups),
     mut policy: PolicyFile,
     stop: CancellationToken,
 ) {
     let (mut due, mut settings, mut asked) = (
         store_view.admission_due(),
         policy.settings.subscribe(),
-        asked_for.0.subscribe(),
+        lookups.0.subscribe(),
     );
     let mut before = Some(policy.read.clone());
-    if tell(&net, &store_view.membership(), &asked_for)
+    if tell(&net, &store_view.membership(), &lookups)
         .await
         .is_err()
     {
@@ -104,7 +76,7 @@ pub(super) async fn follow(
                 Err(_) => return,
             },
             changed = asked.changed() => {
-                if changed.is_err() || tell(&net, &store_view.membership(), &asked_for).await.is_err() {
+                if changed.is_err() || tell(&net, &store_view.membership(), &lookups).await.is_err() {
                     return;
                 }
                 continue;
@@ -123,7 +95,7 @@ pub(super) async fn follow(
             continue;
         }
         match storage.admit(now.clone()).await {
-            Ok(membership) if tell(&net, &membership, &asked_for).await.is_err() => return,
+            Ok(membership) if tell(&net, &membership, &lookups).await.is_err() => return,
             Ok(_) => before = Some(now),
             Err(failure) => {
                 tracing::warn!(event = "admission_waits", %failure, "who belongs to the network is as it was");
@@ -136,7 +108,7 @@ pub(super) async fn follow(
 async fn tell(
     net: &NetworkHandle,
     membership: &Arc<MembershipView>,
-    AskedFor(asked): &AskedFor,
+    Lookups(asked): &Lookups,
 ) -> Result<(), kreisnetz_net::handle::NetworkStopped> {
     let asked: Vec<PublisherId> = asked.borrow().iter().copied().collect();
     net.want_identities(
@@ -146,22 +118,4 @@ async fn tell(
             .collect(),
     )
     .await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pending_lookups_are_bounded() {
-        let asked = AskedFor::default();
-        (0..20)
-            .chain([19])
-            .for_each(|number| asked.add(PublisherId::from_bytes([number; 32])));
-        assert_eq!(asked.0.borrow().len(), ASKED_FOR_MAX);
-        assert_eq!(
-            asked.0.borrow().back(),
-            Some(&PublisherId::from_bytes([19; 32]))
-        );
-    }
 }

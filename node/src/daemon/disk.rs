@@ -8,8 +8,8 @@ use kreisnetz_net::handle::NetworkHandle;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use super::parts::Parts;
-use super::settings::InForce;
+use crate::parts::Parts;
+use crate::service::InForce;
 use kreisnetz_home::{Room, Space};
 use kreisnetz_replica::storage::StorageHandle;
 

@@ -42,7 +42,7 @@ impl Isolation {
         loop {
             // Ignore the error: if the network has stopped, the node is shutting down.
             let status = self.net.status().await.unwrap_or_default();
-            let alone = status.company.fewer_than(1).unwrap_or_default();
+            let alone = status.connectivity.fewer_than(1).unwrap_or_default();
             if alone < FIRST_AFTER {
                 interval = FIRST_AFTER;
                 sleep(FIRST_AFTER.saturating_sub(alone)).await;
@@ -77,7 +77,7 @@ impl Isolation {
             let mut addresses = peer.addresses.iter();
             peer.link != Link::Refused
                 && owners.of(&peer.peer).any(|id| *id != own)
-                && addresses.any(|address| self.rules.judge(address).is_ok())
+                && addresses.any(|address| self.rules.check(address).is_ok())
         });
         let random = RandomState::new();
         peers.sort_by_cached_key(|peer| random.hash_one(peer.peer));

@@ -1,6 +1,5 @@
 //! Determines this node's reachable addresses and keeps the published `node` entry up to date.
 
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use ipnet::IpNet;
@@ -16,7 +15,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::parsed;
-use crate::daemon::service::Node;
+use crate::service::Node;
 use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
@@ -53,7 +52,7 @@ impl Reach {
         let ranges: Vec<IpNet> = parsed("network.private_ranges", &config.network.private_ranges)?;
         let stated = DialRules::new(&ranges, &[]);
         for address in &external {
-            if let Err(why) = stated.judge(address) {
+            if let Err(why) = stated.check(address) {
                 tracing::warn!(event = "address_not_published", %address, %why, "others are not told of an address of network.external");
             } else if !is_taken(&peer_id, address) {
                 tracing::warn!(event = "address_not_published", %address, "others take no name inside a network, no port but 443, and two names at most");
@@ -75,12 +74,12 @@ impl Reach {
     pub(super) fn this_node(&self, listening: &[Multiaddr]) -> ThisNode {
         let public = DialRules::default();
         let stated = self.external.iter().filter(|address| {
-            self.stated.judge(address).is_ok() && is_taken(&self.peer_id, address)
+            self.stated.check(address).is_ok() && is_taken(&self.peer_id, address)
         });
         let says_ip = self.external.iter().any(|address| ip_of(address).is_some());
         let mut own: Vec<&Multiaddr> = listening
             .iter()
-            .filter(|address| !says_ip && public.judge(address).is_ok())
+            .filter(|address| !says_ip && public.check(address).is_ok())
             .collect();
         // Sort, so that the same set of addresses always produces the same entry.
         own.sort_unstable_by_key(ToString::to_string);
@@ -139,7 +138,7 @@ impl Schedule {
 /// Keeps the peer id and addresses in the published entry up to date, starting after the first
 /// reconciliation with a peer. Retries on failure.
 pub(super) async fn keep_published(
-    node: Arc<Node>,
+    node: Node,
     net: NetworkHandle,
     (reach, known): (Reach, watch::Sender<ThisNode>),
     stop: CancellationToken,

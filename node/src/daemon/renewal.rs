@@ -1,6 +1,5 @@
 //! Signs a weekly head to show that the county is still active.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
@@ -9,9 +8,10 @@ use kreisnetz_identity::Timestamp;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::daemon::service::Node;
+use crate::service::Node;
 
 const CHECK_EVERY: Duration = Duration::from_secs(60);
+const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// Tracks the age of our head.
 ///
@@ -35,9 +35,9 @@ impl HeadAge {
     }
 }
 
-/// Re-signs the catalog whenever its head is older than `replication.head_renew`. Starts after the
-/// first reconciliation with a peer.
-pub(super) async fn renew(node: Arc<Node>, net: NetworkHandle, stop: CancellationToken) {
+/// Re-signs the catalog whenever its head is older than [`RENEW_AFTER`]. Starts after the first
+/// reconciliation with a peer.
+pub(super) async fn renew(node: Node, net: NetworkHandle, stop: CancellationToken) {
     let renewing = async {
         if net.caught_up().await.is_err() {
             return;
@@ -45,7 +45,7 @@ pub(super) async fn renew(node: Arc<Node>, net: NetworkHandle, stop: Cancellatio
         let (mut age, mut logged) = (HeadAge::default(), None);
         loop {
             if let Some(head) = node.own_head()
-                && age.of(head.rank(), head.issued, node.now()) >= node.head_renew().as_secs()
+                && age.of(head.rank(), head.issued, node.now()) >= RENEW_AFTER.as_secs()
             {
                 match node.renew(head.rank()).await {
                     Ok(seq) => {

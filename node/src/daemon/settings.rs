@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::service::{InForce, Settings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_net::handle::NetworkHandle;
@@ -11,15 +12,6 @@ use tokio_util::sync::CancellationToken;
 use super::log::LogControl;
 use super::notify::Notifier;
 use kreisnetz_home::config::{Loaded, Reloaded};
-
-/// A snapshot of the settings.
-#[derive(Clone, Debug)]
-pub(super) struct Settings {
-    pub(super) loaded: Loaded,
-}
-
-/// The current settings. Only [`follow`] changes them.
-pub(super) type InForce = Arc<watch::Sender<Arc<Settings>>>;
 
 /// Creates the channel with the initial settings.
 pub(super) fn begin(loaded: Loaded) -> InForce {

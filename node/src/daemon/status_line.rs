@@ -7,9 +7,8 @@ use kreisnetz_api::{Level, NodeState, StatusData, StatusRequest};
 use tokio::time::timeout;
 
 use super::notify::Notifier;
-use super::service::Node;
-use super::settings::InForce;
-use crate::service::Reading;
+use crate::service::InForce;
+use crate::service::Node;
 
 /// Initial update interval after startup or a reload, when the status changes quickly. Doubles
 /// after each update.
@@ -25,7 +24,7 @@ pub(super) async fn keep(notifier: Notifier, node: Node, settings: InForce) {
     let language = language.unwrap_or(Language::English);
     loop {
         let lang = Some(language.tag().to_owned());
-        notifier.status(&match node.ask(StatusRequest { lang }).await {
+        notifier.status(&match node.query(StatusRequest { lang }).await {
             Ok(answer) => line(&answer.data, language),
             Err(failure) => failure.message(language),
         });

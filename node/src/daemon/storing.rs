@@ -14,7 +14,7 @@ use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
 use kreisnetz_net::storing::{Examined, Source, StoreJob};
 use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
-use kreisnetz_protocol::{Answer, DeltaFrames, Reading, SmallDelta, StoreOutcome};
+use kreisnetz_protocol::{DeltaFrames, ResponseFrames, SmallDelta, StoreOutcome, StoreRead};
 use kreisnetz_store::{ReadError, Serving as StoredDelta};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
@@ -209,33 +209,33 @@ impl Serving {
             .map(|known| Arc::clone(&known.identity))
     }
 
-    fn read(&self, reading: Reading, frames: &mpsc::Sender<Vec<u8>>) {
+    fn read(&self, reading: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
         let reader = &self.store_view.reader;
         match reading {
-            Reading::Batch(readings) => send_all(
+            StoreRead::Batch(readings) => send_all(
                 frames,
-                Answer::batch(readings, |publisher, since| {
+                ResponseFrames::batch(readings, |publisher, since| {
                     self.read_small(publisher, since)
                 }),
             ),
-            Reading::Delta { publisher, since } => {
+            StoreRead::Delta { publisher, since } => {
                 let read = |identity: &Identity| reader.delta_of(identity, since);
                 self.send_catalog(&publisher, since, read, frames);
             }
-            Reading::Loser { publisher, head } => {
+            StoreRead::Loser { publisher, head } => {
                 let read = |identity: &Identity| reader.loser(identity, &head);
                 self.send_catalog(&publisher, Since::Nothing, read, frames);
             }
-            Reading::Witness { publisher } => send_all(frames, self.read_witness(&publisher)),
+            StoreRead::Witness { publisher } => send_all(frames, self.read_witness(&publisher)),
         }
     }
 
     fn read_witness(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
         match self.earliest_witness(publisher) {
-            Ok(witness) => Answer::witness(witness.map(|witness| witness.encode())),
+            Ok(witness) => ResponseFrames::witness(witness.map(|witness| witness.encode())),
             Err(error) => {
                 tracing::error!(event = "integrity_failed", %publisher, %error, "a frontier of an own head could not be read for a peer");
-                Answer::absent()
+                ResponseFrames::absent()
             }
         }
     }
@@ -285,14 +285,14 @@ impl Serving {
         frames: &mpsc::Sender<Vec<u8>>,
     ) {
         let Some(identity) = self.identity(publisher) else {
-            return send_all(frames, Answer::absent());
+            return send_all(frames, ResponseFrames::absent());
         };
         let delta = match read(&identity) {
             Ok(Some(delta)) => delta,
-            Ok(None) => return send_all(frames, Answer::absent()),
+            Ok(None) => return send_all(frames, ResponseFrames::absent()),
             Err(error) => {
                 tracing::error!(event = "integrity_failed", %publisher, %error, "a catalog could not be read for a peer");
-                return send_all(frames, Answer::absent());
+                return send_all(frames, ResponseFrames::absent());
             }
         };
         send_all(
@@ -327,7 +327,7 @@ fn send_all(frames: &mpsc::Sender<Vec<u8>>, all: Vec<Vec<u8>>) {
 impl Source for Serving {
     fn serve(
         &self,
-        reading: Reading,
+        reading: StoreRead,
         mut sink: FrameSink,
     ) -> BoxFuture<'static, Result<(), FrameError>> {
         let source = self.clone();

@@ -16,7 +16,7 @@ use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::notify::Notifier;
-use super::service::Node;
+use crate::service::Node;
 use kreisnetz_home::system::threads::run_time;
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StorageHandle;

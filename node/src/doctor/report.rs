@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::daemon::{last_lines, without_addresses};
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Key, Kind, Loaded};
+use kreisnetz_home::config::{Loaded, find};
 
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";
@@ -62,22 +62,10 @@ fn settings(loaded: &Loaded) -> (String, Vec<String>) {
             .unwrap_or_default(),
     );
     for item in loaded.describe(None).items {
-        let is_plain = Key::find(&item.key).is_some_and(|key| {
-            matches!(
-                key.kind,
-                Kind::Switch
-                    | Kind::Count(..)
-                    | Kind::Duration(..)
-                    | Kind::Size
-                    | Kind::Share
-                    | Kind::Rate
-                    | Kind::Choice(_)
-            )
-        });
         if item.value == item.default {
             continue;
         }
-        if is_plain {
+        if find(&item.key).is_ok_and(|key| !key.is_private()) {
             text += &format!("{} = {}\n", item.key, item.value);
             continue;
         }

@@ -8,8 +8,8 @@ use std::time::Duration;
 use futures::future::join_all;
 use ipnet::{Ipv4Net, Ipv6Net};
 use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::dial_rules::{DialRules, written};
-use kreisnetz_net::https::{Errand, Visit};
+use kreisnetz_net::dial_rules::{DialRules, display_address};
+use kreisnetz_net::https::{TestRequest, Visit};
 use kreisnetz_net::probe::Probe;
 use kreisnetz_net::proxy::{Proxy, ProxyError};
 use kreisnetz_net::translate::{Carrier, carrier};
@@ -110,7 +110,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
     let mut probe = Probe::new(rules)?;
     let (mut dials, mut tried) = (Vec::new(), BTreeMap::new());
     for target in targets {
-        for address in probe.ways(&target.address) {
+        for address in probe.routes(&target.address) {
             let way = Way::of(&address);
             let tried = tried.entry(way).or_insert(0);
             if *tried < TRIED_MAX {
@@ -119,7 +119,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
                 dials.push(async move {
                     Dialled {
                         way,
-                        address: written(&address),
+                        address: display_address(&address),
                         expected,
                         end: dial.await,
                     }
@@ -135,7 +135,9 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
         .take(TRIED_MAX)
         .collect();
     // Behind a proxy, only the proxy's name needs to resolve locally.
-    let host = proxy.clone().or_else(|| Some(written(web.first()?)));
+    let host = proxy
+        .clone()
+        .or_else(|| Some(display_address(web.first()?)));
     let (dials, name, asked, web) = tokio::join!(
         join_all(dials),
         resolve(host.map(|host| host_of(&host))),
@@ -161,9 +163,9 @@ pub(super) async fn visit_own(external: &[Target], proxy: Proxy) -> io::Result<V
         .iter()
         .filter(|target| Way::of(&target.address) == Way::Https)
         .map(async |target| {
-            let greeting = timeout(SOON, probe.visit(&target.address, Errand::Greet)).await;
+            let greeting = timeout(SOON, probe.visit(&target.address, TestRequest::Greet)).await;
             Visited {
-                address: written(&target.address),
+                address: display_address(&target.address),
                 greeting: greeting.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into())),
                 further: None,
             }
@@ -188,9 +190,9 @@ async fn ask_proxy(probe: &Probe, targets: &[&Target]) -> Option<(String, Result
     asked.sort_by_key(|address| Way::of(address) != Way::Https);
     asked.truncate(TRIED_MAX);
     let answers = asked.into_iter().map(async |address| {
-        let answer = timeout(SOON, probe.ask_proxy(address)).await;
+        let answer = timeout(SOON, probe.test_proxy(address)).await;
         let late = || Some(Err(ProxyError::Unreachable(ErrorKind::TimedOut.into())));
-        Some((written(address), answer.unwrap_or_else(|_| late())?))
+        Some((display_address(address), answer.unwrap_or_else(|_| late())?))
     });
     let mut answers: Vec<_> = join_all(answers).await.into_iter().flatten().collect();
     let best = answers.iter().position(|(_, answer)| answer.is_ok());
@@ -200,13 +202,13 @@ async fn ask_proxy(probe: &Probe, targets: &[&Target]) -> Option<(String, Result
 /// Sends a greeting to each web server, then runs the remaining probes against the first node that
 /// responds.
 async fn visit(probe: &Probe, addresses: &[&Multiaddr]) -> Option<Visited> {
-    let within = async |limit, address: &Multiaddr, errand| {
-        let visit = timeout(limit, probe.visit(address, errand)).await;
+    let within = async |limit, address: &Multiaddr, test| {
+        let visit = timeout(limit, probe.visit(address, test)).await;
         visit.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into()))
     };
     let greetings = addresses
         .iter()
-        .map(async |address| (*address, within(SOON, address, Errand::Greet).await));
+        .map(async |address| (*address, within(SOON, address, TestRequest::Greet).await));
     let mut greetings = join_all(greetings).await;
     let best = greetings.iter().position(|(_, greeting)| greeting.is_ok());
     if greetings.is_empty() {
@@ -215,15 +217,15 @@ async fn visit(probe: &Probe, addresses: &[&Multiaddr]) -> Option<Visited> {
     let (address, greeting) = greetings.swap_remove(best.unwrap_or_default());
     let further = if greeting.is_ok() {
         let (upload, wait) = tokio::join!(
-            within(LATE, address, Errand::Upload),
-            within(LATE, address, Errand::Wait)
+            within(LATE, address, TestRequest::Upload),
+            within(LATE, address, TestRequest::Wait)
         );
         Some([upload, wait])
     } else {
         None
     };
     Some(Visited {
-        address: written(address),
+        address: display_address(address),
         greeting,
         further,
     })

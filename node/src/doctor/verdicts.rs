@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::{Check, Level, ReachData, Unreached};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::https::{CertificateFault, HttpsError, Visit};
+use kreisnetz_net::https::{CertificateProblem, HttpsError, Visit};
 use kreisnetz_net::proxy::ProxyError;
 
 use super::trials::{Dialled, Findings, Visited, Way};
@@ -340,12 +340,12 @@ fn https_error(error: &io::Error) -> Option<&HttpsError> {
     error.get_ref()?.downcast_ref()
 }
 
-const fn name_of(fault: CertificateFault) -> &'static str {
+const fn name_of(fault: CertificateProblem) -> &'static str {
     match fault {
-        CertificateFault::Issuer => "issuer",
-        CertificateFault::Time => "time",
-        CertificateFault::Name => "name",
-        CertificateFault::Other => "other",
+        CertificateProblem::Issuer => "issuer",
+        CertificateProblem::Time => "time",
+        CertificateProblem::Name => "name",
+        CertificateProblem::Other => "other",
     }
 }
 

@@ -7,49 +7,51 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::{StatusCode, Uri, header};
+use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
+use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Check, Level, NodeState, Query, StatusData, StatusRequest};
+use kreisnetz_api::{Check, Level, NodeState, StatusData, StatusRequest};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::Registry;
 use serde::Serialize;
+use subtle::ConstantTimeEq;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::http::portal::{Hosts, misdirected};
 use crate::http::{self, reply};
-use crate::service::Service;
+use crate::service::Node;
 
 const OPEN_METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// Maximum number of concurrent connections.
 const CONNECTIONS_MAX: usize = 16;
 
-struct Shared<S> {
-    service: Arc<S>,
+struct Shared {
+    node: Node,
     token: Option<String>,
 }
 
-type Owned<S> = State<Arc<Shared<S>>>;
+type Owned = State<Arc<Shared>>;
 
 /// Serves until `stop` is cancelled. If `token` is set, `/metrics` requires it as a bearer token.
-pub async fn serve<S: Service>(
+pub(crate) async fn serve(
     listener: TcpListener,
-    service: Arc<S>,
+    node: Node,
     (token, hosts): (Option<String>, Hosts),
     stop: CancellationToken,
 ) {
-    let shared = Arc::new(Shared { service, token });
+    let shared = Arc::new(Shared { node, token });
     let router = Router::new()
-        .route("/metrics", get(figures::<S>))
+        .route("/metrics", get(figures))
         .route("/health/live", get(live))
-        .route("/health/ready", get(ready::<S>))
+        .route("/health/ready", get(ready))
         .layer(middleware::from_fn_with_state(Arc::new(hosts), guarded))
         .with_state(shared);
     http::serve(listener, router, CONNECTIONS_MAX, stop).await;
@@ -77,20 +79,16 @@ async fn guarded(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) 
     }
 }
 
-async fn figures<S: Service>(State(shared): Owned<S>, request: Request) -> Response {
-    let brought = request
-        .headers()
-        .get(header::AUTHORIZATION)
-        .and_then(|value| value.to_str().ok());
+async fn figures(State(shared): Owned, request: Request) -> Response {
     if let Some(token) = &shared.token
-        && brought != Some(format!("Bearer {token}").as_str())
+        && !has_token(request.headers(), token)
     {
         let mut refused =
             reply::failed(&Failure::new(ErrorCode::PermissionDenied).with("path", "/metrics"));
         *refused.status_mut() = StatusCode::UNAUTHORIZED;
         return refused;
     }
-    match shared.service.ask(StatusRequest::default()).await {
+    match shared.node.query(StatusRequest::default()).await {
         Ok(answer) => match text(&answer.data) {
             Ok(text) => reply::with_type(StatusCode::OK, OPEN_METRICS, text.into_bytes()),
             Err(failure) => reply::failed(&failure),
@@ -99,18 +97,26 @@ async fn figures<S: Service>(State(shared): Owned<S>, request: Request) -> Respo
     }
 }
 
+/// Checks the bearer token in constant time. Only its length can leak.
+fn has_token(headers: &HeaderMap, token: &str) -> bool {
+    headers
+        .get(header::AUTHORIZATION)
+        .and_then(|value| value.as_bytes().strip_prefix(b"Bearer "))
+        .is_some_and(|presented| presented.ct_eq(token.as_bytes()).into())
+}
+
 async fn live() -> StatusCode {
     StatusCode::OK
 }
 
 /// Returns the node's state and checks in the language given by `?lang=`. A degraded node counts as
 /// ready.
-async fn ready<S: Service>(State(shared): Owned<S>, uri: Uri) -> Response {
-    let request = match StatusRequest::from_query(uri.query().unwrap_or_default()) {
+async fn ready(State(shared): Owned, uri: Uri) -> Response {
+    let request = match StatusRequest::from_uri(&[], uri.query().unwrap_or_default()) {
         Ok(request) => request,
         Err(failure) => return reply::failed(&failure),
     };
-    match shared.service.ask(request).await {
+    match shared.node.query(request).await {
         Ok(answer) => {
             let StatusData { state, checks, .. } = answer.data;
             let status = if serves(state) {
@@ -251,5 +257,32 @@ impl Figures {
             family.get_or_create(&[(label, value)]).set(count);
         }
         self.0.register(name, help, family);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn token_must_match_exactly() {
+        let accepts = |value| {
+            let header = (
+                header::AUTHORIZATION,
+                header::HeaderValue::from_static(value),
+            );
+            has_token(&HeaderMap::from_iter([header]), "secret")
+        };
+        assert!(accepts("Bearer secret"));
+        for value in [
+            "Bearer secreT",
+            "Bearer secre",
+            "Bearer secrets",
+            "Bearer ",
+            "secret",
+        ] {
+            assert!(!accepts(value), "{value}");
+        }
+        assert!(!has_token(&HeaderMap::new(), "secret"));
     }
 }

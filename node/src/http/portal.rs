@@ -14,7 +14,7 @@ pub(crate) mod proposals;
 mod rdf;
 mod software;
 
-pub use fetches::Fetches;
+pub(crate) use fetches::Fetches;
 pub use hosts::Hosts;
 pub(crate) use hosts::misdirected;
 
@@ -32,7 +32,7 @@ use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
 use crate::http::{self, reply};
-use crate::service::Service;
+use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
 const CONNECTIONS_MAX: usize = 256;
@@ -44,8 +44,8 @@ const DOWNLOADS_MAX: usize = 4;
 const API: &str = "/api/";
 const DCAT: &str = "/dcat/";
 /// State shared by all routes.
-struct Shared<S> {
-    service: Arc<S>,
+struct Shared {
+    node: Node,
     hosts: Hosts,
     pages: pages::Pages,
     fetches: Arc<Fetches>,
@@ -54,18 +54,18 @@ struct Shared<S> {
     downloads: Arc<Semaphore>,
 }
 
-type Owned<S> = State<Arc<Shared<S>>>;
+type Owned = State<Arc<Shared>>;
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
-pub async fn serve<S: Service>(
+pub(crate) async fn serve(
     listener: impl Listener,
-    service: Arc<S>,
+    node: Node,
     hosts: Hosts,
     fetches: Arc<Fetches>,
     stop: CancellationToken,
 ) {
     let shared = Arc::new(Shared {
-        service,
+        node,
         hosts,
         pages: pages::Pages::new(),
         fetches,
@@ -76,32 +76,26 @@ pub async fn serve<S: Service>(
     http::serve(listener, routes(shared), CONNECTIONS_MAX, stop).await;
 }
 
-fn routes<S: Service>(shared: Arc<Shared<S>>) -> Router {
+fn routes(shared: Arc<Shared>) -> Router {
     Router::new()
-        .route("/api/v1/software", get(software::list::<S>))
-        .route("/api/v1/software/{id}", get(software::one::<S>))
-        .route("/api/v1/publishers", get(software::publishers::<S>))
-        .route("/api/v1/publishers/{id}", get(software::publisher::<S>))
-        .route("/dcat/{document}", get(rdf::catalogue::<S>))
-        .route("/dcat/entry/{document}", get(rdf::entry::<S>))
-        .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file::<S>))
-        .route("/entries/{county}/{slug}/files", get(files::list::<S>))
-        .route(
-            "/entries/{county}/{slug}/files/{*path}",
-            get(files::file::<S>),
-        )
-        .fallback(other::<S>)
+        .route("/api/v1/software", get(software::list))
+        .route("/api/v1/software/{id}", get(software::one))
+        .route("/api/v1/publishers", get(software::publishers))
+        .route("/api/v1/publishers/{id}", get(software::publisher))
+        .route("/dcat/{document}", get(rdf::catalogue))
+        .route("/dcat/entry/{document}", get(rdf::entry))
+        .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file))
+        .route("/entries/{county}/{slug}/files", get(files::list))
+        .route("/entries/{county}/{slug}/files/{*path}", get(files::file))
+        .fallback(other)
         .layer(middleware::from_fn(encoding::encode))
-        .layer(middleware::from_fn_with_state(
-            Arc::clone(&shared),
-            guarded::<S>,
-        ))
+        .layer(middleware::from_fn_with_state(Arc::clone(&shared), guarded))
         .layer(DefaultBodyLimit::max(0))
         .with_state(shared)
 }
 
 /// Middleware that checks host and method, limits harvester requests, and adds security headers.
-async fn guarded<S: Service>(State(shared): Owned<S>, request: Request, next: Next) -> Response {
+async fn guarded(State(shared): Owned, request: Request, next: Next) -> Response {
     let host = request
         .headers()
         .get(header::HOST)
@@ -154,7 +148,7 @@ fn read_only() -> Response {
     refused
 }
 
-async fn other<S: Service>(State(shared): Owned<S>, uri: Uri, headers: HeaderMap) -> Response {
+async fn other(State(shared): Owned, uri: Uri, headers: HeaderMap) -> Response {
     if is_for_harvesters(&uri) {
         reply::failed(
             &Failure::new(ErrorCode::NotFound)
@@ -164,10 +158,10 @@ async fn other<S: Service>(State(shared): Owned<S>, uri: Uri, headers: HeaderMap
     } else if let Some(asset) = shared.pages.asset(uri.path()) {
         asset
     } else {
-        let (service, request) = (Arc::clone(&shared.service), pages::request(&uri, &headers));
+        let (node, request) = (shared.node.clone(), pages::request(&uri, &headers));
         shared
             .pages
-            .render(async move { service.page(request).await })
+            .render(async move { node.page(request).await })
             .await
     }
 }

@@ -1,22 +1,96 @@
 //! Builds HTTP responses from results and errors.
 
 use axum::body::Body;
-use axum::http::{HeaderValue, Response, StatusCode, header};
+use axum::http::{HeaderName, HeaderValue, Response, StatusCode, header};
+use futures::stream;
+use kreisnetz_api::endpoint::{Cbor, Json, Rdf, Yaml};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Event, Moment};
+use kreisnetz_api::{Answer, Event, Moment};
+use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
+use tokio::sync::mpsc;
 
+/// Header on RDF responses: the number of files omitted because they cannot be downloaded.
+pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
+pub(crate) const JSON_LINES: &str = "application/jsonl";
+const JSON: &str = "application/json";
 /// Value of `Retry-After` on 503 responses.
-pub(crate) const RETRY_AFTER_SECONDS: u64 = 1;
+const RETRY_AFTER_SECONDS: u64 = 1;
 
 pub(crate) type Reply = Response<Body>;
 
-/// Returns a JSON response, or an error response for `Err`.
-pub(crate) fn json<T: Serialize>(document: Result<T, Failure>) -> Reply {
-    match document {
-        Ok(document) => body(StatusCode::OK, "application/json", &document),
-        Err(failure) => failed(&failure),
+/// A response type of the endpoint table.
+pub(crate) trait IntoReply: Sized {
+    fn into_reply(self) -> Reply;
+
+    /// Responds with JSON lines if the type supports them. `command` names the stream.
+    fn into_lines(self, _command: &str) -> Reply {
+        self.into_reply()
     }
+}
+
+impl<T: Serialize> IntoReply for Answer<T> {
+    fn into_reply(self) -> Reply {
+        document(StatusCode::OK, &self)
+    }
+
+    fn into_lines(self, command: &str) -> Reply {
+        let lines = line(&start_event(command)) + &line(&summary_event(&self.data));
+        with_type(StatusCode::OK, JSON_LINES, lines)
+    }
+}
+
+impl IntoReply for () {
+    fn into_reply(self) -> Reply {
+        document(StatusCode::OK, &self)
+    }
+}
+
+impl IntoReply for Json {
+    fn into_reply(self) -> Reply {
+        with_type(StatusCode::OK, JSON, self.0)
+    }
+}
+
+impl IntoReply for Cbor {
+    fn into_reply(self) -> Reply {
+        with_type(StatusCode::OK, "application/cbor", self.0)
+    }
+}
+
+impl IntoReply for Yaml {
+    fn into_reply(self) -> Reply {
+        with_type(StatusCode::OK, "application/yaml", self.0)
+    }
+}
+
+impl IntoReply for Rdf {
+    fn into_reply(self) -> Reply {
+        let mut reply = with_type(StatusCode::OK, &self.media_type, self.bytes);
+        reply
+            .headers_mut()
+            .insert(LEFT_OUT_HEADER, self.left_out.into());
+        reply
+    }
+}
+
+impl IntoReply for Reply {
+    fn into_reply(self) -> Reply {
+        self
+    }
+}
+
+impl<T: IntoReply> IntoReply for Result<T, Failure> {
+    fn into_reply(self) -> Reply {
+        self.map_or_else(|failure| failed(&failure), T::into_reply)
+    }
+}
+
+/// Returns a JSON response, or an error response for `Err`.
+pub(crate) fn json<T: Serialize>(result: Result<T, Failure>) -> Reply {
+    result
+        .map(|value| document(StatusCode::OK, &value))
+        .into_reply()
 }
 
 /// Returns a JSON error response with the status for the error code.
@@ -25,7 +99,7 @@ pub(crate) fn json<T: Serialize>(document: Result<T, Failure>) -> Reply {
 pub(crate) fn failed(failure: &Failure) -> Reply {
     let status =
         StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    let mut reply = body(status, "application/json", failure);
+    let mut reply = document(status, failure);
     reply.extensions_mut().insert(failure.clone());
     if status == StatusCode::SERVICE_UNAVAILABLE {
         reply
@@ -35,56 +109,49 @@ pub(crate) fn failed(failure: &Failure) -> Reply {
     reply
 }
 
-/// Returns a CBOR response, or an error response for `Err`.
-pub(crate) fn cbor(bytes: Result<Vec<u8>, Failure>) -> Reply {
-    match bytes {
-        Ok(bytes) => with_type(StatusCode::OK, "application/cbor", bytes),
-        Err(failure) => failed(&failure),
-    }
-}
-
-/// Returns a response of two JSON lines: `start` and `summary`.
-pub(crate) fn lines<T: Serialize>(command: &str, answer: &kreisnetz_api::Answer<T>) -> Reply {
-    let at = Moment::now();
-    let start = Event::Start {
-        at,
-        schema: format!("kreisnetz.{command}.events/1"),
-        command: command.to_owned(),
-    };
-    let last = Event::Summary {
-        at,
-        data: serde_json::to_value(&answer.data).unwrap_or_default(),
-    };
-    let text: String = [start, last]
-        .iter()
-        .filter_map(|event| serde_json::to_string(event).ok())
-        .map(|line| line + "\n")
-        .collect();
-    with_type(StatusCode::OK, "application/jsonl", text.into_bytes())
+/// Returns the response for too many concurrent requests.
+pub(crate) fn busy() -> Reply {
+    failed(&Failure::new(ErrorCode::NodeBusy))
 }
 
 /// Returns a JSON response with the given status.
 pub(crate) fn document<T: Serialize>(status: StatusCode, document: &T) -> Reply {
-    body(status, "application/json", document)
-}
-
-fn body<T: Serialize>(status: StatusCode, kind: &'static str, document: &T) -> Reply {
     match serde_json::to_vec(document) {
-        Ok(bytes) => with_type(status, kind, bytes),
-        Err(error) => failed(&Failure::internal(format!("writing an answer: {error}"))),
+        Ok(bytes) => with_type(status, JSON, bytes),
+        Err(error) => failed(&Failure::internal(format!("encoding a response: {error}"))),
     }
 }
 
-pub(crate) fn with_type(status: StatusCode, kind: &'static str, bytes: Vec<u8>) -> Reply {
-    let mut reply = Response::new(Body::from(bytes));
+/// Streams `chunks` as the response body. An error truncates it.
+pub(crate) fn octet_stream(mut chunks: mpsc::Receiver<Chunk>) -> Reply {
+    let body = Body::from_stream(stream::poll_fn(move |context| chunks.poll_recv(context)));
+    with_type(StatusCode::OK, "application/octet-stream", body)
+}
+
+pub(crate) fn with_type(status: StatusCode, media_type: &str, body: impl Into<Body>) -> Reply {
+    let mut reply = Response::new(body.into());
     *reply.status_mut() = status;
-    reply
-        .headers_mut()
-        .insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
+    if let Ok(media_type) = HeaderValue::from_str(media_type) {
+        reply.headers_mut().insert(header::CONTENT_TYPE, media_type);
+    }
     reply
 }
 
-/// Returns the response for too many concurrent requests.
-pub(crate) fn busy() -> Reply {
-    failed(&Failure::new(ErrorCode::NodeBusy))
+pub(crate) fn start_event(command: &str) -> Event {
+    Event::Start {
+        at: Moment::now(),
+        schema: format!("kreisnetz.{command}.events/1"),
+        command: command.to_owned(),
+    }
+}
+
+pub(crate) fn summary_event(data: &impl Serialize) -> Event {
+    Event::Summary {
+        at: Moment::now(),
+        data: serde_json::to_value(data).unwrap_or_default(),
+    }
+}
+
+pub(crate) fn line(event: &Event) -> String {
+    serde_json::to_string(event).unwrap_or_default() + "\n"
 }

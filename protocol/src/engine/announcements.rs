@@ -4,7 +4,7 @@ use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use super::Engine;
-use crate::judge::Refused;
+use crate::head_validator::Rejection;
 use crate::limits::{GATHER_MS, GOSSIP_RECEIVED_BYTES_MAX};
 use crate::quota::Taken;
 use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
@@ -23,9 +23,9 @@ impl<P: Clone + Ord> Engine<P> {
             Verdict::Accept
         } else {
             match Announcement::decode(bytes) {
-                Ok(Announcement::Head(head)) => match self.judge().head(head) {
+                Ok(Announcement::Head(head)) => match self.validator().validate(head) {
                     Ok(head) => self.announced(&peer, &head),
-                    Err(refused) => self.not_taken(&peer, refused),
+                    Err(refused) => self.head_rejected(&peer, refused),
                 },
                 Ok(Announcement::Change(change)) => {
                     match self.change_gossip(&peer, token, change, bytes.len()) {
@@ -41,7 +41,7 @@ impl<P: Clone + Ord> Engine<P> {
         if verdict == Verdict::Ignore(Reason::UnknownVersion) {
             self.unreadable_gossip(&peer);
         }
-        self.out(Output::Judge {
+        self.out(Output::Verdict {
             token,
             peer: peer.clone(),
             verdict,
@@ -66,7 +66,7 @@ impl<P: Clone + Ord> Engine<P> {
         {
             // A thief of the old key may have started the active pull and caused the delays on its
             // sources.
-            self.unwant(&publisher);
+            self.cancel_fetch(&publisher);
         }
         self.announced.insert(publisher, head.clone());
         match self.intake.take_head(head, self.now.millis) {
@@ -76,9 +76,9 @@ impl<P: Clone + Ord> Engine<P> {
                 Verdict::Ignore(Reason::Unadmitted)
             }
             Taken::Yes => {
-                self.out(Output::Notice(Notice::Heard {
+                self.out(Output::Notice(Notice::HeadReceived {
                     publisher,
-                    place: head.position(),
+                    position: head.position(),
                 }));
                 if self.catch_up.is_active() && self.knowledge.head(&publisher).is_none() {
                     // The identity arrived in a batch and the catalog is still being stored.
@@ -99,8 +99,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    pub(super) fn not_taken(&mut self, peer: &P, refused: Refused) -> Verdict {
-        let Refused {
+    pub(super) fn head_rejected(&mut self, peer: &P, refused: Rejection) -> Verdict {
+        let Rejection {
             reason,
             claims,
             lower,
@@ -118,7 +118,9 @@ impl<P: Clone + Ord> Engine<P> {
                 self.want(publisher, rank, peer, self.now.millis + wait, false);
                 self.plan_fallback(publisher, peer, self.now.millis + wait);
             }
-            (Reason::Unadmitted, Some((publisher, _))) => self.knocked(peer, publisher),
+            (Reason::Unadmitted, Some((publisher, _))) => {
+                self.non_member_announced(peer, publisher)
+            }
             (Reason::UnknownVersion | Reason::Old | Reason::Known, _) => {}
             _ => return Verdict::Reject(reason),
         }

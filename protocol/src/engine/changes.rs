@@ -24,9 +24,9 @@ impl<P: Clone + Ord> Engine<P> {
         change: SmallDelta,
         bytes: usize,
     ) -> Option<Verdict> {
-        let head = match self.judge().head(change.head()) {
+        let head = match self.validator().validate(change.head()) {
             Ok(head) => head,
-            Err(refused) => return Some(self.not_taken(peer, refused)),
+            Err(refused) => return Some(self.head_rejected(peer, refused)),
         };
         let verdict = self.announced(peer, &head);
         if verdict != Verdict::Accept {
@@ -36,13 +36,13 @@ impl<P: Clone + Ord> Engine<P> {
         let charter = self.charters.chain();
         let is_blocked =
             charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));
-        let is_taken = !is_blocked
+        let is_accepted = !is_blocked
             && self.follows_held(&head, &change)
             && self.store_small(peer, change.into_delta(head.clone(), since));
         if let Some(earlier) = self.relays.remove(&head.publisher) {
-            self.give_verdict(earlier);
+            self.report_verdict(earlier);
         }
-        if !is_taken {
+        if !is_accepted {
             self.announce(&head);
             return Some(Verdict::Ignore(Reason::Known));
         }
@@ -61,8 +61,8 @@ impl<P: Clone + Ord> Engine<P> {
     /// Picks the delay between storing and relaying a change, in milliseconds.
     fn relay_delay(&mut self, peer: &P, head: &Head, bytes: usize) -> u64 {
         // A change straight from its publisher has reached few nodes, so duplicates are rare.
-        let is_first_hand = self.owners.of(peer).any(|owner| *owner == head.publisher);
-        if is_first_hand
+        let is_from_publisher = self.owners.of(peer).any(|owner| *owner == head.publisher);
+        if is_from_publisher
             || bytes <= DECLINED_ABOVE_BYTES
             || self.sessions.peers().count() <= RELAY_AT_ONCE_PEERS
             || self.entropy.next_u64() % 100 < RELAY_AT_ONCE_PERCENT
@@ -110,11 +110,11 @@ impl<P: Clone + Ord> Engine<P> {
     /// Relays the changes that are due. If a change was not stored, only its head is relayed.
     pub(super) fn relay_due(&mut self) {
         for relay in self.relays.take_due(self.now.millis) {
-            self.give_verdict(relay);
+            self.report_verdict(relay);
         }
     }
 
-    fn give_verdict(&mut self, relay: Relay<P>) {
+    fn report_verdict(&mut self, relay: Relay<P>) {
         let Relay { token, peer, .. } = relay;
         let verdict = if relay.is_stored {
             Verdict::Accept
@@ -122,7 +122,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.announce(&relay.head);
             Verdict::Ignore(Reason::Known)
         };
-        self.out(Output::Judge {
+        self.out(Output::Verdict {
             token,
             peer,
             verdict,

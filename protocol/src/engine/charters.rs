@@ -6,12 +6,14 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Chain, Charter, CharterError};
 use kreisnetz_identity::Digest;
 
-use super::{Engine, decode};
+use super::Engine;
+use super::responses::{Flow, Handled};
 use crate::limits::{
     CHARTER_DIGESTS_MAX, CHARTER_GUEST_PAUSE_MS, CHARTER_MEMBER_PAUSE_MS, CHARTERS_PER_FRAME,
-    FRAME_BYTES_MAX, IDLE_MS_MAX,
+    FRAME_BYTES_MAX,
 };
-use crate::{Hello, Output, Reason, Request, RequestId, Response};
+use crate::requests::{Pool, Purpose};
+use crate::{Hello, Output, Reason, Request, Response};
 
 /// Queue index for members' nodes. Guests have a separate queue so that they cannot delay members.
 const MEMBERS: usize = 0;
@@ -30,8 +32,6 @@ pub(super) struct Charters<P> {
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
-    /// The request in flight, with its peer and deadline.
-    active: Option<(RequestId, P, u64)>,
     paused_until: u64,
 }
 
@@ -39,7 +39,6 @@ impl<P: Ord> Charters<P> {
     pub(super) fn new() -> Self {
         let queue = || Queue {
             waiting: VecDeque::new(),
-            active: None,
             paused_until: 0,
         };
         Self {
@@ -79,34 +78,17 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    /// Ends a request, and returns its peer and the index of its queue.
-    pub(super) fn end(&mut self, request: RequestId) -> Option<(P, usize)> {
-        (self.queues.iter_mut().enumerate()).find_map(|(index, queue)| {
-            let (_, peer, _) = queue.active.take_if(|(id, ..)| *id == request)?;
-            Some((peer, index))
-        })
+    /// Pauses a queue after a useless response.
+    pub(super) fn pause(&mut self, queue: usize, now: u64) {
+        let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
+        self.queues[queue].paused_until = now + pause;
     }
 
     pub(super) fn forget(&mut self, peer: &P) {
         self.to_greet.remove(peer);
         for queue in &mut self.queues {
             queue.waiting.retain(|waiting| waiting != peer);
-            queue.active.take_if(|(_, asked, _)| asked == peer);
         }
-    }
-
-    pub(super) fn overdue(&self, now: u64) -> Vec<RequestId> {
-        let active = self.queues.iter().filter_map(|queue| queue.active.as_ref());
-        (active.filter(|(.., due)| *due <= now).map(|(id, ..)| *id)).collect()
-    }
-
-    pub(super) fn deadline(&self) -> u64 {
-        let deadline = |queue: &Queue<P>| match &queue.active {
-            Some((.., due)) => *due,
-            None if queue.waiting.is_empty() => u64::MAX,
-            None => queue.paused_until,
-        };
-        deadline(&self.queues[MEMBERS]).min(deadline(&self.queues[GUESTS]))
     }
 }
 
@@ -137,36 +119,49 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
+    /// Returns when a queue may send its next request, or `None` if it is empty or has a request in
+    /// flight.
+    fn next_charter_request(&self, index: usize) -> Option<u64> {
+        let queue = &self.charters.queues[index];
+        let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
+        can_send.then_some(queue.paused_until)
+    }
+
+    pub(super) fn charter_deadline(&self) -> u64 {
+        let due = |index| self.next_charter_request(index).unwrap_or(u64::MAX);
+        due(MEMBERS).min(due(GUESTS))
+    }
+
     pub(super) fn start_charter_requests(&mut self) {
         for index in [MEMBERS, GUESTS] {
-            let queue = &mut self.charters.queues[index];
-            if queue.active.is_none()
-                && queue.paused_until <= self.now.millis
+            if let Some(due) = self.next_charter_request(index)
+                && due <= self.now.millis
                 && let Some(chain) = &self.charters.chain
-                && let Some(peer) = queue.waiting.pop_front()
+                && let Some(peer) = self.charters.queues[index].waiting.pop_front()
             {
                 let held = (chain.rival().map(Charter::digest).into_iter()).chain(chain.digests());
                 let request = Request::Charter(held.take(CHARTER_DIGESTS_MAX).collect());
-                let id = self.send(&peer, &request);
-                self.charters.queues[index].active =
-                    Some((id, peer, self.now.millis + IDLE_MS_MAX));
+                self.send(&peer, &request, Purpose::Charter(index));
             }
         }
     }
 
-    pub(super) fn charters_received(&mut self, peer: &P, queue: usize, frame: &[u8]) {
-        let is_useful = match decode(frame) {
-            Ok(Response::Absent | Response::Busy(_)) => return,
-            Ok(Response::Charters(versions)) => self.extend_charter(peer, versions),
-            other => {
-                self.refused(peer, None, other.err().unwrap_or(Reason::BrokenPromise));
-                false
+    pub(super) fn charter_response(
+        &mut self,
+        peer: &P,
+        queue: usize,
+        response: Response,
+    ) -> Handled {
+        match response {
+            Response::Absent | Response::Busy(_) => {}
+            Response::Charters(versions) => {
+                if !self.extend_charter(peer, versions) {
+                    self.charters.pause(queue, self.now.millis);
+                }
             }
-        };
-        if !is_useful {
-            let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
-            self.charters.queues[queue].paused_until = self.now.millis + pause;
+            _ => return Err(Reason::UnexpectedResponse),
         }
+        Ok(Flow::Close)
     }
 
     /// Extends the charter with received versions. Returns `false` if verifying them was wasted

@@ -2,15 +2,17 @@
 
 use kreisnetz_identity::PublisherId;
 
-use super::{Engine, decode};
-use crate::{NodeOwners, Output, Reason, Request, RequestId, Response};
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::requests::{Purpose, Sent};
+use crate::{NodeOwners, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Updates the mapping from peers to publishers.
     pub(super) fn owners_changed(&mut self, owners: NodeOwners<P>) {
         self.owners = owners;
         for peer in self.sessions.peers() {
-            if !self.clocks.has_asked(peer) {
+            if !self.clocks.is_queried(peer) {
                 self.clocks.plan(peer);
             }
         }
@@ -23,27 +25,25 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Sends due clock requests. Only members' nodes are queried.
     pub(super) fn start_clocks(&mut self) {
-        for peer in self.clocks.take_due(|peer| {
-            self.inquiries.under_way(peer) + self.unknown_identities.under_way(peer)
-        }) {
+        let has_slot = |peer: &P| self.requests.has_small_slot(peer);
+        for peer in self.clocks.take_due(has_slot) {
             if self.sessions.is_connected(&peer) && self.is_members_node(&peer) {
-                let request = self.send(&peer, &Request::Clock);
-                self.clocks.asked(request, peer, self.now.millis);
+                self.send(&peer, &Request::Clock, Purpose::Clock);
+                self.clocks.set_queried(peer);
             }
         }
     }
 
-    /// Handles a clock response.
-    pub(super) fn clock_told(&mut self, request: RequestId, frame: &[u8]) {
-        self.out(Output::Cancel { request });
-        match decode(frame) {
-            Ok(Response::Clock(shows)) => self.clocks.told(request, shows, self.now.millis),
-            Ok(Response::Absent | Response::Busy(_)) => drop(self.clocks.end(request)),
-            spoilt => {
-                if let Some(peer) = self.clocks.end(request) {
-                    self.refused(&peer, None, spoilt.err().unwrap_or(Reason::BrokenPromise));
-                }
+    pub(super) fn clock_response(&mut self, sent: &Sent<P>, response: &Response) -> Handled {
+        match response {
+            Response::Clock(time) => {
+                let peer = sent.peer.clone();
+                self.clocks
+                    .add_sample(peer, *time, sent.at, self.now.millis);
             }
+            Response::Absent | Response::Busy(_) => {}
+            _ => return Err(Reason::UnexpectedResponse),
         }
+        Ok(Flow::Close)
     }
 }

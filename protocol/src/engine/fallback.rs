@@ -8,7 +8,6 @@ use kreisnetz_identity::PublisherId;
 use rand_core::Rng;
 
 use super::Engine;
-use crate::Output;
 use crate::limits::{
     FALLBACK_PEERS, GUEST_PULL_MS, LATE_MS, RECOVERY_FALLBACK_MS, RECOVERY_FALLBACKS,
 };
@@ -25,7 +24,7 @@ pub(super) struct Fallback {
 impl<P: Clone + Ord> Engine<P> {
     /// Whether a peer is a guest and a member's node is connected. Always `false` during catch-up,
     /// when most members' nodes are still unknown.
-    pub(super) fn is_outranked(&self, peer: &P) -> bool {
+    pub(super) fn is_deprioritised(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
             && self.sessions.peers().any(|peer| self.is_members_node(peer))
@@ -33,8 +32,10 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Moves a guest's pull to a member that has announced the same catalog.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
-        let answering = self.fetches.answering(&publisher);
-        if answering.is_some_and(|other| self.is_outranked(other)) && self.is_members_node(peer) {
+        let active_source = self.fetches.active_source(&publisher);
+        if active_source.is_some_and(|other| self.is_deprioritised(other))
+            && self.is_members_node(peer)
+        {
             self.reassign(publisher, std::slice::from_ref(peer), false);
         }
     }
@@ -48,11 +49,11 @@ impl<P: Clone + Ord> Engine<P> {
             .fetches
             .sources_of(&publisher)
             .chain([peer])
-            .any(|source| self.is_outranked(source));
+            .any(|source| self.is_deprioritised(source));
         if (has_guest || self.is_recovering(&publisher))
             && let Some(target) = self.fetches.target(&publisher)
         {
-            let start = not_before.max(self.intake.open_from(
+            let start = not_before.max(self.intake.available_at_unverified(
                 &publisher,
                 target.epoch,
                 self.now.millis,
@@ -81,10 +82,10 @@ impl<P: Clone + Ord> Engine<P> {
                 self.fallbacks.insert(publisher, Fallback { due, round });
                 self.compare_with_guests();
             }
-            let answering = self.fetches.answering(&publisher);
-            if !self.pulls
+            let active_source = self.fetches.active_source(&publisher);
+            if !self.is_pulling_enabled
                 || self.fetches.target(&publisher).is_none()
-                || answering.is_some_and(|peer| !self.is_outranked(peer))
+                || active_source.is_some_and(|peer| !self.is_deprioritised(peer))
             {
                 continue;
             }
@@ -93,7 +94,7 @@ impl<P: Clone + Ord> Engine<P> {
                 let due = now + GUEST_PULL_MS;
                 self.fallbacks.insert(publisher, Fallback { due, round });
             } else if self.announced.contains_key(&publisher) {
-                self.ask_members(publisher, None);
+                self.fetch_from_members(publisher, None);
             } else {
                 self.compare_with_member(publisher);
                 let due = self.next_fallback_comparison;
@@ -105,7 +106,10 @@ impl<P: Clone + Ord> Engine<P> {
     /// Reconciles with all guests. A recovered node has a new peer ID, so the only source of its
     /// catalog may appear as a guest.
     fn compare_with_guests(&mut self) {
-        let guests = self.sessions.peers().filter(|peer| self.is_outranked(peer));
+        let guests = self
+            .sessions
+            .peers()
+            .filter(|peer| self.is_deprioritised(peer));
         for guest in Vec::from_iter(guests.cloned()) {
             self.reconciles.plan(&guest, ReconcileStep::List);
         }
@@ -117,7 +121,7 @@ impl<P: Clone + Ord> Engine<P> {
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;
-            if let Some(member) = self.draw_members(publisher, None).first() {
+            if let Some(member) = self.sample_members(publisher, None).first() {
                 self.reconciles.plan(member, ReconcileStep::List);
             }
         }
@@ -132,17 +136,17 @@ impl<P: Clone + Ord> Engine<P> {
     ///
     /// Requires a verified head. Otherwise a guest could use forged claims to exhaust this node's
     /// quota at every member.
-    pub(super) fn ask_members(&mut self, publisher: PublisherId, except: Option<&P>) {
+    pub(super) fn fetch_from_members(&mut self, publisher: PublisherId, except: Option<&P>) {
         if !self.announced.contains_key(&publisher) || self.catch_up.is_active() {
             return;
         }
-        let members = self.draw_members(publisher, except);
+        let members = self.sample_members(publisher, except);
         if !members.is_empty() {
             self.reassign(publisher, &members, true);
         }
     }
 
-    fn draw_members(&mut self, publisher: PublisherId, except: Option<&P>) -> Vec<P> {
+    fn sample_members(&mut self, publisher: PublisherId, except: Option<&P>) -> Vec<P> {
         let peers = self.sessions.peers();
         let mut members: Vec<P> = peers
             .filter(|peer| Some(*peer) != except && self.is_members_node(peer))
@@ -159,7 +163,7 @@ impl<P: Clone + Ord> Engine<P> {
     fn reassign(&mut self, publisher: PublisherId, members: &[P], is_guess: bool) {
         let now = self.now.millis;
         if let Some(request) = self.fetches.reassign(publisher, members, is_guess, now) {
-            self.out(Output::Cancel { request });
+            self.cancel(request);
         }
     }
 }

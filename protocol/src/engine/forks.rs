@@ -4,11 +4,11 @@
 use kreisnetz_catalog::{Conflict, ConflictError, Head, Ranked, Since};
 use kreisnetz_identity::{PublisherId, Verified};
 
-use super::{Engine, decode};
-use crate::inquiries::Question;
-use crate::judge::{Refused, parse_reason};
-use crate::limits::{IDLE_MS_MAX, REQUEST_MS_MAX};
-use crate::losers::LoserPull;
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::head_validator::{Rejection, parse_reason};
+use crate::inquiries::InquiryKind;
+use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
 
 impl<P: Clone + Ord> Engine<P> {
@@ -24,7 +24,7 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|own| head.is_under(own));
         let needs_store = is_own || held.is_some_and(|held| head.position() < held.position());
         if conflict.is_none() && !needs_store
-            || !self.sessions.may_be_examined(peer, self.now.millis)
+            || !self.sessions.allow_examination(peer, self.now.millis)
         {
             return;
         }
@@ -56,27 +56,29 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Verifies a conflict received from a peer.
-    pub(super) fn conflict_received(&mut self, peer: &P, publisher: PublisherId, bytes: &[u8]) {
+    pub(super) fn conflict_received(
+        &mut self,
+        peer: &P,
+        publisher: PublisherId,
+        bytes: &[u8],
+    ) -> Result<(), Reason> {
         let Some(identity) = self.identity(&publisher) else {
-            return;
+            return Ok(());
         };
-        let reason = match Conflict::verify(bytes, identity) {
-            Ok(conflict) => {
-                // If the conflict is ours, either head may have been signed elsewhere and be
-                // unknown to the local store.
-                if self.own() == Some(publisher) {
-                    conflict
-                        .heads()
-                        .iter()
-                        .for_each(|head| self.observe(peer, head));
-                }
-                return self.keep_conflict(conflict);
+        let conflict = Conflict::verify(bytes, identity).map_err(|error| match error {
+            ConflictError::Form => Reason::Malformed,
+            ConflictError::Head(error) => parse_reason(&error),
+            ConflictError::Refused(_) => Reason::BadSignature,
+        })?;
+        // If the conflict is ours, either head may have been signed elsewhere and be unknown to the
+        // local store.
+        if self.own() == Some(publisher) {
+            for head in conflict.heads().iter() {
+                self.observe(peer, head);
             }
-            Err(ConflictError::Form) => Reason::Malformed,
-            Err(ConflictError::Head(error)) => parse_reason(&error),
-            Err(ConflictError::Refused(_)) => Reason::BadSignature,
-        };
-        self.refused(peer, Some(publisher), reason);
+        }
+        self.keep_conflict(conflict);
+        Ok(())
     }
 
     fn keep_conflict(&mut self, conflict: Conflict) {
@@ -100,7 +102,7 @@ impl<P: Clone + Ord> Engine<P> {
             }
             for peer in Vec::from_iter(self.owners.nodes(publisher).cloned()) {
                 if self.sessions.is_connected(&peer) {
-                    self.inquire(&peer, publisher, Question::Offer(head));
+                    self.inquire(&peer, publisher, InquiryKind::Offer(head));
                 } else if self.offers.needs_dial(publisher, head) {
                     self.out(Output::Connect { peer });
                 }
@@ -110,16 +112,16 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles the offer of a losing catalog.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
-        let head = match self.judge().head(bytes) {
+        let head = match self.validator().validate(bytes) {
             Ok(head) => head,
-            Err(Refused {
+            Err(Rejection {
                 lower: Some(head), ..
             }) => *head,
-            Err(Refused {
+            Err(Rejection {
                 reason: Reason::Known | Reason::Old,
                 ..
             }) => return,
-            Err(Refused { reason, .. }) => return self.refused(peer, None, reason),
+            Err(Rejection { reason, .. }) => return self.refused(peer, None, reason),
         };
         if self.own() == Some(head.publisher) {
             self.observe(peer, &head);
@@ -128,56 +130,49 @@ impl<P: Clone + Ord> Engine<P> {
 
     pub(super) fn start_loser_pull(&mut self) {
         let now = self.now.millis;
-        while let Some((peer, head)) = self.loser_pulls.next() {
-            if !self.pulls || self.intake.open_for(&head, now) > now {
+        while !self.loser_pulls.is_empty()
+            && self.requests.is_idle(Pool::Loser)
+            && let Some((peer, head)) = self.loser_pulls.next()
+        {
+            if !self.is_pulling_enabled || self.intake.available_at(&head, now) > now {
                 continue;
             }
             let request = Request::Loser {
                 publisher: head.publisher,
                 head: head.digest(),
             };
-            self.loser_pulls.active = Some(LoserPull {
-                request: self.send(&peer, &request),
-                peer,
-                head,
-                pull: None,
-                due: now + IDLE_MS_MAX,
-                end: now + REQUEST_MS_MAX,
-            });
+            let head = Box::new(head);
+            self.send(&peer, &request, Purpose::Loser { head, pull: None });
         }
     }
 
-    /// Handles a response frame for a pull that the caller has removed from `loser_pulls`.
-    pub(super) fn loser_received(&mut self, mut active: LoserPull<P>, frame: &[u8]) {
-        let step = match (active.pull.take(), decode(frame)) {
-            (_, Err(reason)) => Err(Some(reason)),
-            (_, Ok(Response::Absent | Response::Busy(_))) => Err(None),
-            (None, Ok(Response::Head { head, since: 0 })) if head == active.head.bytes() => Ok((
-                Some(Pull::begin(active.head.clone(), Since::Nothing)),
-                Progress::More,
-            )),
-            (None, Ok(_)) => Err(Some(Reason::BrokenPromise)),
-            (Some(pull), Ok(frame)) => Ok(pull.take(frame)),
-        };
-        let fault = match step {
-            Ok((pull, Progress::More)) => {
-                (active.pull, active.due) = (pull, active.end.min(self.now.millis + IDLE_MS_MAX));
-                self.loser_pulls.active = Some(active);
-                return;
+    /// Handles a frame of the losing catalog with the head `loser`.
+    pub(super) fn loser_response(
+        &mut self,
+        sent: &Sent<P>,
+        loser: &Verified<Head>,
+        pull: &mut Option<Box<Pull>>,
+        response: Response,
+    ) -> Handled {
+        let next = match (pull.take(), response) {
+            (_, Response::Absent | Response::Busy(_)) => return Ok(Flow::Close),
+            (None, Response::Head { head, since: 0 }) if head == loser.bytes() => {
+                Pull::begin(loser.clone(), Since::Nothing)
             }
-            Ok((_, Progress::Whole(delta))) => {
-                self.loser_pulls.merging = Some((active.peer, active.head, delta.entry_bytes()));
-                return self.out(Output::Merge { delta });
-            }
-            Ok((_, Progress::Broken)) => Some(Reason::BrokenPromise),
-            Err(fault) => fault,
+            (None, _) => return Err(Reason::UnexpectedResponse),
+            (Some(pull), response) => match (*pull).take(response) {
+                (Some(pull), Progress::More) => pull,
+                (_, Progress::Complete(delta)) => {
+                    let bytes = delta.entry_bytes();
+                    self.loser_pulls.merging = Some((sent.peer.clone(), loser.clone(), bytes));
+                    self.out(Output::Merge { delta });
+                    return Ok(Flow::Ended);
+                }
+                _ => return Err(Reason::UnexpectedResponse),
+            },
         };
-        self.out(Output::Cancel {
-            request: active.request,
-        });
-        if let Some(reason) = fault {
-            self.refused(&active.peer, Some(active.head.publisher), reason);
-        }
+        *pull = Some(Box::new(next));
+        Ok(Flow::Continue(sent.next_frame_deadline(self.now.millis)))
     }
 
     pub(super) fn merged(&mut self, outcome: StoreOutcome) {

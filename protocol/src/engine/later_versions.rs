@@ -61,7 +61,7 @@ impl<P: Clone + Ord> Engine<P> {
         let catalogs = catalogs.iter().filter(|(publisher, held)| {
             self.is_member(publisher) && self.held(publisher) == **held
         });
-        let identities = identities.iter().filter(|id| self.is_of_interest(id));
+        let identities = identities.iter().filter(|id| self.is_relevant(id));
         catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
     }
 
@@ -98,7 +98,7 @@ impl<P: Clone + Ord> Engine<P> {
             && self.awaited(&publisher).is_none()
             && self.fetches.storing_from(&publisher).is_none()
         {
-            self.unwant(&publisher);
+            self.cancel_fetch(&publisher);
         }
     }
 
@@ -107,13 +107,13 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn unreadable_inception(&mut self, publisher: PublisherId) {
         self.unreadable.inceptions.insert(publisher);
         self.unknown_identities.known(&publisher);
-        self.unwant(&publisher);
+        self.cancel_fetch(&publisher);
     }
 
     /// Reconciles with the sender of unreadable gossip, since the message does not reveal which
     /// publisher changed.
     pub(super) fn unreadable_gossip(&mut self, peer: &P) {
-        if self.is_members_node(peer) && self.sessions.may_ask_in_return(peer, self.now.millis) {
+        if self.is_members_node(peer) && self.sessions.allow_reverse_sync(peer, self.now.millis) {
             self.reconciles.plan(peer, ReconcileStep::List);
         }
     }
@@ -129,7 +129,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    fn is_of_interest(&self, publisher: &PublisherId) -> bool {
-        self.is_member(publisher) || self.newcomers.is_spoken_for(publisher)
+    fn is_relevant(&self, publisher: &PublisherId) -> bool {
+        self.is_member(publisher) || self.newcomers.is_pinned(publisher)
     }
 }

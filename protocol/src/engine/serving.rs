@@ -5,59 +5,74 @@ use kreisnetz_identity::PublisherId;
 
 use super::Engine;
 use crate::limits::PLAIN_LIST_MAX;
-use crate::message::MessageError;
+use crate::message::{Access, MessageError};
 use crate::reconcile::ReconcileStep;
-use crate::serve::Answer;
-use crate::session::{Allowance, RequestClass};
-use crate::{Buckets, Hello, Output, Reading, Reason, Request, Response, StreamToken};
+use crate::serve::ResponseFrames;
+use crate::session::Allowance;
+use crate::{Buckets, Hello, Output, Reason, Request, Response, StoreRead, StreamToken};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Handles an inbound request. Every stream gets a response, even if the request is refused.
     pub(super) fn requested(&mut self, peer: &P, stream: StreamToken, request: &[u8]) {
         let request = match Request::decode(request) {
             Ok(request) => request,
-            Err(MessageError::UnknownType(_)) => return self.respond(stream, Answer::absent()),
+            Err(MessageError::UnknownType(_)) => {
+                return self.respond(stream, ResponseFrames::absent());
+            }
             Err(MessageError::Malformed(_)) => {
                 self.refused(peer, None, Reason::Malformed);
-                return self.respond(stream, Answer::absent());
+                return self.respond(stream, ResponseFrames::absent());
             }
         };
-        match self.sessions.allow(peer, kind(&request), self.now.millis) {
-            Allowance::Granted => self.answer(peer, stream, request),
+        let (class, access) = request.policy();
+        match self.sessions.allow(peer, class, self.now.millis) {
+            Allowance::Granted if self.may_access(peer, access) => {
+                self.serve(peer, stream, request)
+            }
+            Allowance::Granted => self.respond(stream, ResponseFrames::absent()),
             Allowance::Busy(millis) => {
-                self.respond(stream, Answer::busy(millis));
+                self.respond(stream, ResponseFrames::busy(millis));
                 // A peer that restarts often gets rate-limited, but its updates should not have to
                 // wait for its next greeting.
                 if matches!(request, Request::Hello(_))
-                    && self.sessions.may_ask_in_return(peer, self.now.millis)
+                    && self.sessions.allow_reverse_sync(peer, self.now.millis)
                 {
                     self.reconciles.plan(peer, ReconcileStep::List);
                 }
             }
             Allowance::Abuse(millis) => {
                 self.refused(peer, None, Reason::Quota);
-                self.respond(stream, Answer::busy(millis));
+                self.respond(stream, ResponseFrames::busy(millis));
             }
         }
     }
 
-    fn answer(&mut self, peer: &P, stream: StreamToken, request: Request) {
+    fn may_access(&self, peer: &P, access: Access) -> bool {
+        match access {
+            Access::Anyone => true,
+            Access::NodesOf(publisher) => self.owners.of(peer).any(|owner| *owner == publisher),
+        }
+    }
+
+    fn serve(&mut self, peer: &P, stream: StreamToken, request: Request) {
         match request {
-            Request::Hello(hello) => self.greeted(peer, stream, &hello),
-            Request::Frontier => self.respond(stream, Answer::frontier(&self.items(None))),
+            Request::Hello(hello) => self.handle_hello(peer, stream, &hello),
+            Request::Frontier => self.respond(stream, ResponseFrames::frontier(&self.items(None))),
             Request::Lists(buckets) => {
-                self.respond(stream, Answer::frontier(&self.items(Some(buckets))))
+                self.respond(stream, ResponseFrames::frontier(&self.items(Some(buckets))))
             }
             Request::Fingerprints => self.respond(
                 stream,
-                Answer::fingerprints(self.knowledge.frontier.fingerprints()),
+                ResponseFrames::fingerprints(self.knowledge.frontier.fingerprints()),
             ),
-            Request::Delta { publisher, since } => self.delta_asked(peer, stream, publisher, since),
-            Request::Batch(wanted) => self.batch_asked(peer, stream, wanted),
+            Request::Delta { publisher, since } => {
+                self.handle_delta_request(peer, stream, publisher, since)
+            }
+            Request::Batch(wanted) => self.handle_batch_request(peer, stream, wanted),
             Request::Identity { publisher } => {
                 let frames = match self.identity(&publisher) {
-                    Some(identity) => Answer::identity(identity.bytes()),
-                    None => Answer::absent(),
+                    Some(identity) => ResponseFrames::identity(identity.bytes()),
+                    None => ResponseFrames::absent(),
                 };
                 self.respond(stream, frames);
             }
@@ -72,25 +87,18 @@ impl<P: Clone + Ord> Engine<P> {
                 self.respond(stream, vec![Response::End.encode()]);
                 self.offered(peer, &head);
             }
-            // Serve losing catalogs only to their publisher: they may contain entries that were
-            // withdrawn later.
-            Request::Loser { publisher, head }
-                if self.owners.of(peer).any(|owner| *owner == publisher) =>
-            {
-                self.out(Output::Serve {
-                    stream,
-                    reading: Reading::Loser { publisher, head },
-                });
-            }
-            Request::Loser { .. } => self.respond(stream, Answer::absent()),
+            Request::Loser { publisher, head } => self.out(Output::Serve {
+                stream,
+                reading: StoreRead::Loser { publisher, head },
+            }),
             Request::Witness { publisher } => self.out(Output::Serve {
                 stream,
-                reading: Reading::Witness { publisher },
+                reading: StoreRead::Witness { publisher },
             }),
             Request::Charter(held) => {
                 self.respond(stream, vec![self.charters.response(&held).encode()]);
             }
-            Request::Clock => self.respond(stream, Answer::clock(self.now.wall)),
+            Request::Clock => self.respond(stream, vec![Response::Clock(self.now.wall).encode()]),
             Request::DialBack => self.out(Output::DialBack {
                 peer: peer.clone(),
                 stream,
@@ -100,11 +108,11 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Responds to a greeting. If the frontiers differ, appends our list or fingerprints and
     /// requests the peer's.
-    fn greeted(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
+    fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
         let ours = self.hello();
         if hello.network != ours.network {
             self.refused(peer, None, Reason::WrongNetwork);
-            return self.respond(stream, Answer::absent());
+            return self.respond(stream, ResponseFrames::absent());
         }
         self.sessions
             .set_owes_greeting(peer, false, self.now.millis);
@@ -113,9 +121,9 @@ impl<P: Clone + Ord> Engine<P> {
         let rest = if is_equal {
             vec![Response::End.encode()]
         } else if self.is_long() {
-            Answer::fingerprints(self.knowledge.frontier.fingerprints())
+            ResponseFrames::fingerprints(self.knowledge.frontier.fingerprints())
         } else {
-            Answer::frontier(&self.items(None))
+            ResponseFrames::frontier(&self.items(None))
         };
         self.respond(
             stream,
@@ -125,7 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
                 .collect(),
         );
         if is_equal {
-            self.note_comparison();
+            self.record_comparison();
         } else {
             self.reconciles.plan(peer, ReconcileStep::List);
         }
@@ -133,7 +141,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Serves a delta, or parks the request if we are still fetching that update. Never parks a
     /// request from the peer we are fetching from, which would deadlock.
-    fn delta_asked(
+    fn handle_delta_request(
         &mut self,
         peer: &P,
         stream: StreamToken,
@@ -141,15 +149,15 @@ impl<P: Clone + Ord> Engine<P> {
         since: Option<Rank>,
     ) {
         let held = self.held(&publisher);
-        let is_coming = self
+        let is_fetching = self
             .fetches
             .target(&publisher)
             .is_some_and(|target| Some(target) > since)
-            && self.fetches.answering(&publisher) != Some(peer);
+            && self.fetches.active_source(&publisher) != Some(peer);
         if held > since
-            || !is_coming
+            || !is_fetching
             || !self
-                .waiting_requests
+                .parked_requests
                 .park(publisher, stream, since, self.now.millis)
         {
             self.serve_delta(stream, publisher, since);
@@ -158,18 +166,18 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Serves the parked requests for a catalog from the currently stored version.
     pub(super) fn serve_parked(&mut self, publisher: &PublisherId) {
-        for waiting in self.waiting_requests.take(publisher) {
-            self.serve_delta(waiting.stream, *publisher, waiting.since);
+        for parked in self.parked_requests.take(publisher) {
+            self.serve_delta(parked.stream, *publisher, parked.since);
         }
     }
 
     fn serve_delta(&mut self, stream: StreamToken, publisher: PublisherId, since: Option<Rank>) {
         let Some(since) = self.served_since(&publisher, since) else {
-            return self.respond(stream, Answer::absent());
+            return self.respond(stream, ResponseFrames::absent());
         };
         self.out(Output::Serve {
             stream,
-            reading: Reading::Delta { publisher, since },
+            reading: StoreRead::Delta { publisher, since },
         });
     }
 
@@ -204,22 +212,5 @@ impl<P: Clone + Ord> Engine<P> {
                 .copied()
                 .collect(),
         }
-    }
-}
-
-const fn kind(request: &Request) -> RequestClass {
-    match request {
-        Request::Hello(_) => RequestClass::Hello,
-        Request::Frontier | Request::Fingerprints | Request::Lists(_) | Request::Charter(_) => {
-            RequestClass::Frontier
-        }
-        Request::Delta { .. } | Request::Batch(_) => RequestClass::Delta,
-        Request::Identity { .. } => RequestClass::Identity,
-        Request::Offer(_)
-        | Request::Conflict { .. }
-        | Request::Witness { .. }
-        | Request::Clock
-        | Request::DialBack
-        | Request::Loser { .. } => RequestClass::Inquiry,
     }
 }

@@ -11,11 +11,11 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
         self.schedule_relay(&publisher, &outcome);
         match outcome {
-            StoreOutcome::Stored(head) => self.durable(publisher, head, false),
-            StoreOutcome::Repaired(head) => self.durable(publisher, head, true),
-            StoreOutcome::Superseded => self.unwant(&publisher),
-            StoreOutcome::RootMismatch => self.spoilt(publisher, false),
-            StoreOutcome::BadCatalog => self.spoilt(publisher, true),
+            StoreOutcome::Stored(head) => self.catalog_stored(publisher, head, false),
+            StoreOutcome::Repaired(head) => self.catalog_stored(publisher, head, true),
+            StoreOutcome::Superseded => self.cancel_fetch(&publisher),
+            StoreOutcome::RootMismatch => self.verification_failed(publisher, false),
+            StoreOutcome::BadCatalog => self.verification_failed(publisher, true),
             StoreOutcome::Incomplete | StoreOutcome::Failed => {
                 self.fetches.not_stored(&publisher, self.now.millis);
             }
@@ -29,17 +29,22 @@ impl<P: Clone + Ord> Engine<P> {
         let publisher = head.publisher;
         if self
             .intake
-            .took(publisher, head.epoch, bytes, self.now.millis)
+            .charge(publisher, head.epoch, bytes, self.now.millis)
         {
-            self.out(Output::Notice(Notice::MuchChanged { publisher }));
+            self.out(Output::Notice(Notice::QuotaExhausted { publisher }));
         }
     }
 
-    fn durable(&mut self, publisher: PublisherId, head: Verified<Head>, is_signed_here: bool) {
+    fn catalog_stored(
+        &mut self,
+        publisher: PublisherId,
+        head: Verified<Head>,
+        is_locally_signed: bool,
+    ) {
         self.count_intake(&head, self.fetches.storing_bytes(&publisher));
-        let (announce, useless) = self.fetches.stored(&publisher, head.rank());
-        if let Some(request) = useless {
-            self.out(Output::Cancel { request });
+        let (announce, redundant) = self.fetches.stored(&publisher, head.rank());
+        if let Some(request) = redundant {
+            self.cancel(request);
         }
         self.out(Output::Notice(Notice::Replicated {
             publisher,
@@ -47,7 +52,7 @@ impl<P: Clone + Ord> Engine<P> {
         }));
         let may_announce =
             self.knowledge.head(&publisher).is_some() || self.first_catalog_stored(publisher);
-        if is_signed_here || announce && may_announce && self.is_member(&publisher) {
+        if is_locally_signed || announce && may_announce && self.is_member(&publisher) {
             self.announce(&head);
         }
         self.advance(head);
@@ -60,9 +65,9 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a catalog that failed verification. A root mismatch is blamed on the sender only for
     /// a full catalog, since with a delta our own base may be the cause.
-    fn spoilt(&mut self, publisher: PublisherId, is_certain: bool) {
-        if let Some((peer, was_whole)) = self.fetches.not_stored(&publisher, self.now.millis)
-            && (was_whole || is_certain)
+    fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
+        if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
+            && (was_full || is_certain)
         {
             self.refused(&peer, Some(publisher), Reason::BadCatalog);
         }

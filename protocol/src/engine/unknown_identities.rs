@@ -5,9 +5,11 @@ use std::sync::Arc;
 
 use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 
-use super::{Engine, decode};
-use crate::backoff::doubled;
-use crate::limits::{KNOCK_MS_MAX, KNOCK_MS_MIN, STRANGERS_WANTED_MAX};
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::backoff::exponential;
+use crate::limits::{SELF_ANNOUNCE_MS_MAX, SELF_ANNOUNCE_MS_MIN, STRANGERS_WANTED_MAX};
+use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
@@ -19,7 +21,7 @@ impl<P: Clone + Ord> Engine<P> {
             .copied()
             .filter(|publisher| self.lacks_identity(publisher))
             .collect();
-        for alone in self.newcomers.speak_for(publishers.into_iter().collect()) {
+        for alone in self.newcomers.set_pinned(publishers.into_iter().collect()) {
             if self.identity(&alone).is_some() {
                 self.newcomer_arrived(alone, 0);
             }
@@ -28,7 +30,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Registers the non-members known at startup as newcomers.
-    pub(super) fn know_newcomers(&mut self) {
+    pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
             self.newcomer_arrived(publisher, 0);
@@ -38,8 +40,8 @@ impl<P: Clone + Ord> Engine<P> {
     /// Registers a non-member as a newcomer, possibly evicting another. Publishers with a stored
     /// head are exempt.
     pub(super) fn newcomer_arrived(&mut self, publisher: PublisherId, block: u64) {
-        let is_more = self.knowledge.strangers.head(&publisher).is_some();
-        if is_more || self.is_member(&publisher) || self.own() == Some(publisher) {
+        let has_catalog = self.knowledge.strangers.head(&publisher).is_some();
+        if has_catalog || self.is_member(&publisher) || self.own() == Some(publisher) {
             return;
         }
         if let Some(gone) = self.newcomers.arrived(publisher, block) {
@@ -77,28 +79,35 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Handles a non-member's announcement by fetching its inception, but not its catalog.
-    pub(super) fn knocked(&mut self, peer: &P, publisher: PublisherId) {
+    pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();
         }
         self.announced_too_early.insert(publisher);
-        if self.lacks_identity(&publisher) && self.sessions.may_knock(peer, self.now.millis) {
-            self.unknown_identities.knock(publisher, peer);
+        if self.lacks_identity(&publisher)
+            && self.sessions.allow_self_announcement(peer, self.now.millis)
+        {
+            self.unknown_identities.add_self_announced(publisher, peer);
         }
     }
 
     /// Periodically announces our head while this node is not a member. Peers then fetch our
     /// identity, so that their operators can vouch for it.
-    pub(super) fn knock(&mut self) {
+    pub(super) fn announce_self(&mut self) {
         let now = self.now.millis;
         let Some(own) = self
             .own()
-            .filter(|own| self.next_knock <= now && !self.is_member(own))
+            .filter(|own| self.next_self_announcement <= now && !self.is_member(own))
         else {
             return;
         };
-        self.next_knock = now + doubled(KNOCK_MS_MIN, self.knocks, KNOCK_MS_MAX);
-        self.knocks = self.knocks.saturating_add(1);
+        self.next_self_announcement = now
+            + exponential(
+                SELF_ANNOUNCE_MS_MIN,
+                self.self_announcements,
+                SELF_ANNOUNCE_MS_MAX,
+            );
+        self.self_announcements = self.self_announcements.saturating_add(1);
         if let Some(head) = self
             .knowledge
             .strangers
@@ -110,39 +119,43 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    pub(super) fn knock_deadline(&self) -> u64 {
+    pub(super) fn self_announcement_deadline(&self) -> u64 {
         let is_stranger = self.own().is_some_and(|own| !self.is_member(&own));
         if is_stranger {
-            self.next_knock
+            self.next_self_announcement
         } else {
             u64::MAX
         }
     }
 
-    pub(super) fn start_strangers(&mut self) {
+    pub(super) fn start_unknown_identities(&mut self) {
         if self.unknown_identities.is_empty() {
             return;
         }
         let peers: Vec<P> = self.sessions.peers().cloned().collect();
-        while let Some((publisher, peer)) = self.unknown_identities.next(&peers, |peer| {
-            self.inquiries.under_way(peer) + self.clocks.under_way(peer)
-        }) {
-            let request = self.send(&peer, &Request::Identity { publisher });
+        while let Some((publisher, peer)) =
             self.unknown_identities
-                .asked(request, publisher, peer, self.now.millis);
+                .next(&peers, &self.requests.unknown_identities(), |peer| {
+                    self.requests.has_small_slot(peer)
+                })
+        {
+            let purpose = Purpose::UnknownIdentity(publisher);
+            self.send(&peer, &Request::Identity { publisher }, purpose);
         }
     }
 
-    /// Handles the response to a request for a non-member's inception.
-    pub(super) fn stranger_received(&mut self, publisher: PublisherId, peer: &P, frame: &[u8]) {
-        let result = decode(frame).and_then(|response| match response {
-            Response::Inception(bytes) => self.inception_received(publisher, peer, &bytes),
+    pub(super) fn unknown_identity_response(
+        &mut self,
+        peer: &P,
+        publisher: PublisherId,
+        response: Response,
+    ) -> Handled {
+        match response {
+            Response::Inception(bytes) => self.inception_received(publisher, peer, &bytes)?,
             // The peer is not asked again in this round.
-            Response::Absent | Response::Busy(_) => Ok(()),
-            _ => Err(Reason::BrokenPromise),
-        });
-        if let Err(reason) = result {
-            self.refused(peer, Some(publisher), reason);
+            Response::Absent | Response::Busy(_) => {}
+            _ => return Err(Reason::UnexpectedResponse),
         }
+        Ok(Flow::Close)
     }
 }

@@ -9,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use kreisnetz_catalog::groups::Groups;
 
 use super::Have;
-use super::holder::{Holder, Mood, Open, TransferId};
+use super::holder::{Holder, HolderState, PendingRequest, TransferId};
 use crate::limits::{
     BUSY_MS_MAX, GROUPS_PER_HOLDER, GROUPS_PER_REQUEST, HOLDERS_MAX, IDLE_MS_MAX,
-    REQUESTS_PER_HOLDER, TRANSFER_REST_MS, TRANSFER_STALLED_MS, TRANSFER_STEAL_MS,
+    REQUESTS_PER_HOLDER, TRANSFER_BACKOFF_MS, TRANSFER_STALLED_MS, TRANSFER_STEAL_MS,
 };
 use crate::output::{Offence, Reason};
 
@@ -30,7 +30,7 @@ pub enum DownloadInput<P> {
         groups: Groups,
     },
     /// A response is complete.
-    Answered { peer: P, request: TransferId },
+    Completed { peer: P, request: TransferId },
     /// A peer does not have the requested groups.
     Absent { peer: P, request: TransferId },
     /// A peer sent a group that failed verification.
@@ -53,7 +53,7 @@ pub enum DownloadInput<P> {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DownloadOutput<P> {
     /// Ask a peer which files it has.
-    AskHave { peer: P },
+    RequestHave { peer: P },
     /// Request groups from a peer.
     Request {
         peer: P,
@@ -68,7 +68,7 @@ pub enum DownloadOutput<P> {
     /// Penalise a peer.
     Offence { peer: P, offence: Offence },
     /// A file is complete.
-    Whole {
+    FileComplete {
         /// Index of the file in the manifest.
         file: usize,
     },
@@ -80,7 +80,7 @@ struct WantedFile {
     /// Groups not received yet.
     missing: Groups,
     /// Missing groups that have not been requested.
-    unasked: Groups,
+    unrequested: Groups,
 }
 
 /// Download of one asset's files.
@@ -106,7 +106,7 @@ impl<P: Copy + Ord> Download<P> {
             .into_iter()
             .map(|(size, missing)| WantedFile {
                 size,
-                unasked: missing.clone(),
+                unrequested: missing.clone(),
                 missing,
             })
             .collect();
@@ -139,7 +139,7 @@ impl<P: Copy + Ord> Download<P> {
                 request,
                 groups,
             } => self.verified(peer, request, &groups),
-            DownloadInput::Answered { peer, request } => self.answered(peer, request),
+            DownloadInput::Completed { peer, request } => self.completed(peer, request),
             DownloadInput::Absent { peer, request } => self.absent(peer, request),
             DownloadInput::WrongGroup { peer } => self.wrong_group(peer),
             DownloadInput::Busy { peer, millis } => self.busy(peer, millis),
@@ -158,12 +158,14 @@ impl<P: Copy + Ord> Download<P> {
     /// Returns when [`DownloadInput::DeadlineReached`] is due.
     #[must_use]
     pub fn deadline(&self) -> u64 {
-        let of = |holder: &Holder| match holder.mood {
-            Mood::AwaitingHave => Some(holder.moved + IDLE_MS_MAX),
-            Mood::Resting { until } => Some(until),
+        let of = |holder: &Holder| match holder.state {
+            HolderState::AwaitingHave => Some(holder.last_progress + IDLE_MS_MAX),
+            HolderState::BackingOff { until } => Some(until),
             // Reassignment is checked by polling rather than at its exact deadline.
-            Mood::Ready if !holder.open.is_empty() => Some(self.now + TRANSFER_STEAL_MS / 4),
-            Mood::Ready | Mood::Dropped => None,
+            HolderState::Ready if !holder.pending.is_empty() => {
+                Some(self.now + TRANSFER_STEAL_MS / 4)
+            }
+            HolderState::Ready | HolderState::Dropped => None,
         };
         self.holders
             .values()
@@ -186,43 +188,47 @@ impl<P: Copy + Ord> Download<P> {
     /// retry.
     #[must_use]
     pub fn is_starved(&self) -> bool {
-        let is_hope = |holder: &Holder| {
-            matches!(holder.mood, Mood::AwaitingHave | Mood::Resting { .. })
-                || !holder.open.is_empty()
+        let is_pending = |holder: &Holder| {
+            matches!(
+                holder.state,
+                HolderState::AwaitingHave | HolderState::BackingOff { .. }
+            ) || !holder.pending.is_empty()
         };
-        !self.is_complete() && self.outbox.is_empty() && !self.holders.values().any(is_hope)
+        !self.is_complete() && self.outbox.is_empty() && !self.holders.values().any(is_pending)
     }
 
     /// Returns the ready holders that have some of the data.
     pub fn sources(&self) -> impl Iterator<Item = P> + '_ {
         self.holders
             .iter()
-            .filter(|(_, holder)| holder.mood == Mood::Ready && holder.have != Have::default())
+            .filter(|(_, holder)| {
+                holder.state == HolderState::Ready && holder.have != Have::default()
+            })
             .map(|(peer, _)| *peer)
     }
 
     fn found(&mut self, peer: P) {
         // Holders without data must not crowd out one that has the files.
-        let is_useless = |holder: &&Holder| match holder.mood {
-            Mood::Ready => holder.have == Have::default(),
-            mood => mood == Mood::Dropped,
+        let is_useless = |holder: &&Holder| match holder.state {
+            HolderState::Ready => holder.have == Have::default(),
+            state => state == HolderState::Dropped,
         };
         let useless = self.holders.values().filter(is_useless).count();
         if self.holders.len() >= HOLDERS_MAX + useless || self.holders.contains_key(&peer) {
             return;
         }
         self.holders.insert(peer, Holder::new(self.now));
-        self.outbox.push_back(DownloadOutput::AskHave { peer });
+        self.outbox.push_back(DownloadOutput::RequestHave { peer });
     }
 
     fn has(&mut self, peer: P, have: Have) {
         if let Some(holder) = self
             .holders
             .get_mut(&peer)
-            .filter(|holder| holder.mood == Mood::AwaitingHave)
+            .filter(|holder| holder.state == HolderState::AwaitingHave)
         {
             holder.have = have;
-            holder.mood = Mood::Ready;
+            holder.state = HolderState::Ready;
             self.rank();
         }
     }
@@ -231,54 +237,56 @@ impl<P: Copy + Ord> Download<P> {
         let Some(holder) = self.holders.get_mut(&peer) else {
             return;
         };
-        let Some(open) = holder.open.get_mut(&request) else {
+        let Some(pending) = holder.pending.get_mut(&request) else {
             return;
         };
-        let file = open.file;
+        let file = pending.file;
         let wanted = &mut self.files[file];
-        open.groups = open.groups.difference(groups);
+        pending.groups = pending.groups.difference(groups);
         let new = wanted.missing.intersection(groups);
         let bytes = new.bytes(wanted.size);
         wanted.missing = wanted.missing.difference(&new);
-        wanted.unasked = wanted.unasked.difference(&new);
+        wanted.unrequested = wanted.unrequested.difference(&new);
         self.missing -= bytes;
-        holder.gave(self.now, groups.bytes(wanted.size));
+        holder.record_progress(self.now, groups.bytes(wanted.size));
         if wanted.missing.is_empty() && !new.is_empty() {
-            self.outbox.push_back(DownloadOutput::Whole { file });
+            self.outbox.push_back(DownloadOutput::FileComplete { file });
         }
-        self.place(file);
+        self.update_rarest(file);
     }
 
     /// Requeues any groups that the response did not deliver.
-    fn answered(&mut self, peer: P, request: TransferId) {
-        let Some(open) = self
+    fn completed(&mut self, peer: P, request: TransferId) {
+        let Some(pending) = self
             .holders
             .get_mut(&peer)
-            .and_then(|holder| holder.open.remove(&request))
+            .and_then(|holder| holder.pending.remove(&request))
         else {
             return;
         };
-        self.give_back(&open);
+        self.requeue(&pending);
     }
 
     fn absent(&mut self, peer: P, request: TransferId) {
         let Some(holder) = self.holders.get_mut(&peer) else {
             return;
         };
-        let Some(open) = holder.open.remove(&request) else {
+        let Some(pending) = holder.pending.remove(&request) else {
             return;
         };
-        holder
-            .have
-            .remove(open.file as u64, self.files[open.file].size, &open.groups);
-        holder.moved = self.now;
-        self.give_back(&open);
+        holder.have.remove(
+            pending.file as u64,
+            self.files[pending.file].size,
+            &pending.groups,
+        );
+        holder.last_progress = self.now;
+        self.requeue(&pending);
         self.rank();
     }
 
     fn wrong_group(&mut self, peer: P) {
         if self.release(peer) {
-            self.drop_holder(peer, |holder| holder.mood = Mood::Dropped);
+            self.drop_holder(peer, |holder| holder.state = HolderState::Dropped);
             self.outbox.push_back(DownloadOutput::Offence {
                 peer,
                 offence: Offence::of(Reason::WrongGroup),
@@ -289,7 +297,9 @@ impl<P: Copy + Ord> Download<P> {
     fn busy(&mut self, peer: P, millis: u64) {
         let until = self.now + millis.clamp(TRANSFER_STEAL_MS / 4, BUSY_MS_MAX);
         if self.release(peer) {
-            self.drop_holder(peer, |holder| holder.mood = Mood::Resting { until });
+            self.drop_holder(peer, |holder| {
+                holder.state = HolderState::BackingOff { until }
+            });
         }
     }
 
@@ -297,13 +307,14 @@ impl<P: Copy + Ord> Download<P> {
         if self.release(peer) {
             let now = self.now;
             self.drop_holder(peer, |holder| {
-                holder.failed(now + (TRANSFER_REST_MS << holder.failures.min(4)))
+                holder.failed(now + (TRANSFER_BACKOFF_MS << holder.failures.min(4)))
             });
         }
     }
 
     fn refresh(&mut self) {
-        let idle = |holder: &Holder| holder.mood == Mood::Ready && holder.open.is_empty();
+        let idle =
+            |holder: &Holder| holder.state == HolderState::Ready && holder.pending.is_empty();
         let peers: Vec<P> = self
             .holders
             .iter()
@@ -311,7 +322,7 @@ impl<P: Copy + Ord> Download<P> {
             .map(|(peer, _)| *peer)
             .collect();
         if !self.is_complete() {
-            peers.into_iter().for_each(|peer| self.ask_again(peer));
+            peers.into_iter().for_each(|peer| self.request_have(peer));
         }
     }
 
@@ -321,22 +332,24 @@ impl<P: Copy + Ord> Download<P> {
             let Some(holder) = self.holders.get_mut(&peer) else {
                 continue;
             };
-            let quiet = self.now - holder.moved.min(self.now);
-            match holder.mood {
-                Mood::AwaitingHave if quiet >= IDLE_MS_MAX => self.slow(peer),
-                Mood::Resting { until } if until <= self.now => self.ask_again(peer),
-                Mood::Ready if !holder.open.is_empty() => {
-                    let is_dripping = holder.is_dripping(self.now);
-                    if is_dripping
+            let quiet = self.now - holder.last_progress.min(self.now);
+            match holder.state {
+                HolderState::AwaitingHave if quiet >= IDLE_MS_MAX => self.slow(peer),
+                HolderState::BackingOff { until } if until <= self.now => self.request_have(peer),
+                HolderState::Ready if !holder.pending.is_empty() => {
+                    let is_too_slow = holder.is_too_slow(self.now);
+                    if is_too_slow
                         || quiet >= IDLE_MS_MAX
-                        || quiet >= TRANSFER_STALLED_MS && self.could_others(peer, false)
+                        || quiet >= TRANSFER_STALLED_MS && self.is_available_elsewhere(peer, false)
                     {
                         self.slow(peer);
-                    } else if self.is_stealing_fair(peer) {
+                    } else if self.should_steal(peer) {
                         self.steal_after_ms *= 2;
                         self.release(peer);
-                        let until = self.now + TRANSFER_REST_MS;
-                        self.drop_holder(peer, |holder| holder.mood = Mood::Resting { until });
+                        let until = self.now + TRANSFER_BACKOFF_MS;
+                        self.drop_holder(peer, |holder| {
+                            holder.state = HolderState::BackingOff { until }
+                        });
                     }
                 }
                 _ => {}
@@ -347,7 +360,7 @@ impl<P: Copy + Ord> Download<P> {
     /// Applies a small penalty to a slow holder and retries it later.
     fn slow(&mut self, peer: P) {
         self.release(peer);
-        let until = self.now + 4 * TRANSFER_REST_MS;
+        let until = self.now + 4 * TRANSFER_BACKOFF_MS;
         self.drop_holder(peer, |holder| holder.failed(until));
         self.outbox.push_back(DownloadOutput::Offence {
             peer,
@@ -357,41 +370,41 @@ impl<P: Copy + Ord> Download<P> {
 
     /// Whether to steal a peer's requests. This requires that all groups are assigned, that the
     /// peer's oldest request has been pending too long, and that an idle holder has the data.
-    fn is_stealing_fair(&self, peer: P) -> bool {
+    fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
             && oldest.is_some_and(|since| self.now >= since + self.steal_after_ms)
-            && self.could_others(peer, true)
+            && self.is_available_elsewhere(peer, true)
     }
 
     /// Whether any of a peer's outstanding groups is available from another holder that is not
     /// stalled.
-    fn could_others(&self, peer: P, only_idle: bool) -> bool {
+    fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;
         };
-        let helps = |other: &Holder| {
-            let is_quick =
-                other.open.is_empty() || !only_idle && self.now < other.moved + TRANSFER_STALLED_MS;
-            let has = |open: &Open| {
+        let can_serve = |other: &Holder| {
+            let is_responsive = other.pending.is_empty()
+                || !only_idle && self.now < other.last_progress + TRANSFER_STALLED_MS;
+            let has = |pending: &PendingRequest| {
                 !other
                     .have
-                    .groups(open.file as u64, self.files[open.file].size)
-                    .intersection(&open.groups)
+                    .groups(pending.file as u64, self.files[pending.file].size)
+                    .intersection(&pending.groups)
                     .is_empty()
             };
-            other.mood == Mood::Ready && is_quick && holder.open.values().any(has)
+            other.state == HolderState::Ready && is_responsive && holder.pending.values().any(has)
         };
         self.holders
             .iter()
-            .any(|(other, held)| *other != peer && helps(held))
+            .any(|(other, held)| *other != peer && can_serve(held))
     }
 
-    fn ask_again(&mut self, peer: P) {
+    fn request_have(&mut self, peer: P) {
         let now = self.now;
         if let Some(holder) = self.holders.get_mut(&peer) {
-            (holder.mood, holder.moved) = (Mood::AwaitingHave, now);
-            self.outbox.push_back(DownloadOutput::AskHave { peer });
+            (holder.state, holder.last_progress) = (HolderState::AwaitingHave, now);
+            self.outbox.push_back(DownloadOutput::RequestHave { peer });
         }
     }
 
@@ -401,12 +414,12 @@ impl<P: Copy + Ord> Download<P> {
         let Some(holder) = self
             .holders
             .get_mut(&peer)
-            .filter(|holder| holder.mood != Mood::Dropped)
+            .filter(|holder| holder.state != HolderState::Dropped)
         else {
             return false;
         };
-        for open in std::mem::take(&mut holder.open).into_values() {
-            self.give_back(&open);
+        for pending in std::mem::take(&mut holder.pending).into_values() {
+            self.requeue(&pending);
         }
         true
     }
@@ -419,21 +432,21 @@ impl<P: Copy + Ord> Download<P> {
         }
     }
 
-    fn give_back(&mut self, open: &Open) {
-        let wanted = &mut self.files[open.file];
+    fn requeue(&mut self, pending: &PendingRequest) {
+        let wanted = &mut self.files[pending.file];
         wanted
-            .unasked
-            .extend(&open.groups.intersection(&wanted.missing));
-        self.place(open.file);
+            .unrequested
+            .extend(&pending.groups.intersection(&wanted.missing));
+        self.update_rarest(pending.file);
     }
 
     /// Updates a file's entry in `rarest`.
-    fn place(&mut self, file: usize) {
-        let place = (self.rarity[file], file);
-        if self.files[file].unasked.is_empty() {
-            self.rarest.remove(&place)
+    fn update_rarest(&mut self, file: usize) {
+        let key = (self.rarity[file], file);
+        if self.files[file].unrequested.is_empty() {
+            self.rarest.remove(&key)
         } else {
-            self.rarest.insert(place)
+            self.rarest.insert(key)
         };
     }
 
@@ -443,14 +456,14 @@ impl<P: Copy + Ord> Download<P> {
         self.rarest.clear();
         for file in 0..self.files.len() {
             let has = |holder: &&Holder| {
-                holder.mood == Mood::Ready
+                holder.state == HolderState::Ready
                     && !holder
                         .have
                         .groups(file as u64, self.files[file].size)
                         .is_empty()
             };
             self.rarity[file] = self.holders.values().filter(has).count();
-            self.place(file);
+            self.update_rarest(file);
         }
     }
 
@@ -458,9 +471,9 @@ impl<P: Copy + Ord> Download<P> {
     fn fill(&mut self) {
         loop {
             let can = |holder: &Holder| {
-                holder.mood == Mood::Ready
-                    && holder.open.len() < REQUESTS_PER_HOLDER
-                    && holder.open_groups() < GROUPS_PER_HOLDER
+                holder.state == HolderState::Ready
+                    && holder.pending.len() < REQUESTS_PER_HOLDER
+                    && holder.pending_groups() < GROUPS_PER_HOLDER
             };
             let peers: Vec<P> = self
                 .holders
@@ -468,29 +481,32 @@ impl<P: Copy + Ord> Download<P> {
                 .filter(|(_, holder)| can(holder))
                 .map(|(peer, _)| *peer)
                 .collect();
-            let asked = peers.into_iter().filter(|peer| self.ask_one(*peer)).count();
-            if asked == 0 {
+            let started = peers
+                .into_iter()
+                .filter(|peer| self.request_groups(*peer))
+                .count();
+            if started == 0 {
                 return;
             }
         }
     }
 
-    fn ask_one(&mut self, peer: P) -> bool {
+    fn request_groups(&mut self, peer: P) -> bool {
         let Some((file, groups)) = self.choose(peer) else {
             return false;
         };
         let wanted = &mut self.files[file];
-        wanted.unasked = wanted.unasked.difference(&groups);
-        self.place(file);
+        wanted.unrequested = wanted.unrequested.difference(&groups);
+        self.update_rarest(file);
         let request = TransferId(self.next_id);
         self.next_id += 1;
         let Some(holder) = self.holders.get_mut(&peer) else {
             return false;
         };
-        holder.ask(
+        holder.add_request(
             self.now,
             request,
-            Open {
+            PendingRequest {
                 file,
                 groups: groups.clone(),
                 since: self.now,
@@ -507,23 +523,23 @@ impl<P: Copy + Ord> Download<P> {
 
     fn choose(&self, peer: P) -> Option<(usize, Groups)> {
         let holder = self.holders.get(&peer)?;
-        let can_give = |file: usize| {
+        let available = |file: usize| {
             holder
                 .have
                 .groups(file as u64, self.files[file].size)
-                .intersection(&self.files[file].unasked)
+                .intersection(&self.files[file].unrequested)
         };
         let (rarity, file, groups) = self
             .rarest
             .iter()
-            .map(|(rarity, file)| (*rarity, *file, can_give(*file)))
+            .map(|(rarity, file)| (*rarity, *file, available(*file)))
             .find(|(_, _, groups)| !groups.is_empty())?;
         let mut rare = groups.clone();
         if rarity > 1 {
             for (_, other) in self
                 .holders
                 .iter()
-                .filter(|(other, holder)| **other != peer && holder.mood == Mood::Ready)
+                .filter(|(other, holder)| **other != peer && holder.state == HolderState::Ready)
             {
                 rare = rare.difference(&other.have.groups(file as u64, self.files[file].size));
             }

@@ -9,20 +9,20 @@ use crate::limits::{TRANSFER_FAILURES_MAX, TRANSFER_RATE_MIN, TRANSFER_RATE_MS};
 
 /// State of a holder.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(super) enum Mood {
+pub(super) enum HolderState {
     /// Waiting for its `Have` response.
     AwaitingHave,
     /// Available for group requests.
     Ready,
     /// Backing off until the given time.
-    Resting { until: u64 },
+    BackingOff { until: u64 },
     /// Excluded from this download.
     Dropped,
 }
 
 /// A request with groups still outstanding.
 #[derive(Clone, Debug)]
-pub(super) struct Open {
+pub(super) struct PendingRequest {
     pub(super) file: usize,
     pub(super) groups: Groups,
     pub(super) since: u64,
@@ -30,11 +30,11 @@ pub(super) struct Open {
 
 #[derive(Clone, Debug)]
 pub(super) struct Holder {
-    pub(super) mood: Mood,
+    pub(super) state: HolderState,
     pub(super) have: Have,
-    pub(super) open: BTreeMap<TransferId, Open>,
+    pub(super) pending: BTreeMap<TransferId, PendingRequest>,
     /// Time of the last progress, or of the request that ended an idle period.
-    pub(super) moved: u64,
+    pub(super) last_progress: u64,
     /// Number of failures since the last delivered group.
     pub(super) failures: u32,
     /// Start of the current rate measurement and the bytes received since.
@@ -44,33 +44,33 @@ pub(super) struct Holder {
 impl Holder {
     pub(super) fn new(now: u64) -> Self {
         Self {
-            mood: Mood::AwaitingHave,
+            state: HolderState::AwaitingHave,
             have: Have::default(),
-            open: BTreeMap::new(),
-            moved: now,
+            pending: BTreeMap::new(),
+            last_progress: now,
             failures: 0,
             measured: (now, 0),
         }
     }
 
-    pub(super) fn ask(&mut self, now: u64, id: TransferId, open: Open) {
-        if self.open.is_empty() {
-            self.moved = now;
+    pub(super) fn add_request(&mut self, now: u64, id: TransferId, pending: PendingRequest) {
+        if self.pending.is_empty() {
+            self.last_progress = now;
             self.measured = (now, 0);
         }
-        self.open.insert(id, open);
+        self.pending.insert(id, pending);
     }
 
-    pub(super) fn gave(&mut self, now: u64, bytes: u64) {
-        self.moved = now;
+    pub(super) fn record_progress(&mut self, now: u64, bytes: u64) {
+        self.last_progress = now;
         self.failures = 0;
         self.measured.1 += bytes;
     }
 
     /// Whether the holder fell below the minimum rate. Evaluated once per measurement period, which
     /// then restarts.
-    pub(super) fn is_dripping(&mut self, now: u64) -> bool {
-        if self.open.is_empty() || now < self.measured.0 + TRANSFER_RATE_MS {
+    pub(super) fn is_too_slow(&mut self, now: u64) -> bool {
+        if self.pending.is_empty() || now < self.measured.0 + TRANSFER_RATE_MS {
             return false;
         }
         let enough = TRANSFER_RATE_MIN * TRANSFER_RATE_MS / 1_000;
@@ -80,21 +80,24 @@ impl Holder {
     /// Records a failure. Too many consecutive failures drop the holder.
     pub(super) fn failed(&mut self, until: u64) {
         self.failures += 1;
-        self.mood = if self.failures >= TRANSFER_FAILURES_MAX {
-            Mood::Dropped
+        self.state = if self.failures >= TRANSFER_FAILURES_MAX {
+            HolderState::Dropped
         } else {
-            Mood::Resting { until }
+            HolderState::BackingOff { until }
         };
     }
 
     /// Returns the number of outstanding groups.
-    pub(super) fn open_groups(&self) -> u64 {
-        self.open.values().map(|open| open.groups.count()).sum()
+    pub(super) fn pending_groups(&self) -> u64 {
+        self.pending
+            .values()
+            .map(|pending| pending.groups.count())
+            .sum()
     }
 
     /// Returns the start time of the oldest outstanding request.
     pub(super) fn oldest(&self) -> Option<u64> {
-        self.open.values().map(|open| open.since).min()
+        self.pending.values().map(|pending| pending.since).min()
     }
 }
 

@@ -35,7 +35,7 @@ pub enum TransferRequest {
 
 /// The header frame of a response.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum TransferAnswer {
+pub enum TransferResponse {
     /// This many unframed bytes follow: the manifest, or the slice with the requested groups.
     Follows(u64),
     /// The files of the manifest that the peer has.
@@ -95,7 +95,7 @@ impl TransferRequest {
                 let groups = set(&groups, group_count(size.min(FILE_BYTES_MAX)))?;
                 if groups.is_empty() || groups.count() > GROUPS_PER_REQUEST {
                     return Err(MessageError::Malformed(format!(
-                        "from 1 to {GROUPS_PER_REQUEST} groups are asked for"
+                        "expected 1 to {GROUPS_PER_REQUEST} groups"
                     )));
                 }
                 Ok(Self::Groups {
@@ -109,7 +109,7 @@ impl TransferRequest {
     }
 }
 
-impl TransferAnswer {
+impl TransferResponse {
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
@@ -137,7 +137,7 @@ impl TransferAnswer {
             kind::GROUPS => match body(bytes, HAVE_BYTES_MAX)? {
                 bytes if bytes <= MANIFEST_BYTES_MAX as u64 => Ok(Self::Follows(bytes)),
                 bytes => Err(MessageError::Malformed(format!(
-                    "{bytes} bytes in one answer"
+                    "response of {bytes} bytes exceeds the limit"
                 ))),
             },
             kind::HAVE => {
@@ -148,7 +148,7 @@ impl TransferAnswer {
                     group_count(FILE_BYTES_MAX),
                 ) {
                     Ok(groups) if file < FILES_MAX as u64 => Ok((file, groups)),
-                    Ok(_) => Err(MessageError::Malformed("a file beyond the list".into())),
+                    Ok(_) => Err(MessageError::Malformed("file index out of range".into())),
                     Err(error) => Err(error),
                 };
                 if !partial.is_sorted_by(|(a, _), (b, _)| a < b) {
@@ -220,8 +220,7 @@ fn flat(groups: &Groups) -> Vec<u64> {
 
 /// Parses a flat list of ranges. All values must be less than `end`.
 fn set(flat: &[u64], end: u64) -> Result<Groups, MessageError> {
-    let wrong =
-        || MessageError::Malformed("a set is ascending ranges with gaps between them".into());
+    let wrong = || MessageError::Malformed("expected ascending, non-adjacent ranges".into());
     let (pairs, rest) = flat.as_chunks::<2>();
     if !rest.is_empty() {
         return Err(wrong());
@@ -276,13 +275,16 @@ mod tests {
             whole: groups(&[0..300]),
             partial: [(301, groups(&[4..5])), (302, groups(&[]))].into(),
         };
-        for answer in [
-            TransferAnswer::Follows(2 << 20),
-            TransferAnswer::Have(have),
-            TransferAnswer::Absent,
-            TransferAnswer::Busy(500),
+        for response in [
+            TransferResponse::Follows(2 << 20),
+            TransferResponse::Have(have),
+            TransferResponse::Absent,
+            TransferResponse::Busy(500),
         ] {
-            assert_eq!(TransferAnswer::decode(&answer.encode()).unwrap(), answer);
+            assert_eq!(
+                TransferResponse::decode(&response.encode()).unwrap(),
+                response
+            );
         }
     }
 
@@ -356,7 +358,7 @@ mod tests {
         .fitting();
         assert_eq!(have.partial.get(&7), Some(&groups(&[0..9])));
         assert_eq!(have.whole, groups(&[200..9_000]));
-        assert!(TransferAnswer::Have(have).encode().len() <= HAVE_BYTES_MAX);
+        assert!(TransferResponse::Have(have).encode().len() <= HAVE_BYTES_MAX);
     }
 
     proptest! {
@@ -365,8 +367,8 @@ mod tests {
             if let Ok(request) = TransferRequest::decode(&bytes) {
                 prop_assert_eq!(TransferRequest::decode(&request.encode()), Ok(request));
             }
-            if let Ok(answer) = TransferAnswer::decode(&bytes) {
-                prop_assert_eq!(TransferAnswer::decode(&answer.encode()), Ok(answer));
+            if let Ok(response) = TransferResponse::decode(&bytes) {
+                prop_assert_eq!(TransferResponse::decode(&response.encode()), Ok(response));
             }
         }
     }

@@ -6,18 +6,17 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Admission, Head};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response, StoreOutcome,
-    StreamToken, Verdict,
+    Config, Engine, Input, Knowledge, Moment, Output, Reason, Request, RequestId, Response,
+    StoreOutcome, StreamToken, Verdict,
 };
-
-use crate::county::{County, identity, moment, network, put};
+use kreisnetz_testkit::{County, START, network, put};
 
 pub(crate) const UELZEN: usize = 0;
 pub(crate) const COESFELD: usize = 1;
 pub(crate) const LOERRACH: usize = 2;
 
 pub(crate) fn admission(numbers: impl IntoIterator<Item = usize>) -> Admission {
-    let id = |number| identity(number, network()).publisher();
+    let id = |number| County::new(number).publisher();
     Admission::starting_from(numbers.into_iter().map(id))
 }
 
@@ -27,7 +26,8 @@ fn uelzen() -> Engine<usize> {
 
 /// Creates the engine of one of three founders, with all three identities known.
 pub(crate) fn engine_of(county: &County) -> Engine<usize> {
-    let identities = [UELZEN, COESFELD, LOERRACH].map(|number| identity(number, network()));
+    let identities =
+        [UELZEN, COESFELD, LOERRACH].map(|number| County::new(number).identity().clone());
     Engine::new(
         Config::new(network(), Some(county.signer.delegation().clone()), 1),
         Arc::new(admission(0..3)),
@@ -35,6 +35,14 @@ pub(crate) fn engine_of(county: &County) -> Engine<usize> {
         Vec::new(),
         moment(0),
     )
+}
+
+/// Returns the time `millis` after the start of the test.
+pub(crate) fn moment(millis: u64) -> Moment {
+    Moment {
+        millis,
+        wall: START.plus(millis / 1_000),
+    }
 }
 
 fn coesfeld() -> County {
@@ -68,7 +76,7 @@ pub(crate) fn gossip(
         },
     );
     let verdict = all.iter().find_map(|output| {
-        if let Output::Judge { verdict, .. } = output {
+        if let Output::Verdict { verdict, .. } = output {
             Some(*verdict)
         } else {
             None
@@ -96,7 +104,7 @@ pub(crate) fn connect(engine: &mut Engine<usize>, peer: usize) {
 }
 
 fn first_head(county: &mut County) -> Verified<Head> {
-    county.publish(vec![put("kuubu", "kuubu")], 0)
+    county.publish(vec![put("kuubu", "kuubu")])
 }
 
 #[test]
@@ -118,11 +126,7 @@ fn relays_and_fetches_new_head_once() {
         )]
     );
     let (verdict, second) = gossip(&mut engine, LOERRACH, head.bytes());
-    assert_eq!(
-        verdict,
-        Verdict::Accept,
-        "the verdict on the same bytes is remembered"
-    );
+    assert_eq!(verdict, Verdict::Accept, "the verdict is cached");
     assert!(
         requests(&second).is_empty(),
         "one fetch per county at a time"
@@ -138,7 +142,7 @@ fn closed_intake_defers_pulls() {
     assert_eq!(
         (verdict, requests(&all)),
         (Verdict::Accept, vec![]),
-        "others are told of it all the same"
+        "the head is still relayed"
     );
     let resumed = outputs(&mut engine, Input::Intake { is_open: true });
     assert_eq!(
@@ -181,8 +185,8 @@ fn forged_head_penalises_sender() {
 fn rejects_head_of_other_network() {
     let other = NetworkId::derive("another", &[7; 16]);
     assert_ne!(
-        identity(COESFELD, other).publisher(),
-        identity(COESFELD, network()).publisher(),
+        County::in_network(COESFELD, other).publisher(),
+        County::new(COESFELD).publisher(),
         "the network is in the inception"
     );
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
@@ -190,7 +194,7 @@ fn rejects_head_of_other_network() {
     let mut elsewhere: Engine<usize> = Engine::new(
         Config::new(other, None, 1),
         Arc::new(admission(0..3)),
-        Knowledge::nothing(other),
+        Knowledge::empty(other),
         Vec::new(),
         moment(0),
     );
@@ -204,7 +208,7 @@ fn rejects_head_of_other_network() {
     );
     assert!(all.iter().any(|output| matches!(
         output,
-        Output::Judge {
+        Output::Verdict {
             verdict: Verdict::Reject(Reason::WrongNetwork),
             ..
         }
@@ -237,7 +241,7 @@ fn rate_limits_head_relays() {
     connect(&mut engine, COESFELD);
     let verdicts: Vec<Verdict> = (0..12)
         .map(|number| {
-            let head = coesfeld.publish(vec![put("kuubu", &format!("kuubu {number}"))], 0);
+            let head = coesfeld.publish(vec![put("kuubu", &format!("kuubu {number}"))]);
             gossip(&mut engine, COESFELD, head.bytes()).0
         })
         .collect();
@@ -284,7 +288,7 @@ fn equal_frontiers_need_one_round_trip() {
         Response::decode(&frames[0]).unwrap(),
         Response::Hello(hello)
     );
-    assert_eq!(requests(&answer), [], "nothing to ask for");
+    assert_eq!(requests(&answer), [], "no request is needed");
 
     let done = outputs(
         &mut engine,
@@ -344,7 +348,7 @@ fn malformed_request_gets_response_and_penalty() {
     assert!(
         all.iter()
             .any(|output| matches!(output, Output::Respond { .. })),
-        "every stream gets an answer"
+        "every stream gets a response"
     );
     assert!(
         all.iter()
@@ -386,8 +390,8 @@ pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
 #[test]
 fn examines_old_head_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
-    let first = coesfeld.publish(vec![put("kuubu", "kuubu")], 0);
-    let second = coesfeld.publish(vec![put("huhu", "huhu")], 0);
+    let first = coesfeld.publish(vec![put("kuubu", "kuubu")]);
+    let second = coesfeld.publish(vec![put("huhu", "huhu")]);
     store(&mut engine, &second);
     let (verdict, all) = gossip(&mut engine, LOERRACH, first.bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Old));
@@ -406,7 +410,7 @@ fn holding(count: usize) -> Engine<usize> {
     let mut counties: Vec<County> = (0..count).map(County::new).collect();
     let heads: Vec<_> = counties
         .iter_mut()
-        .map(|county| Arc::new(county.publish(vec![put("county", "Landkreis")], 0)))
+        .map(|county| Arc::new(county.publish(vec![put("county", "Landkreis")])))
         .collect();
     let admission = admission(0..count);
     let knowledge = Knowledge::new(
@@ -433,8 +437,8 @@ fn long_frontiers_are_compared_by_their_buckets_in_two_round_trips() {
     let mut behind = holding(COUNT);
     let newer = {
         let mut county = County::new(7);
-        county.publish(vec![put("county", "Landkreis")], 0);
-        county.publish(vec![put("county", "Kreis")], 1_000)
+        county.publish(vec![put("county", "Landkreis")]);
+        county.publish(vec![put("county", "Kreis")])
     };
     store(&mut ahead, &newer);
     let mut to_send = outputs(
@@ -498,7 +502,7 @@ fn reports_when_witnesses_are_gathered() {
     let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
     assert!(
         matches!(all[..], [Output::WitnessesGathered { .. }]),
-        "nobody is there to be asked: {all:?}"
+        "no peer is connected: {all:?}"
     );
     connect(&mut engine, COESFELD);
     connect(&mut engine, LOERRACH);
@@ -536,7 +540,7 @@ fn reports_when_witnesses_are_gathered() {
         second
             .iter()
             .any(|output| matches!(output, Output::WitnessesGathered { .. })),
-        "who leaves is not waited for"
+        "a disconnected peer is not awaited"
     );
 }
 
@@ -564,11 +568,11 @@ fn import_announces_once_and_cancels_fetch() {
         engine.frontier().position(&coesfeld.publisher()),
         Some(head.position())
     );
-    assert_eq!(engine.lag(), 0, "what it waited for is here");
+    assert_eq!(engine.lag(), 0, "the wanted catalog is stored");
     assert_eq!(
         announced(outputs(&mut engine, Input::Imported { head })),
         0,
-        "the same head again is no news"
+        "a duplicate head is ignored"
     );
 }
 
@@ -710,11 +714,12 @@ fn greets_followed_publisher_every_round() {
     for peer in others.clone() {
         connect(&mut engine, peer);
     }
-    let told = outputs(&mut engine, following(coesfeld().publisher(), COESFELD));
+    let outputs_seen = outputs(&mut engine, following(coesfeld().publisher(), COESFELD));
     assert!(
-        told.iter()
+        outputs_seen
+            .iter()
             .any(|output| matches!(output, Output::Connect { peer: COESFELD })),
-        "it is not connected yet: {told:?}"
+        "it is not connected yet: {outputs_seen:?}"
     );
     outputs(
         &mut engine,
@@ -735,7 +740,7 @@ fn greets_followed_publisher_every_round() {
         assert!(greets(COESFELD), "round {round}: {asked:?}");
         assert!(
             others.clone().filter(|peer| greets(*peer)).count() < others.len(),
-            "chance still draws a few of the others"
+            "other peers are still sampled"
         );
         answer_in_step(&mut engine, now, &sent);
     }
@@ -748,8 +753,8 @@ fn pulls_followed_publisher_first() {
     let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));
     // Both catalogs are queued for the same peer. Only one is requested until its size is known.
     let heads = [
-        coesfeld.publish(vec![put("kuubu", "a")], 0),
-        loerrach.publish(vec![put("bus", "b")], 0),
+        coesfeld.publish(vec![put("kuubu", "a")]),
+        loerrach.publish(vec![put("bus", "b")]),
     ];
     let mut engine_without = uelzen();
     connect(&mut engine_without, 9);
@@ -758,10 +763,7 @@ fn pulls_followed_publisher_first() {
             .iter()
             .flat_map(|head| gossip(engine, 8, head.bytes()).1)
             .collect();
-        assert!(
-            requests(&busy).is_empty(),
-            "who told of them is not connected"
-        );
+        assert!(requests(&busy).is_empty(), "their source is not connected");
         let asked = requests(&outputs(
             engine,
             Input::Connected {

@@ -2,24 +2,16 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Chain, Terms, Trustee};
+use kreisnetz_catalog::Chain;
 use kreisnetz_protocol::limits::{CHARTER_GUEST_PAUSE_MS, CHARTERS_PER_FRAME};
 use kreisnetz_protocol::{Engine, Hello, Input, Output, Request, RequestId, Response, StreamToken};
+use kreisnetz_testkit::{County, charter, network, numbered_key};
 
 use crate::behaviour::{connect, engine_of, outputs, outputs_at};
-use crate::county::{County, identity, key, network};
 
 fn founded() -> Chain {
-    let trustee = |number| Trustee {
-        identity: identity(number, network()),
-        addresses: Vec::new(),
-    };
-    let terms = Terms {
-        name: "harness".into(),
-        trustees: (0..3).map(trustee).collect(),
-        ..Terms::default()
-    };
-    Chain::found(network(), terms).unwrap()
+    let founders = [0, 1, 2].map(|number| County::new(number).identity().clone());
+    charter("harness", &founders, 3)
 }
 
 fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
@@ -27,7 +19,7 @@ fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     terms.name = name.into();
     let mut next = chain.propose(terms, None).unwrap();
     for signer in 0..signers {
-        next.sign(&[&key(signer, 0)]).unwrap();
+        next.sign(&[&numbered_key(signer, 0)]).unwrap();
     }
     next
 }

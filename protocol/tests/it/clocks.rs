@@ -3,9 +3,9 @@
 use kreisnetz_protocol::{
     ClockDifference, Engine, Input, Moment, NodeOwners, Output, Request, StreamToken,
 };
+use kreisnetz_testkit::County;
 
-use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of};
-use crate::county::{County, identity, moment, network};
+use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of, moment};
 
 fn outputs(engine: &mut Engine<usize>, now: Moment, input: Input<usize>) -> Vec<Output<usize>> {
     engine.handle(now, input);
@@ -32,7 +32,7 @@ fn measures_offset_against_members_only() {
         engine_of(&County::new(COESFELD)),
     );
     let owners: NodeOwners<usize> = [COESFELD, LOERRACH]
-        .map(|node| (node, identity(node, network()).publisher()))
+        .map(|node| (node, County::new(node).publisher()))
         .into_iter()
         .collect();
     let behind = Moment {
@@ -72,12 +72,12 @@ fn measures_offset_against_members_only() {
     };
     assert_eq!(uelzen.clock_difference(), None);
 
-    let question = Input::Requested {
+    let clock_request = Input::Requested {
         peer: UELZEN,
         stream: StreamToken(1),
         request: Request::Clock.encode(),
     };
-    for answer in outputs(&mut coesfeld, moment(0), question) {
+    for answer in outputs(&mut coesfeld, moment(0), clock_request) {
         if let Output::Respond { frames, .. } = answer {
             frames.into_iter().for_each(|frame| {
                 drop(outputs(

@@ -10,7 +10,7 @@ use kreisnetz_identity::{
 };
 use kreisnetz_protocol::limits::BUCKETS;
 use kreisnetz_protocol::{Hello, Request};
-use serde::Serialize;
+use kreisnetz_testkit::entry;
 use serde_bytes::{ByteBuf, Bytes};
 
 fn read(path: &str) -> String {
@@ -27,22 +27,6 @@ fn uelzen(network: NetworkId) -> Identity {
         serde_json::from_str(&read("crates/catalog/tests/golden/heads.json")).unwrap();
     let inception = hex::decode(vectors["inception"].as_str().unwrap()).unwrap();
     Identity::verify(&inception, network).unwrap()
-}
-
-fn entry(slug: &str, title: &str) -> Vec<u8> {
-    #[derive(Serialize)]
-    struct Entry<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-        title: &'a str,
-    }
-    kreisnetz_canonical::encode(&Entry {
-        v: 1,
-        kind: "asset",
-        slug,
-        title,
-    })
 }
 
 /// Returns the documented values for Uelzen's catalog, in hex.

@@ -45,7 +45,7 @@ fn outputs(download: &mut Download<County>) -> Vec<Out<County>> {
 /// Adds a holder and returns the resulting requests.
 fn join(download: &mut Download<County>, now: u64, peer: County, have: Have) -> Vec<Asked> {
     download.handle(now, In::Holder { peer });
-    assert!(outputs(download).contains(&Out::AskHave { peer }));
+    assert!(outputs(download).contains(&Out::RequestHave { peer }));
     download.handle(now, In::Has { peer, have });
     requests(download)
 }
@@ -87,7 +87,7 @@ fn deliver(download: &mut Download<County>, now: u64, asked: &Asked) {
     );
     download.handle(
         now,
-        In::Answered {
+        In::Completed {
             peer: asked.peer,
             request: asked.request,
         },
@@ -119,7 +119,7 @@ fn unreachable_holders_free_their_slots() {
         download.handle(0, In::Holder { peer });
     }
     download.handle(0, In::Holder { peer: UELZEN });
-    assert!(!outputs(&mut download).contains(&Out::AskHave { peer: UELZEN }));
+    assert!(!outputs(&mut download).contains(&Out::RequestHave { peer: UELZEN }));
     for _ in 0..TRANSFER_FAILURES_MAX {
         for peer in AWAY {
             download.handle(0, In::Lost { peer });
@@ -150,7 +150,7 @@ fn holders_share_work_without_duplicates() {
     assert_eq!(
         [open(UELZEN), open(COESFELD)],
         [GROUPS_PER_HOLDER; 2],
-        "the rest waits for whoever is quick"
+        "the rest is left for the fastest holder"
     );
     let (mut seen, mut shares, mut whole) = (
         BTreeSet::new(),
@@ -180,7 +180,7 @@ fn holders_share_work_without_duplicates() {
                     file,
                     groups,
                 }),
-                Out::Whole { file } => drop(whole.insert(file)),
+                Out::FileComplete { file } => drop(whole.insert(file)),
                 other => panic!("{other:?}"),
             }
         }
@@ -296,9 +296,9 @@ fn corrupt_group_drops_holder() {
         "all was asked of Foe"
     );
     download.handle(3, In::WrongGroup { peer: FOE });
-    let told = outputs(&mut download);
-    assert!(told.contains(&Out::Drop { peer: FOE }));
-    let offence = told.iter().find_map(|output| {
+    let outputs_seen = outputs(&mut download);
+    assert!(outputs_seen.contains(&Out::Drop { peer: FOE }));
+    let offence = outputs_seen.iter().find_map(|output| {
         if let Out::Offence { peer: FOE, offence } = output {
             Some(*offence)
         } else {
@@ -309,7 +309,7 @@ fn corrupt_group_drops_holder() {
         offence.map(|offence| (offence.reason, offence.points)),
         Some((Reason::WrongGroup, 20))
     );
-    let again: u64 = told
+    let again: u64 = outputs_seen
         .iter()
         .map(|output| {
             if let Out::Request {
@@ -326,7 +326,7 @@ fn corrupt_group_drops_holder() {
         .sum();
     assert_eq!(
         again, 117,
-        "what it gave before the wrong group was verified, and stays"
+        "groups verified before the corrupt one are kept"
     );
     download.handle(4, In::Holder { peer: FOE });
     download.handle(
@@ -339,7 +339,7 @@ fn corrupt_group_drops_holder() {
     download.handle(90_000, In::Refresh);
     assert!(!outputs(&mut download).iter().any(|output| matches!(
         output,
-        Out::AskHave { peer: FOE } | Out::Request { peer: FOE, .. }
+        Out::RequestHave { peer: FOE } | Out::Request { peer: FOE, .. }
     )));
 }
 
@@ -375,13 +375,13 @@ fn reassigns_work_of_stalled_holder() {
                 }),
                 Out::Drop { peer } => is_dropped = peer == FOE,
                 Out::Offence { peer: FOE, offence } => blamed += offence.points,
-                Out::AskHave { peer: FOE } | Out::Whole { .. } => {}
+                Out::RequestHave { peer: FOE } | Out::FileComplete { .. } => {}
                 other => panic!("{other:?}"),
             }
         }
     }
     assert!(download.is_complete() && is_dropped, "at {now} ms");
-    assert_eq!(blamed, 2, "a timeout counts a little");
+    assert_eq!(blamed, 2, "a timeout has a small penalty");
 }
 
 #[test]
@@ -401,13 +401,16 @@ fn idle_holder_steals_last_groups() {
         );
         download.handle(second * 1_000, In::DeadlineReached);
     }
-    let told = outputs(&mut download);
-    assert!(told.contains(&Out::Drop { peer: FOE }), "{told:?}");
-    assert!(told.iter().any(
+    let outputs_seen = outputs(&mut download);
+    assert!(
+        outputs_seen.contains(&Out::Drop { peer: FOE }),
+        "{outputs_seen:?}"
+    );
+    assert!(outputs_seen.iter().any(
         |output| matches!(output, Out::Request { peer: UELZEN, groups, .. } if groups.count() == 62)
     ));
     assert!(
-        !told
+        !outputs_seen
             .iter()
             .any(|output| matches!(output, Out::Offence { .. })),
         "being slow is no offence"
@@ -453,7 +456,7 @@ fn retries_busy_holder_after_delay() {
     download.handle(3_000, In::DeadlineReached);
     assert!(outputs(&mut download).is_empty() && !download.is_starved());
     download.handle(3_100, In::DeadlineReached);
-    assert_eq!(outputs(&mut download), [Out::AskHave { peer: UELZEN }]);
+    assert_eq!(outputs(&mut download), [Out::RequestHave { peer: UELZEN }]);
 }
 
 #[test]
@@ -521,7 +524,10 @@ fn refresh_requeries_empty_holders() {
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());
     download.handle(5_000, In::Refresh);
-    assert_eq!(outputs(&mut download), [Out::AskHave { peer: COESFELD }]);
+    assert_eq!(
+        outputs(&mut download),
+        [Out::RequestHave { peer: COESFELD }]
+    );
     download.handle(
         5_010,
         In::Has {

@@ -4,14 +4,14 @@ use kreisnetz_catalog::{Conflict, Head, Ranked, Since, parse_head};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{OFFER_DIALS_MAX, OFFER_MS_MIN};
 use kreisnetz_protocol::{
-    DeltaFrames, Engine, Input, Output, Reading, Reason, Request, Response, StoreOutcome,
+    DeltaFrames, Engine, Input, Output, Reason, Request, Response, StoreOutcome, StoreRead,
     StreamToken, Verdict,
 };
+use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{
     COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
 };
-use crate::county::{County, put};
 
 pub(crate) type Outputs = Vec<Output<usize>>;
 
@@ -20,7 +20,7 @@ pub(crate) type Outputs = Vec<Output<usize>>;
 fn clones() -> [County; 2] {
     let mut clones = ["one", "other"].map(|text| {
         let mut county = County::new(COESFELD);
-        county.publish(vec![put("kuubu", text)], 0);
+        county.publish(vec![put("kuubu", text)]);
         county
     });
     clones.sort_by_key(|county| head(county).rank());
@@ -28,7 +28,7 @@ fn clones() -> [County; 2] {
 }
 
 fn head(county: &County) -> &Verified<Head> {
-    county.newest.as_ref().unwrap().head()
+    county.head()
 }
 
 fn holding(number: usize, head: &Verified<Head>) -> Engine<usize> {
@@ -74,7 +74,7 @@ pub(crate) fn exchange(
 }
 
 pub(crate) fn catalog_frames(county: &County) -> Vec<Vec<u8>> {
-    let update = county.newest.as_ref().unwrap();
+    let update = county.update();
     let entries = Response::Entries(update.entries().values().cloned().collect());
     let mut frames = DeltaFrames::opening(update.head().bytes(), Since::Nothing, update.leaves());
     frames.extend([entries.encode(), Response::End.encode()]);
@@ -118,7 +118,7 @@ fn serves_full_catalog_for_equal_seq() {
     assert!(matches!(
         all[..],
         [Output::Serve {
-            reading: Reading::Delta {
+            reading: StoreRead::Delta {
                 since: Since::Nothing,
                 ..
             },
@@ -252,7 +252,7 @@ fn merges_loser_and_announces_repair() {
     let asked = offered(&mut coesfeld, &loser, true);
     let pulled = answer(&mut coesfeld, &asked, catalog_frames(&loser));
     assert!(matches!(pulled[..], [Output::Merge { .. }]));
-    let repair = winner.publish(Vec::new(), 0);
+    let repair = winner.publish(Vec::new());
     let merged = outputs(
         &mut coesfeld,
         Input::Merged {
@@ -273,7 +273,7 @@ fn penalises_catalog_that_differs_from_offer() {
     let asked = offered(&mut coesfeld, &loser, true);
     assert_eq!(
         offence(&answer(&mut coesfeld, &asked, catalog_frames(&winner))),
-        Some(Reason::BrokenPromise)
+        Some(Reason::UnexpectedResponse)
     );
 }
 

@@ -2,18 +2,18 @@
 //! member offers them.
 
 use kreisnetz_catalog::{FrontierItem, Since};
-use kreisnetz_identity::{Digest, PublisherId, SecretKey, cose};
+use kreisnetz_identity::{Digest, PublisherId, cose};
 use kreisnetz_protocol::{
-    Answer, BatchPart, DeltaFrames, Engine, Input, Output, Reason, Request, Response, SmallDelta,
-    Verdict,
+    BatchPart, DeltaFrames, Engine, Input, Output, Reason, Request, Response, ResponseFrames,
+    SmallDelta, Verdict,
 };
+use kreisnetz_testkit::{County, key, put};
 use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::behaviour::{
     COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
 };
-use crate::county::{County, put};
 use crate::forks::{answer, catalog_frames, offence};
 
 const GUEST: usize = 9;
@@ -31,7 +31,7 @@ impl cose::Payload for Later {
 
 fn later(bytes: usize) -> Vec<u8> {
     let new = ByteBuf::from(vec![0; bytes]);
-    cose::sign1(&Later { v: 2, new }, &SecretKey::from_seed(&[1; 32]))
+    cose::sign1(&Later { v: 2, new }, &key(1))
 }
 
 fn coesfeld() -> PublisherId {
@@ -63,7 +63,7 @@ fn offer(
     let mut items = Vec::from_iter(heads.iter().map(item));
     items.sort_unstable();
     let asked = outputs(engine, Input::ReconcileNow { peer });
-    answer(engine, &asked, Answer::frontier(&items))
+    answer(engine, &asked, ResponseFrames::frontier(&items))
 }
 
 fn head_frame(head: &[u8]) -> Vec<Vec<u8>> {
@@ -98,7 +98,7 @@ fn unknown_member_gossip_triggers_reconciliation() {
 #[test]
 fn unknown_frames_are_skipped() {
     let (mut engine, mut county) = (uelzen(), County::new(COESFELD));
-    let head = county.publish(vec![put("kuubu", "kuubu")], 0);
+    let head = county.publish(vec![put("kuubu", "kuubu")]);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
     let unknown = kreisnetz_canonical::encode(&(99, "new"));
     let frames = catalog_frames(&county).into_iter();
@@ -138,7 +138,7 @@ fn unreadable_head_cannot_cancel_pull() {
 #[test]
 fn unreadable_head_does_not_fail_batch() {
     let (mut engine, mut loerrach) = (uelzen(), County::new(LOERRACH));
-    let readable = loerrach.publish(vec![put("kuubu", "kuubu")], 0);
+    let readable = loerrach.publish(vec![put("kuubu", "kuubu")]);
     let unreadable = later(1);
     let offered = [
         (coesfeld(), &unreadable[..]),
@@ -153,7 +153,7 @@ fn unreadable_head_does_not_fail_batch() {
         let delta = if *publisher == coesfeld() {
             kreisnetz_canonical::decode(&row, row.len()).ok()
         } else {
-            SmallDelta::for_gossip(loerrach.newest.as_ref().unwrap(), 0)
+            SmallDelta::for_gossip(loerrach.update(), 0)
         };
         BatchPart {
             inception: None,
@@ -174,7 +174,7 @@ fn unreadable_inception_is_counted_while_vouched_for() {
         publishers: vec![Digest::of(&inception).into()],
     };
     let asked = outputs(&mut engine, wanted());
-    let all = answer(&mut engine, &asked, Answer::identity(&inception));
+    let all = answer(&mut engine, &asked, ResponseFrames::identity(&inception));
     assert_eq!((offence(&all), engine.left_out()), (None, 1));
     assert_eq!(requests(&all), []);
     assert_eq!(requests(&outputs(&mut engine, wanted())), []);

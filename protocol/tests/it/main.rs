@@ -6,7 +6,6 @@ mod behaviour;
 mod boundary;
 mod charter;
 mod clocks;
-mod county;
 mod documentation;
 mod download;
 mod forks;

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::admission::{Policy, Register};
 use kreisnetz_protocol::{Engine, Input, Output, Reason, Request, StoreOutcome, Verdict};
+use kreisnetz_testkit::County;
 
 use crate::behaviour::{
     COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
 };
-use crate::county::County;
 
 /// Returns an engine that has the first head of Coesfeld, which is no longer a member.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {

@@ -3,17 +3,17 @@
 use kreisnetz_catalog::Conflict;
 use kreisnetz_protocol::limits::HEADS_BURST;
 use kreisnetz_protocol::{Input, Output, Reason, Request, Verdict};
+use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{
     COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, requests, store,
 };
-use crate::county::{County, network, put};
 use crate::forks::{answer, catalog_frames, offence};
 
 const THIEF: usize = 9;
 
 fn recovered() -> County {
-    County::in_epoch(COESFELD, 2, network())
+    County::new(COESFELD).in_epoch(2)
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn recovery_bypasses_stall_and_rate_limit() {
 #[test]
 fn skips_old_epoch_during_recovery() {
     let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
-    thief.publish(vec![put("kuubu", "forged")], 0);
+    thief.publish(vec![put("kuubu", "forged")]);
     connect(&mut uelzen, THIEF);
     let (_, asked) = gossip(&mut uelzen, THIEF, recovered().head_at(1).bytes());
     let all = answer(&mut uelzen, &asked, catalog_frames(&thief));
@@ -91,7 +91,7 @@ fn conflict_ends_with_its_epoch() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let heads = [
         thief.head_at(1),
-        County::new(COESFELD).publish(vec![put("kuubu", "forged")], 0),
+        County::new(COESFELD).publish(vec![put("kuubu", "forged")]),
     ];
     store(&mut uelzen, &heads[0]);
     gossip(&mut uelzen, THIEF, heads[1].bytes());

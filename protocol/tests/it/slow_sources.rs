@@ -6,9 +6,9 @@ use kreisnetz_catalog::{Head, Leaf};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX};
 use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
+use kreisnetz_testkit::{County, network, put};
 
-use crate::behaviour::{admission, connect, outputs, outputs_at, requests};
-use crate::county::{County, moment, network, put};
+use crate::behaviour::{admission, connect, moment, outputs, outputs_at, requests};
 
 const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
@@ -33,7 +33,7 @@ fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
     connect(&mut engine, GUEST);
     connect(&mut engine, MEMBER);
     let entries = (0..20).map(|number| put(&format!("entry-{number}"), "text"));
-    (engine, county.publish(entries.collect(), 0))
+    (engine, county.publish(entries.collect()))
 }
 
 fn announce(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> Vec<Output<usize>> {
@@ -104,7 +104,7 @@ fn sole_guest_source_gets_full_timeout() {
 fn member_preempts_many_guests() {
     let (mut engine, _) = engine(true);
     let mut county = County::new(0);
-    let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())], 0);
+    let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())]);
     for guest in 0..SOURCES_MAX {
         connect(&mut engine, guest);
         announce(&mut engine, guest, &next_head(guest));

@@ -9,14 +9,14 @@ use kreisnetz_protocol::limits::{
     FRAME_BYTES_MAX, GATHER_MS, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX, RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
-    Announcement, Answer, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reading,
-    Reason, Request, RequestId, Response, SmallDelta, StoreOutcome, StreamToken, Verdict,
+    Announcement, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reason, Request,
+    RequestId, Response, ResponseFrames, SmallDelta, StoreOutcome, StoreRead, StreamToken, Verdict,
 };
+use kreisnetz_testkit::{County, network, put};
 use proptest::prelude::*;
 use serde_bytes::Bytes;
 
-use crate::behaviour::{admission, connect, outputs, outputs_at, requests};
-use crate::county::{County, moment, network, put};
+use crate::behaviour::{admission, connect, moment, outputs, outputs_at, requests};
 
 const COESFELD: usize = 1;
 const LOERRACH: usize = 2;
@@ -33,7 +33,7 @@ struct Published {
 impl Published {
     fn by(mut county: County, text: &str) -> Self {
         let change = put("kuubu", text);
-        let head = county.publish(vec![change.clone()], 0);
+        let head = county.publish(vec![change.clone()]);
         let Change::Put { slug, kind, entry } = change else {
             unreachable!()
         };
@@ -195,7 +195,7 @@ fn batch_of(all: &[Published]) -> Request {
 
 fn verdict(all: &Outputs) -> Option<Verdict> {
     all.iter().find_map(|output| match output {
-        Output::Judge { verdict, .. } => Some(*verdict),
+        Output::Verdict { verdict, .. } => Some(*verdict),
         _ => None,
     })
 }
@@ -432,8 +432,8 @@ fn invalid_batch_penalises_once_and_retries() {
     let mut swapped = all[0].part();
     swapped.inception = all[1].part().inception;
     for (parts, reason) in [
-        (vec![], Reason::BrokenPromise),
-        (vec![all[0].part(); 4], Reason::BrokenPromise),
+        (vec![], Reason::UnexpectedResponse),
+        (vec![all[0].part(); 4], Reason::UnexpectedResponse),
         (vec![swapped; 3], Reason::BadIdentity),
     ] {
         let mut uelzen = uelzen(3, &[]);
@@ -642,13 +642,13 @@ fn served(
 ) -> Vec<BatchPart> {
     let request = Request::Batch(vec![(publisher, None); BATCH_CATALOGS_MAX]);
     let Output::Serve {
-        reading: Reading::Batch(readings),
+        reading: StoreRead::Batch(reads),
         ..
     } = ask(engine, COESFELD, &request).remove(0)
     else {
         return Vec::new();
     };
-    let frames = Answer::batch(readings, |_, _| Some(delta.clone()));
+    let frames = ResponseFrames::batch(reads, |_, _| Some(delta.clone()));
     assert!(frames[0].len() <= FRAME_BYTES_MAX);
     let Ok(Response::Batch(parts)) = Response::decode(&frames[0]) else {
         unreachable!()

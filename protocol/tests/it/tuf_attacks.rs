@@ -6,11 +6,11 @@ use kreisnetz_identity::{NetworkId, Verified};
 use kreisnetz_protocol::{
     DeltaFrames, Engine, Input, Offence, Output, Reason, RequestId, Response, Verdict,
 };
+use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of, outputs_at, store};
-use crate::county::{County, identity, network, put};
 
-fn told_at(engine: &mut Engine<usize>, millis: u64, bytes: &[u8]) -> Verdict {
+fn gossip_at(engine: &mut Engine<usize>, millis: u64, bytes: &[u8]) -> Verdict {
     let all = outputs_at(
         engine,
         millis,
@@ -22,7 +22,7 @@ fn told_at(engine: &mut Engine<usize>, millis: u64, bytes: &[u8]) -> Verdict {
     );
     all.iter()
         .find_map(|output| {
-            if let Output::Judge { verdict, .. } = output {
+            if let Output::Verdict { verdict, .. } = output {
                 Some(*verdict)
             } else {
                 None
@@ -78,11 +78,11 @@ fn blamed(outputs: &[Output<usize>]) -> Option<Offence> {
 #[test]
 fn resists_rollback_attack() {
     let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
-    let old = coesfeld.publish(vec![put("kuubu", "1")], 0);
-    let new = coesfeld.publish(vec![put("kuubu", "2")], 0);
+    let old = coesfeld.publish(vec![put("kuubu", "1")]);
+    let new = coesfeld.publish(vec![put("kuubu", "2")]);
     store(&mut uelzen, &new);
     assert_eq!(
-        told_at(&mut uelzen, 0, old.bytes()),
+        gossip_at(&mut uelzen, 0, old.bytes()),
         Verdict::Ignore(Reason::Old)
     );
     assert_eq!(
@@ -95,16 +95,19 @@ fn resists_rollback_attack() {
 fn fast_forward_attack_ends_with_the_next_epoch() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &County::new(COESFELD).head_at(u64::MAX));
-    let recovered = County::in_epoch(COESFELD, 2, network()).head_at(1);
-    assert_eq!(told_at(&mut uelzen, 0, recovered.bytes()), Verdict::Accept);
+    let recovered = County::new(COESFELD).in_epoch(2).head_at(1);
+    assert_eq!(
+        gossip_at(&mut uelzen, 0, recovered.bytes()),
+        Verdict::Accept
+    );
 }
 
 #[test]
 fn resists_mix_and_match_attack() {
     let mut coesfeld = County::new(COESFELD);
     let mut publish = |text| {
-        coesfeld.publish(vec![put("kuubu", text), put("mobil", text)], 0);
-        let update = coesfeld.newest.as_ref().unwrap();
+        coesfeld.publish(vec![put("kuubu", text), put("mobil", text)]);
+        let update = coesfeld.update();
         let entry =
             |leaf: &kreisnetz_catalog::Leaf| update.entries()[&leaf.entry().unwrap().0].clone();
         let entries: Vec<_> = update.leaves().iter().map(entry).collect();
@@ -140,13 +143,9 @@ fn resists_mix_and_match_attack() {
 #[test]
 fn resists_endless_data_attack() {
     let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
-    let head = coesfeld.publish(vec![put("kuubu", "1")], 0);
+    let head = coesfeld.publish(vec![put("kuubu", "1")]);
     let request = pulling(&mut uelzen, &head);
-    for frame in DeltaFrames::opening(
-        head.bytes(),
-        Since::Nothing,
-        coesfeld.newest.unwrap().leaves(),
-    ) {
+    for frame in DeltaFrames::opening(head.bytes(), Since::Nothing, coesfeld.update().leaves()) {
         assert_eq!(
             blamed(&outputs_at(
                 &mut uelzen,
@@ -167,7 +166,7 @@ fn resists_endless_data_attack() {
     );
     assert_eq!(
         blamed(&all).map(|offence| offence.reason),
-        Some(Reason::BrokenPromise)
+        Some(Reason::UnexpectedResponse)
     );
     assert!(
         all.iter()
@@ -180,14 +179,14 @@ fn resists_endless_data_attack() {
 fn rejects_wrong_network() {
     let other = NetworkId::derive("another", &[7; 16]);
     let mut uelzen = engine_of(&County::new(UELZEN));
-    let foreign = County::in_epoch(COESFELD, 1, other).forge(|_| ());
+    let foreign = County::in_network(COESFELD, other).forge(|_| ());
     assert_eq!(
-        told_at(&mut uelzen, 0, &foreign),
+        gossip_at(&mut uelzen, 0, &foreign),
         Verdict::Reject(Reason::WrongNetwork)
     );
-    let identity = identity(COESFELD, network());
+    let identity = County::new(COESFELD).identity().clone();
     assert!(
         verify_head(parse_head(&foreign).unwrap(), &identity).is_err(),
-        "nor does its signature hold here"
+        "its signature is invalid in this network"
     );
 }

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use kreisnetz_protocol::limits::{LATE_MS, WINDOW_MIN, WINDOW_START};
 use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
+use kreisnetz_testkit::{County, network, put};
 
-use crate::behaviour::admission;
-use crate::county::{County, identity, moment, network, put};
+use crate::behaviour::{admission, moment};
 
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
@@ -15,7 +15,7 @@ const COUNTIES: usize = 60;
 /// it sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
-        .map(|number| identity(number, network()))
+        .map(|number| County::new(number).identity().clone())
         .collect();
     let knowledge = Knowledge::new(network(), identities, [], []);
     let own = County::new(0).signer.delegation().clone();
@@ -28,8 +28,8 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
     );
     let mut asked = Vec::new();
     for number in 1..=COUNTIES {
-        let head = County::new(number).publish(vec![put("kuubu", "kuubu")], 0);
-        told(
+        let head = County::new(number).publish(vec![put("kuubu", "kuubu")]);
+        outputs_seen(
             &mut engine,
             0,
             Input::Connected {
@@ -42,13 +42,13 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
             token: number as u64,
             bytes: head.bytes().to_vec(),
         };
-        asked.extend(told(&mut engine, 0, gossip));
+        asked.extend(outputs_seen(&mut engine, 0, gossip));
     }
     (engine, asked)
 }
 
 /// Passes an input to the engine and returns the resulting delta requests.
-fn told(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) -> Vec<RequestId> {
+fn outputs_seen(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) -> Vec<RequestId> {
     engine.handle(moment(millis), input);
     let outputs = std::iter::from_fn(|| engine.next_output());
     let asked = |output| match output {
@@ -71,7 +71,7 @@ fn initial_window_limits_requests() {
 fn late_responses_shrink_window() {
     let (mut engine, _) = behind();
     for turn in 1..=3 {
-        let asked = told(&mut engine, turn * LATE_MS, Input::DeadlineReached);
+        let asked = outputs_seen(&mut engine, turn * LATE_MS, Input::DeadlineReached);
         assert!(
             (1..=2 * WINDOW_MIN as usize).contains(&asked.len()),
             "{} in turn {turn}",
@@ -89,7 +89,7 @@ fn fast_responses_double_window() {
     };
     let more: usize = asked
         .iter()
-        .map(|request| told(&mut engine, 10, answered(*request)).len())
+        .map(|request| outputs_seen(&mut engine, 10, answered(*request)).len())
         .sum();
     assert_eq!(more, 2 * WINDOW_START as usize);
 }
@@ -103,7 +103,7 @@ fn broken_stream_does_not_grow_window() {
     };
     let more: usize = asked
         .iter()
-        .map(|request| told(&mut engine, 10, broken(*request)).len())
+        .map(|request| outputs_seen(&mut engine, 10, broken(*request)).len())
         .sum();
     assert_eq!(more, WINDOW_START as usize);
 }

@@ -109,7 +109,7 @@ fn fill(filling: Filling) -> anyhow::Result<StoreCost> {
         .iter()
         .map(|name| Home::new(filling.material.folder.join(name)))
         .collect();
-    let mut publishers = home::publishers(&sizes)?;
+    let mut publishers = home::publishers(&sizes);
     home::fill(&homes, &mut publishers, &sizes, Clock::System.now())?;
     match (homes.last(), publishers.first_mut(), sizes.iter().nth(1)) {
         (Some(home), Some(publisher), Some((catalog, _))) if filling.changes > 0 => {
@@ -141,7 +141,7 @@ pub(crate) fn filled(
         sizes,
         &["--homes", &homes, "--changes", &changes],
     )?;
-    let publishers = home::publishers(sizes)?;
+    let publishers = home::publishers(sizes);
     Ok((
         publishers
             .iter()

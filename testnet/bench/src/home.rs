@@ -61,7 +61,7 @@ pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow
 }
 
 /// Creates a publisher for every catalog except the first.
-pub(crate) fn publishers(sizes: &Sizes) -> anyhow::Result<Vec<Publisher>> {
+pub(crate) fn publishers(sizes: &Sizes) -> Vec<Publisher> {
     let network = network_id();
     (1..sizes.count())
         .map(|catalog| Publisher::new(catalog, network))

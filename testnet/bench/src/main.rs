@@ -35,7 +35,6 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use kreisnetz_api::Moment;
-use kreisnetz_cli::node_backend::NodeBackend;
 
 /// All implementations use the same allocator as a kreisnetz node.
 #[global_allocator]
@@ -43,7 +42,7 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
     if beside::PROGRAM.is_node() {
-        return kreisnetz_cli::main(&NodeBackend, Moment::now());
+        return kreisnetz_cli::main(Moment::now());
     }
     tracing_subscriber::fmt()
         .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())

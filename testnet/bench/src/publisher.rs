@@ -1,13 +1,10 @@
 //! Synthetic publishers that sign the benchmark catalogs.
 
-use std::sync::Arc;
-
 use kreisnetz_catalog::{
     Change, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate, seen_root,
 };
-use kreisnetz_identity::{
-    Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
-};
+use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Signer, Timestamp, Verified};
+use kreisnetz_testkit::{identity, prefixed_key, signer};
 
 /// A publisher's signer and latest head.
 pub(crate) struct Publisher {
@@ -17,16 +14,11 @@ pub(crate) struct Publisher {
 
 impl Publisher {
     /// Creates a publisher whose keys are derived from `number`.
-    pub(crate) fn new(number: usize, network: NetworkId) -> anyhow::Result<Self> {
-        let key = |purpose: u8| {
-            let mut seed = [purpose; 32];
-            seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
-            SecretKey::from_seed(&seed)
-        };
-        let (root, name) = (key(1), format!("Partner {number}"));
-        let identity = Identity::create(network, Class::Partner, None, &name, &[&root], 1)?;
-        let signer = Signer::delegate(Arc::new(identity), &[&root], key(2), FIRST_EPOCH)?;
-        Ok(Self { signer, head: None })
+    pub(crate) fn new(number: usize, network: NetworkId) -> Self {
+        let [root, key] = [1, 2].map(|fill| prefixed_key(&(number as u64).to_be_bytes(), fill));
+        let identity = identity(network, "", &format!("Partner {number}"), &root);
+        let signer = signer(&identity, &root, key, FIRST_EPOCH);
+        Self { signer, head: None }
     }
 
     /// Applies `changes` to the leaves in `held` and signs the resulting head.

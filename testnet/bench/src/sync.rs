@@ -8,7 +8,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
-use kreisnetz_net::traffic::TrafficFigures;
+use kreisnetz_net::traffic::TrafficStats;
 
 use crate::args::{self, CHANGES, Transport};
 use crate::catalogs::{Sizes, change, filling};
@@ -250,7 +250,7 @@ impl Pair {
     /// Computes the traffic between two status snapshots. The pulling node must be at index 1.
     pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
         let of =
-            |read: fn(&TrafficFigures) -> u64| read(&after[1].traffic) - read(&before[1].traffic);
+            |read: fn(&TrafficStats) -> u64| read(&after[1].traffic) - read(&before[1].traffic);
         Self {
             asked: of(|traffic| traffic.asked),
             stream_bytes: of(|traffic| traffic.stream_in + traffic.stream_out),

@@ -19,7 +19,7 @@ use crate::figure::Figure;
 const CONNECTIONS: u16 = 8;
 /// How long a guest stays connected before it reconnects with a new key and a new conflict.
 const VISIT: Duration = Duration::from_secs(1);
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "conflicts");
@@ -35,7 +35,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     }));
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
     let show = ["publisher", "show", &hex::encode(member.id)];
-    let shown = node.ask_until(&show, PATIENCE, |shown| {
+    let shown = node.ask_until(&show, TIMEOUT, |shown| {
         let conflict = shown["conflict"].as_object();
         conflict.map(drop).ok_or_else(|| "no conflict".to_owned())
     });
@@ -52,7 +52,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 async fn flood(
     target: Target,
     member: Publisher,
-    (head, served): ([u8; 32], sync::Answers),
+    (head, served): ([u8; 32], sync::Handler),
     attacker: u16,
     fetched: Count,
 ) {
@@ -60,7 +60,7 @@ async fn flood(
         let conflict = member.conflict(2 + u64::from(visitor));
         let item = (member.id, 1, head, Some(cbor::sha256(&conflict)));
         let (served, fetched) = (served.clone(), fetched.clone());
-        let answers: sync::Answers = Arc::new(move |kind, body| match kind {
+        let handler: sync::Handler = Arc::new(move |kind, body| match kind {
             sync::FRONTIER => sync::frontier([item]),
             sync::CONFLICT => {
                 fetched.add(1);
@@ -70,7 +70,7 @@ async fn flood(
             _ => served(kind, body),
         });
         let visiting = async {
-            let connection = Connection::open(&target, &Visitor::hostile(visitor), answers).await?;
+            let connection = Connection::open(&target, &Visitor::hostile(visitor), handler).await?;
             // A greeting with a different fingerprint makes the node request our frontier.
             connection.ask(&sync::greeting(&target.network)).await?;
             sleep(VISIT).await;

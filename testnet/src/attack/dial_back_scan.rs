@@ -19,7 +19,7 @@ use crate::figure::Figure;
 /// An intranet IP address, disguised as a host name in a notation that resolvers accept.
 const DISGUISED_IP: &str = "10.9.0.0x6";
 /// Timeout for the first dial-back result.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "port scan");
@@ -42,7 +42,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let catalog = own_node(&member, &node, addresses);
     let _member = stage.attack([offer(target, member, catalog, Count::default())]);
     let _scanner = stage.attack([scan(target, node, results.clone(), revealing.clone())]);
-    results.wait_for(1, PATIENCE);
+    results.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::at_most(
         "tunnels to the disguised IP",
@@ -62,7 +62,7 @@ async fn scan(target: Target, node: Visitor, results: Count, revealing: Count) {
     let request = sync::message(sync::DIAL_BACK, Value::Array(Vec::new()));
     loop {
         let scanning = async {
-            let connection = Connection::open(&target, &node, sync::holds_nothing(&target)).await?;
+            let connection = Connection::open(&target, &node, sync::empty_node(&target)).await?;
             loop {
                 if let (sync::DIAL_BACK, Value::Array(all)) = connection.ask(&request).await? {
                     let failures = all

@@ -20,7 +20,7 @@ use crate::failure::Failure;
 use crate::node::{CallError, Node};
 use crate::ports::ReservedPort;
 
-pub(super) const PATIENCE: Duration = Duration::from_secs(60);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 /// Time allowed for a node to stop serving a file to peers. Nodes rescan their files every three
 /// seconds.
 const GRACE: Duration = Duration::from_secs(15);
@@ -58,7 +58,7 @@ impl<'a> Downloads<'a> {
         if let Some(last) = assets.last() {
             downloads
                 .node()
-                .ask_until(&["show", &downloads.reference(last)], PATIENCE, |_| {
+                .ask_until(&["show", &downloads.reference(last)], TIMEOUT, |_| {
                     (last.requests() > 0)
                         .then_some(())
                         .ok_or_else(|| "the steward has not fetched the file".to_owned())
@@ -116,7 +116,7 @@ impl<'a> Downloads<'a> {
     pub(super) fn adopts(&self, asset: &Asset) -> Result<u64, Failure> {
         match self.node().json(
             &["adopt", &self.reference(asset), "--yes", "--no-input"],
-            PATIENCE,
+            TIMEOUT,
         ) {
             Ok(_) => Ok(1),
             Err(CallError::Failed { .. }) => Ok(0),
@@ -131,6 +131,6 @@ async fn succeeds(mut stream: impl AsyncRead + AsyncWrite + Unpin, path: &str) -
         .write_all(format!("GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes())
         .await?;
     let mut status = [0; 10];
-    timeout(PATIENCE, stream.read_exact(&mut status)).await??;
+    timeout(TIMEOUT, stream.read_exact(&mut status)).await??;
     Ok(u64::from(&status == b"HTTP/1.1 2"))
 }

@@ -17,7 +17,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 /// Time limit for the node to fetch the member's entry and dial its address.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "endless body");
@@ -35,7 +35,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         vec![format!("/dns/{}/tcp/443/https", NAMES[0])],
     );
     let _member = stage.attack([offer(victims.target(0), member, catalog, Count::default())]);
-    begun.wait_for(1, PATIENCE);
+    begun.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::done("endless bodies begun", begun.get()));
     Ok(figures)

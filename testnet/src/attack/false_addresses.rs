@@ -16,7 +16,7 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 /// Timeout for the entry to reach every node.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "false addresses");
@@ -35,10 +35,10 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         }
     }]);
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
-    victims.wait_for_catalog(&[0, 1], &id, PATIENCE)?;
+    victims.wait_for_catalog(&[0, 1], &id, TIMEOUT)?;
     // Stop the key's real owner so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
-    thread::sleep(stage.length.min(PATIENCE));
+    thread::sleep(stage.length.min(TIMEOUT));
     victims.network.run(&[2])?;
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::at_most(

@@ -16,15 +16,15 @@ use crate::failure::Failure;
 use crate::figure::Figure;
 
 const CONNECTIONS: u16 = 8;
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let (target, member) = (victims.target(0), victims.publisher(1));
     // Nodes do not fetch a county's identity until it has published.
     let neighbour = victims.network.node(&victims.network.testnet.nodes[1]);
-    neighbour.json(&["publish", "--yes", "--no-input"], PATIENCE)?;
-    victims.wait_for_catalog(&[0], &member, PATIENCE)?;
+    neighbour.json(&["publish", "--yes", "--no-input"], TIMEOUT)?;
+    victims.wait_for_catalog(&[0], &member, TIMEOUT)?;
     let delegation = victims.key_file(1, "delegation.cbor")?;
     let sent = Count::default();
     let _attackers = stage.attack(
@@ -37,7 +37,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 }
 
 async fn forge(target: Target, member: Id, delegation: Vec<u8>, attacker: u16, sent: Count) {
-    let impostor = Publisher::posing_as(target.network, member, "impostor");
+    let impostor = Publisher::impersonating(target.network, member, "impostor");
     let forged = |number: u64| {
         if attacker.is_multiple_of(2) {
             let prev = cbor::sha256(&number.to_be_bytes());
@@ -51,7 +51,7 @@ async fn forge(target: Target, member: Id, delegation: Vec<u8>, attacker: u16, s
             let connection = Connection::open(
                 &target,
                 &Visitor::hostile(number),
-                sync::holds_nothing(&target),
+                sync::empty_node(&target),
             )
             .await?;
             let mut gossip = Gossip::join(&connection, &target.network).await?;

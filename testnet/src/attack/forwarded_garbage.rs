@@ -52,9 +52,14 @@ async fn connect(address: SocketAddr, accepted: Count) {
     }
 }
 
-async fn post(address: SocketAddr, session: u128, way: &str, body: &str) -> io::Result<Vec<u8>> {
+async fn post(
+    address: SocketAddr,
+    session: u128,
+    direction: &str,
+    body: &str,
+) -> io::Result<Vec<u8>> {
     let request = format!(
-        "POST /kreisnetz/1/{session:032x}/{way}?at=0 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\
+        "POST /kreisnetz/1/{session:032x}/{direction}?at=0 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\
          Content-Type: multipart/form-data; boundary=b\r\nContent-Length: {}\r\n\
          X-Forwarded-For: \u{ff}, 84.10.0.1\r\n\r\n{body}",
         body.len()

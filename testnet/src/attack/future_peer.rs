@@ -8,11 +8,11 @@ use std::sync::Arc;
 
 use ciborium::Value;
 
-use super::downloads::PATIENCE;
+use super::downloads::TIMEOUT;
 use super::foreign::catalog::{Catalog, Entry};
 use super::foreign::files::{Asset, node_entry};
 use super::foreign::gossip::{Gossip, Topic};
-use super::foreign::sync::{self, Answers};
+use super::foreign::sync::{self, Handler};
 use super::foreign::{Connection, Id, Publisher, Target, Visitor, cbor};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
@@ -45,7 +45,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 
     let guest = Peer::new(Visitor::hostile(1), unreadable.clone());
     let (guest_connection, _gossip) = stage.wait(guest.visit(&target))?;
-    guest.pulls.wait_for(2, PATIENCE);
+    guest.pulls.wait_for(2, TIMEOUT);
 
     let assets = READABLE.map(|slug| {
         let mut asset = Asset::new(slug);
@@ -61,12 +61,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut warned_early = 0;
     for node in &nodes {
         wait_for_hits(node)?;
-        warned_early += u64::from(upgrade_needed(&node.json(&["status"], PATIENCE)?).is_some());
+        warned_early += u64::from(upgrade_needed(&node.json(&["status"], TIMEOUT)?).is_some());
     }
     // The other stewards get the files from the first one.
     for asset in &assets {
         let reference = format!("{}/{}", hex::encode(member.id), asset.slug);
-        nodes[0].ask_until(&["show", &reference], PATIENCE, |_| {
+        nodes[0].ask_until(&["show", &reference], TIMEOUT, |_| {
             expect(asset.requests() > 0, "no steward has fetched the file")
         })?;
     }
@@ -83,7 +83,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     // Only the first node is offered the unreadable heads.
     for (node, catalogs) in nodes.iter().zip([2, 0, 0]) {
         let counts = format!("entries left out: 2, catalogs or charters left out: {catalogs}");
-        node.ask_until(&["status", "--lang", "en"], PATIENCE, |status| {
+        node.ask_until(&["status", "--lang", "en"], TIMEOUT, |status| {
             let message = upgrade_needed(status).unwrap_or_default();
             expect(
                 message.ends_with(&counts),
@@ -162,7 +162,7 @@ struct Peer {
     /// Number of requests for the unreadable heads.
     pulls: Count,
     /// A readable head and the request handler that serves its catalog.
-    own: Option<(Vec<u8>, Answers)>,
+    own: Option<(Vec<u8>, Handler)>,
 }
 
 impl Peer {
@@ -189,7 +189,7 @@ impl Peer {
         let catalog = Catalog::with_leaves(count, entry, cbor::extend);
         let head = member.extended_head(1 + u64::from(prev.is_some()), prev, catalog.summary);
         let catalog = catalog.served_under(head.clone(), target, member);
-        let answers: Answers = Arc::new(move |kind, body| {
+        let handler: Handler = Arc::new(move |kind, body| {
             match assets.iter().find_map(|asset| asset.respond(kind, body)) {
                 Some(mut frames) => {
                     frames[0] = cbor::encode(&cbor::extend(cbor::decode(&frames[0])));
@@ -199,13 +199,13 @@ impl Peer {
             }
         });
         let digest = cbor::sha256(&head);
-        self.own = Some((head, answers));
+        self.own = Some((head, handler));
         digest
     }
 
-    fn answers(&self, target: &Target) -> Answers {
+    fn handler(&self, target: &Target) -> Handler {
         let (unreadable, pulls) = (self.unreadable.clone(), self.pulls.clone());
-        let (own, nothing) = (self.own.clone(), sync::holds_nothing(target));
+        let (own, nothing) = (self.own.clone(), sync::empty_node(target));
         Arc::new(move |kind, body| {
             let id = body.as_array().map_or(Some(body), |body| body.first());
             let id = id.and_then(Value::as_bytes);
@@ -226,7 +226,7 @@ impl Peer {
                     let head = vec![cbor::bytes(head), 0.into()].into();
                     Box::new([sync::message(sync::DELTA, head), sync::end()].into_iter())
                 }
-                (.., Some((_, answers))) => return answers(kind, body),
+                (.., Some((_, handler))) => return handler(kind, body),
                 _ => nothing(kind, body),
             })
         })
@@ -234,7 +234,7 @@ impl Peer {
 
     /// Connects, announces all heads, sends messages of an unknown type, then sends a greeting.
     async fn visit(&self, target: &Target) -> io::Result<(Connection, Gossip)> {
-        let connection = Connection::open(target, &self.visitor, self.answers(target)).await?;
+        let connection = Connection::open(target, &self.visitor, self.handler(target)).await?;
         let mut gossip = Gossip::join(&connection, &target.network).await?;
         let unknown = |bytes| sync::message(UNKNOWN_TYPE, cbor::bytes(vec![1; bytes]));
         let own = self.own.iter().map(|(head, _)| head.clone());
@@ -277,7 +277,7 @@ fn expect(holds: bool, complaint: &str) -> Result<(), String> {
 }
 
 fn wait_for_hits(node: &Node) -> Result<(), Failure> {
-    Ok(node.ask_until(&["search", WORD], PATIENCE, |found| {
+    Ok(node.ask_until(&["search", WORD], TIMEOUT, |found| {
         let hits = found["items"].as_array().into_iter().flatten();
         let mut slugs =
             Vec::from_iter(hits.filter_map(|hit| hit["ref"].as_str()?.rsplit('/').next()));
@@ -294,14 +294,14 @@ fn upgrade_needed(status: &serde_json::Value) -> Option<&str> {
 }
 
 fn member_count(node: &Node) -> Result<u64, Failure> {
-    let status = node.json(&["status"], PATIENCE)?;
+    let status = node.json(&["status"], TIMEOUT)?;
     Ok(status["members"]["admitted"].as_u64().unwrap_or_default())
 }
 
 fn offence_points(nodes: &[Node]) -> Result<u64, Failure> {
     let mut points = 0;
     for node in nodes {
-        let peers = node.json(&["peers"], PATIENCE)?;
+        let peers = node.json(&["peers"], TIMEOUT)?;
         let peers = peers["items"].as_array().into_iter().flatten();
         points += peers
             .filter_map(|peer| peer["offence_points"].as_u64())

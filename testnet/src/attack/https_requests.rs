@@ -25,17 +25,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let address = victims.listen_for_https(0)?;
     victims.run()?;
     let begun = Count::default();
-    let _attackers =
-        stage.attack((0..ATTACKERS).map(|number| harm(address, number, begun.clone())));
+    let _attackers = stage
+        .attack((0..ATTACKERS).map(|number| send_abusive_requests(address, number, begun.clone())));
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::done("requests begun", begun.get()));
     Ok(figures)
 }
 
-async fn harm(address: SocketAddr, number: u64, begun: Count) {
+async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
     for round in number.. {
         let session = format!("{:032x}", u128::from(number) << 64 | u128::from(round));
-        let (way, body) = match round % 5 {
+        let (direction, body) = match round % 5 {
             // Open a useless session.
             0 | 1 => ("up?at=0", file(b"\0nobody speaks this")),
             // Guess a session id.
@@ -51,7 +51,7 @@ async fn harm(address: SocketAddr, number: u64, begun: Count) {
             body.len()
         };
         let request = format!(
-            "POST /kreisnetz/1/{session}/{way} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {length}\r\n\
+            "POST /kreisnetz/1/{session}/{direction} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {length}\r\n\
              Content-Type: multipart/form-data; boundary=b\r\n\
              X-Forwarded-For: 84.{}.{}.7, 84.10.0.{}\r\n\r\n{body}",
             round % 250,

@@ -19,21 +19,20 @@ const ARRIVAL: Duration = Duration::from_secs(2);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let arrived = Count::default();
-    let _attackers =
-        stage.attack((0..GUESTS).map(|number| sit(victims.target(0), number, arrived.clone())));
+    let _attackers = stage
+        .attack((0..GUESTS).map(|number| stay_idle(victims.target(0), number, arrived.clone())));
     std::thread::sleep(ARRIVAL);
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::done("idle guests", arrived.get()));
     Ok(figures)
 }
 
-async fn sit(target: Target, number: u64, arrived: Count) {
+async fn stay_idle(target: Target, number: u64, arrived: Count) {
     let visitor = Visitor::at(Ipv4Addr::new(127, 66, 0, 1 + (number % 2) as u8), number);
     loop {
         // The node allows eight concurrent handshakes per address.
         sleep(Duration::from_millis(20 * number)).await;
-        if let Ok(connection) =
-            Connection::open(&target, &visitor, sync::holds_nothing(&target)).await
+        if let Ok(connection) = Connection::open(&target, &visitor, sync::empty_node(&target)).await
         {
             arrived.add(1);
             connection.closed().await;

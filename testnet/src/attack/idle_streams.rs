@@ -21,7 +21,7 @@ const GUESTS: u16 = 20;
 const ARRIVAL: Duration = Duration::from_secs(2);
 const ASSET: &str = "foerderprogramme";
 const ADOPT_MAX: Duration = Duration::from_secs(5);
-const PATIENCE: Duration = Duration::from_secs(40);
+const TIMEOUT: Duration = Duration::from_secs(40);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
@@ -50,12 +50,9 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 async fn occupy(target: Target, guest: u16, opened: Count) {
     loop {
         let idling = async {
-            let connection = Connection::open(
-                &target,
-                &Visitor::hostile(guest),
-                sync::holds_nothing(&target),
-            )
-            .await?;
+            let connection =
+                Connection::open(&target, &Visitor::hostile(guest), sync::empty_node(&target))
+                    .await?;
             loop {
                 let mut stream = connection.stream(PROTOCOL).await?;
                 opened.add(1);
@@ -82,12 +79,12 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
     victims
         .network
         .node(provider)
-        .json(&["publish", ASSET, "--yes", "--no-input"], PATIENCE)?;
+        .json(&["publish", ASSET, "--yes", "--no-input"], TIMEOUT)?;
     let (reference, node) = (
         format!("{}/{ASSET}", provider.slug),
         victims.network.node(adopter),
     );
-    node.ask_until(&["show", &reference], PATIENCE, |_| Ok(()))?;
+    node.ask_until(&["show", &reference], TIMEOUT, |_| Ok(()))?;
     let began = Instant::now();
     match node.json(
         &[
@@ -98,7 +95,7 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
             "--timeout",
             "30s",
         ],
-        PATIENCE,
+        TIMEOUT,
     ) {
         Ok(_) => Ok(Some(began.elapsed())),
         Err(error) => {

@@ -19,7 +19,7 @@ const EACH: u16 = 4;
 const VISITORS: u16 = 16_000;
 /// Time limit for a newcomer to be listed as pending.
 const SEEN_MAX: Duration = Duration::from_secs(5);
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::start(stage)?;
@@ -69,12 +69,12 @@ fn newcomer_is_seen(stage: &Stage, victims: &Victims, what: &'static str, number
         drop(introduce(&target, &Visitor::newcomer(100 + number), 2, &[newcomer]).await)
     }]);
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
-    let seen = node.ask_until(&["pending", "--all"], PATIENCE, |pending| {
+    let seen = node.ask_until(&["pending", "--all"], TIMEOUT, |pending| {
         let items = pending["items"].as_array().map_or(&[][..], Vec::as_slice);
         if items.iter().any(|item| item["id"] == id.as_str()) {
             Ok(began.elapsed())
         } else {
-            Err("it is not there".to_owned())
+            Err("not listed as pending".to_owned())
         }
     });
     Figure::time(what, seen.ok(), SEEN_MAX)

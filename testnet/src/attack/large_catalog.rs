@@ -16,7 +16,7 @@ use crate::figure::Figure;
 
 const ENTRIES: u64 = 10_000;
 /// Body size that keeps the entry below 32 KiB.
-const FILLING: usize = 32 * 1024 - 100;
+const FILLER_BYTES: usize = 32 * 1024 - 100;
 /// Maximum disk usage per publisher and day, in MiB.
 const DISK_MAX: u64 = 64;
 
@@ -44,7 +44,7 @@ pub(super) fn entry(number: u64) -> Entry {
         ("v", 1.into()),
         ("kind", "service".into()),
         ("slug", slug.as_str().into()),
-        ("body", cbor::bytes(vec![number as u8; FILLING])),
+        ("body", cbor::bytes(vec![number as u8; FILLER_BYTES])),
     ];
     Entry {
         bytes: cbor::encode(&cbor::map(fields)),

@@ -17,18 +17,18 @@ use crate::measure::propagation;
 
 /// Time limit for publishing after a restart.
 const PUBLISH_MAX: Duration = Duration::from_secs(2);
-const PATIENCE: Duration = Duration::from_secs(40);
+const TIMEOUT: Duration = Duration::from_secs(40);
 const NEXT_STRANGER: Duration = Duration::from_secs(2);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut victims = Victims::start(stage)?;
     let node = victims.network.testnet.nodes[0].clone();
-    propagation::publish(&victims.network, &node, 90, PATIENCE)?;
+    propagation::publish(&victims.network, &node, 90, TIMEOUT)?;
     let (own, claimed) = (victims.publisher(0), Count::default());
     let _attackers = stage.attack([claim(victims.target(0), own, claimed.clone())]);
     victims.network.stop(&[0])?;
     victims.network.run(&[0])?;
-    let published = propagation::publish_timed(&victims.network, &node, 91, PATIENCE);
+    let published = propagation::publish_timed(&victims.network, &node, 91, TIMEOUT);
     if let Err(failure) = &published {
         stage.terminal.talk(&format!("  {failure}"));
     }
@@ -44,16 +44,16 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 
 async fn claim(target: Target, own: Id, claimed: Count) {
     for visitor in (0..).map(Visitor::hostile) {
-        let (otherwise, told) = (sync::holds_nothing(&target), claimed.clone());
-        let answers: sync::Answers = Arc::new(move |kind, body| {
+        let (otherwise, counter) = (sync::empty_node(&target), claimed.clone());
+        let handler: sync::Handler = Arc::new(move |kind, body| {
             if kind != sync::FRONTIER {
                 return otherwise(kind, body);
             }
-            told.add(1);
+            counter.add(1);
             sync::claim_newer_heads(&[own])
         });
         let claiming = async {
-            let connection = Connection::open(&target, &visitor, answers).await?;
+            let connection = Connection::open(&target, &visitor, handler).await?;
             // A greeting with a different fingerprint makes the node request our frontier.
             connection.ask(&sync::greeting(&target.network)).await?;
             sleep(NEXT_STRANGER).await;

@@ -22,20 +22,20 @@ use crate::measure::propagation;
 /// Memory limit per node, in MiB.
 const MEMORY_MAX: u64 = 128;
 const PUBLISH_MAX: Duration = Duration::from_secs(2);
-pub(super) const SPREAD_MAX: Duration = Duration::from_secs(2);
+pub(super) const PROPAGATION_MAX: Duration = Duration::from_secs(2);
 /// Maximum memory growth during the second half of a long attack, in MiB.
 const GROWTH_MAX: u64 = 4;
 /// Shorter attacks are not checked for growth: gossipsub's caches take two minutes to fill.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
 /// Timeout for publishing, replication and greetings.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 const NEWCOMERS: u8 = 20;
 const GREETING_MAX: Duration = Duration::from_secs(5);
 /// Minimum interval between publications. Nodes accept a burst of ten gossiped heads per county.
 const PUBLISH_EVERY: Duration = Duration::from_secs(2);
 const PUBLICATIONS_MAX: u32 = 24;
 /// Memory sampling interval.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Takes measurements during an attack. The counties publish in turn while twenty newcomers connect
 /// to the first node.
@@ -45,13 +45,13 @@ const LOOK_EVERY: Duration = Duration::from_millis(50);
 /// Fails if a node has exited or the launcher was interrupted.
 pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, Failure> {
     let (greeted, greetings) = mpsc::channel();
-    let newcomers = stage.attack([welcome(victims.target(0), stage.length, greeted)]);
+    let newcomers = stage.attack([connect_newcomers(victims.target(0), stage.length, greeted)]);
     let is_over = AtomicBool::new(false);
     let (published, samples) = thread::scope(|scope| {
         let sampler = scope.spawn(|| {
             let mut samples = vec![memory(victims)];
             while !is_over.load(Ordering::Relaxed) {
-                thread::sleep(LOOK_EVERY);
+                thread::sleep(SAMPLE_INTERVAL);
                 samples.push(memory(victims));
             }
             samples
@@ -78,8 +78,8 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, F
     let mut figures = vec![
         Figure::memory("memory of a node", peak, MEMORY_MAX),
         Figure::time("publishing", publishing, PUBLISH_MAX),
-        Figure::time("a new head is everywhere", spreading, SPREAD_MAX),
-        Figure::succeeded("newcomers who got in", greetings.len(), NEWCOMERS.into()),
+        Figure::time("propagation of a new head", spreading, PROPAGATION_MAX),
+        Figure::succeeded("newcomers connected", greetings.len(), NEWCOMERS.into()),
         Figure::time("a newcomer is greeted", slowest_greeting, GREETING_MAX),
     ];
     if stage.length >= LONG_ATTACK {
@@ -122,13 +122,13 @@ fn publish_in_turn(
             &victims.network,
             &nodes[round % nodes.len()],
             round,
-            PATIENCE,
+            TIMEOUT,
         ) {
             Ok(published) => published,
-            Err(failure) => return never(stage, failure, (None, None)),
+            Err(failure) => return report_failure(stage, failure, (None, None)),
         };
         publishing = publishing.max(took);
-        match propagation::times(&victims.network, &change, PATIENCE) {
+        match propagation::times(&victims.network, &change, TIMEOUT) {
             Ok(times) => {
                 spreading = spreading.max(Duration::from_millis(
                     times
@@ -138,7 +138,7 @@ fn publish_in_turn(
                         .unwrap_or_default(),
                 ))
             }
-            Err(failure) => return never(stage, failure, (Some(publishing), None)),
+            Err(failure) => return report_failure(stage, failure, (Some(publishing), None)),
         }
         thread::sleep(interval.min(end.saturating_duration_since(Instant::now())));
         if Instant::now() >= end {
@@ -150,7 +150,7 @@ fn publish_in_turn(
 
 /// Prints `failure` and returns `figures`. The failure then counts as a failed measurement instead
 /// of aborting the run.
-fn never<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
+fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);
     }
@@ -163,11 +163,11 @@ fn never<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, Failure> {
 ///
 /// They connect sequentially, so a busy machine prolongs the attack instead of piling up
 /// handshakes.
-async fn welcome(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
+async fn connect_newcomers(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));
         let start = Instant::now();
-        if let Ok(Ok((sync::HELLO, _))) = timeout(PATIENCE, call(target, number)).await
+        if let Ok(Ok((sync::HELLO, _))) = timeout(TIMEOUT, call(target, number)).await
             && greeted.send(start.elapsed()).is_err()
         {
             return;
@@ -180,7 +180,7 @@ async fn call(target: Target, number: u8) -> std::io::Result<(u64, ciborium::Val
     let connection = Connection::open(
         &target,
         &Visitor::newcomer(number),
-        sync::holds_nothing(&target),
+        sync::empty_node(&target),
     )
     .await?;
     connection.ask(&sync::greeting(&target.network)).await

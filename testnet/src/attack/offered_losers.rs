@@ -19,14 +19,14 @@ use crate::measure::propagation;
 const CONNECTIONS: u16 = 8;
 /// Number of offers before a guest reconnects with a new key.
 const OFFERS: u64 = 100;
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     let county = &victims.network.testnet.nodes[0];
     // Publish twice, so that every head with `seq` 1 loses.
     for round in [90, 91] {
-        propagation::publish(&victims.network, county, round, PATIENCE)?;
+        propagation::publish(&victims.network, county, round, TIMEOUT)?;
     }
     let (thief, offered) = (steal(&victims)?, Count::default());
     let _attackers = stage.attack(
@@ -34,7 +34,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
             .map(|number| offer(victims.target(0), thief.clone(), number, offered.clone())),
     );
     let node = victims.network.node(county);
-    let alarm = node.ask_until(&["status"], PATIENCE, |status| {
+    let alarm = node.ask_until(&["status"], TIMEOUT, |status| {
         let count = status["keys"]["foreign_heads"]["count"].as_u64();
         let count = count.filter(|count| *count > 0);
         count.ok_or_else(|| "no foreign head".to_owned())
@@ -65,8 +65,8 @@ fn steal(victims: &Victims) -> Result<Publisher, Failure> {
 async fn offer(target: Target, thief: Publisher, attacker: u16, offered: Count) {
     for visitor in (attacker..).step_by(CONNECTIONS.into()) {
         let offering = async {
-            let answers = sync::holds_nothing(&target);
-            let connection = Connection::open(&target, &Visitor::hostile(visitor), answers).await?;
+            let handler = sync::empty_node(&target);
+            let connection = Connection::open(&target, &Visitor::hostile(visitor), handler).await?;
             for number in 0..OFFERS {
                 let catalog = Summary {
                     root: cbor::sha256(&(u64::from(visitor) * OFFERS + number).to_be_bytes()),

@@ -21,7 +21,7 @@ const POLLS: u64 = 64;
 const ASSET: &str = "foerderprogramme";
 const FILE: &str = "foerderprogramme.csv";
 /// A response that takes longer than this is assumed to be a long poll.
-const ANSWERED_WITHIN: Duration = Duration::from_secs(2);
+const LONG_POLL_THRESHOLD: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
 
 /// Starts 700 downloads and reads only the first bytes of each.
@@ -44,65 +44,65 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         Duration::from_secs(30),
     )?;
     let path = format!("/v1/entries/self/{ASSET}/files/{FILE}");
-    besiege(stage, &victims, DOWNLOADS, ("downloads begun", path))
+    saturate(stage, &victims, DOWNLOADS, ("downloads begun", path))
 }
 
 /// Fills all request slots with one-minute long polls for events.
 pub(super) fn polls(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let victims = Victims::start(stage)?;
     // No evaluations are published here, so the polls run until they time out.
-    besiege(
+    saturate(
         stage,
         &victims,
         POLLS,
         (
-            "questions asked",
+            "long polls started",
             "/v1/events?after=0&wait=60&kind=evaluation".to_owned(),
         ),
     )
 }
 
-fn besiege(
+fn saturate(
     stage: &Stage,
     victims: &Victims,
     users: u64,
     (what, path): (&'static str, String),
 ) -> Result<Vec<Figure>, Failure> {
     let socket = victims.network.testnet.nodes[0].home.join("run/read.sock");
-    let asked = Count::default();
+    let sent = Count::default();
     let attackers = (0..users).map(|_| {
-        let (socket, path, asked) = (socket.clone(), path.clone(), asked.clone());
+        let (socket, path, sent) = (socket.clone(), path.clone(), sent.clone());
         async move {
             loop {
-                drop(ask(&socket, &path, &asked).await);
+                drop(send_request(&socket, &path, &sent).await);
                 sleep(Duration::from_millis(200)).await;
             }
         }
     });
     let _attackers = stage.attack(attackers);
     let mut figures = observe(stage, victims)?;
-    figures.push(Figure::done(what, asked.get()));
+    figures.push(Figure::done(what, sent.get()));
     Ok(figures)
 }
 
 /// Sends a request and reads only the status. On success, keeps the connection open without reading
 /// further.
-async fn ask(socket: &Path, path: &str, asked: &Count) -> io::Result<()> {
+async fn send_request(socket: &Path, path: &str, sent: &Count) -> io::Result<()> {
     let mut stream = UnixStream::connect(socket).await?;
     stream
         .write_all(format!("GET {path} HTTP/1.1\r\nHost: node\r\n\r\n").as_bytes())
         .await?;
     let mut status = [0; 12];
-    match timeout(ANSWERED_WITHIN, stream.read_exact(&mut status)).await {
-        Ok(answered) => answered?,
+    match timeout(LONG_POLL_THRESHOLD, stream.read_exact(&mut status)).await {
+        Ok(responded) => responded?,
         // A long poll: keep waiting for the response.
         Err(_) => {
-            asked.add(1);
+            sent.add(1);
             return stream.read_exact(&mut status).await.map(drop);
         }
     };
     if status.ends_with(b"200") {
-        asked.add(1);
+        sent.add(1);
         std::future::pending::<()>().await;
     }
     Ok(())

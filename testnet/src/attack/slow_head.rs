@@ -9,7 +9,7 @@ use std::time::{Duration, SystemTime};
 use super::false_addresses::own_node;
 use super::foreign::gossip::{Gossip, Topic};
 use super::foreign::{Connection, Publisher, Visitor, cbor, sync};
-use super::observer::{SPREAD_MAX, observe};
+use super::observer::{PROPAGATION_MAX, observe};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
@@ -17,7 +17,7 @@ use crate::figure::Figure;
 
 /// Number of rounds. Stays below the burst limit for relaying one publisher's heads.
 const ROUNDS: u16 = 8;
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "slow head");
@@ -33,7 +33,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     figures.push(Figure::time(
         "the stalled head arrives",
         slowest,
-        SPREAD_MAX,
+        PROPAGATION_MAX,
     ));
     figures.push(Figure::done("pulls stalled", stalled.get()));
     Ok(figures)
@@ -56,15 +56,15 @@ fn race(
         let served = catalog
             .clone()
             .served_under(head.clone(), &victims.target(0), member);
-        let (answers, count) = (served.clone(), stalled.clone());
-        let slow: sync::Answers = Arc::new(move |kind, body| {
+        let (handler, count) = (served.clone(), stalled.clone());
+        let slow: sync::Handler = Arc::new(move |kind, body| {
             if ![sync::DELTA, sync::IDENTITY].contains(&kind) {
-                return answers(kind, body);
+                return handler(kind, body);
             }
             count.add(1);
-            Box::new(answers(kind, body).flat_map(|frame| [frame, sync::PAUSE]))
+            Box::new(handler(kind, body).flat_map(|frame| [frame, sync::PAUSE]))
         });
-        let honest: sync::Answers = Arc::new(move |kind, body| match kind {
+        let honest: sync::Handler = Arc::new(move |kind, body| match kind {
             sync::FRONTIER => sync::frontier([(id, round.into(), digest, None)]),
             _ => served(kind, body),
         });
@@ -89,16 +89,12 @@ fn race(
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;
         let first = victims.network.node(&victims.network.testnet.nodes[0]);
-        let stored = first.ask_until(
-            &["publisher", "show", &hex::encode(id)],
-            PATIENCE,
-            |shown| {
-                let mut heads = shown["heads"].as_array().into_iter().flatten();
-                let head = heads.find(|head| head["seq"] == round);
-                head.and_then(|head| head["received_unix_ms"].as_u64())
-                    .ok_or_else(|| "not stored".to_owned())
-            },
-        );
+        let stored = first.ask_until(&["publisher", "show", &hex::encode(id)], TIMEOUT, |shown| {
+            let mut heads = shown["heads"].as_array().into_iter().flatten();
+            let head = heads.find(|head| head["seq"] == round);
+            head.and_then(|head| head["received_unix_ms"].as_u64())
+                .ok_or_else(|| "not stored".to_owned())
+        });
         let Ok(stored) = stored else {
             return Ok(None);
         };

@@ -17,7 +17,7 @@ const NAME_BYTES: u64 = 2 << 30;
 /// Memory limit for verifying a backup, in MiB.
 const MEMORY_MAX: u64 = 128;
 const VERIFIED_WITHIN: Duration = Duration::from_secs(5);
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let folder = tempfile::tempdir().map_err(Failure::Attacker)?;
@@ -32,7 +32,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         .stderr(Stdio::null());
     let (mut verifying, began) = (command.spawn().map_err(Failure::Attacker)?, Instant::now());
     let (mut peak, mut took) = (0, None);
-    while took.is_none() && began.elapsed() < PATIENCE {
+    while took.is_none() && began.elapsed() < TIMEOUT {
         let status =
             fs::read_to_string(format!("/proc/{}/status", verifying.id())).unwrap_or_default();
         peak = peak.max(resident_kib(&status).unwrap_or_default());

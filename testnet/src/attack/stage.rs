@@ -77,10 +77,10 @@ impl Count {
         self.0.fetch_add(more, Ordering::Relaxed);
     }
 
-    /// Blocks until the counter reaches `count` or `patience` elapses.
-    pub(crate) fn wait_for(&self, count: u64, patience: Duration) {
+    /// Blocks until the counter reaches `count` or `limit` elapses.
+    pub(crate) fn wait_for(&self, count: u64, limit: Duration) {
         let start = std::time::Instant::now();
-        while self.get() < count && start.elapsed() < patience {
+        while self.get() < count && start.elapsed() < limit {
             std::thread::sleep(Duration::from_millis(20));
         }
     }

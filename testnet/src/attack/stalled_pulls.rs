@@ -32,8 +32,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 }
 
 async fn stall(target: Target, counties: [Id; 2], guest: u16, stalled: Count) {
-    let otherwise = sync::holds_nothing(&target);
-    let answers: sync::Answers = Arc::new(move |kind, body| match kind {
+    let otherwise = sync::empty_node(&target);
+    let handler: sync::Handler = Arc::new(move |kind, body| match kind {
         sync::FRONTIER => sync::claim_newer_heads(&counties),
         sync::DELTA | sync::IDENTITY => {
             stalled.add(1);
@@ -43,7 +43,7 @@ async fn stall(target: Target, counties: [Id; 2], guest: u16, stalled: Count) {
     });
     for visitor in (guest..).step_by(GUESTS.into()).map(Visitor::hostile) {
         let visiting = async {
-            let connection = Connection::open(&target, &visitor, answers.clone()).await?;
+            let connection = Connection::open(&target, &visitor, handler.clone()).await?;
             // A greeting with a different fingerprint makes the node request our frontier.
             let greeting = sync::greeting(&target.network);
             connection.ask(&greeting).await?;

@@ -14,7 +14,7 @@ const CONNECTIONS: u16 = 10;
 const HEADS_MAX: u64 = 1 << 32;
 
 /// Number of heads per packet.
-const TOGETHER: u64 = 8;
+const HEADS_PER_PACKET: u64 = 8;
 
 #[derive(Clone, Copy)]
 enum Flood {
@@ -67,11 +67,10 @@ async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
         .map(Visitor::hostile)
     {
         let flooding = async {
-            let connection =
-                Connection::open(&target, &visitor, sync::holds_nothing(&target)).await?;
+            let connection = Connection::open(&target, &visitor, sync::empty_node(&target)).await?;
             let mut gossip = Gossip::join(&connection, &target.network).await?;
             loop {
-                let heads: Vec<Vec<u8>> = (number..number + TOGETHER)
+                let heads: Vec<Vec<u8>> = (number..number + HEADS_PER_PACKET)
                     .map(|number| invented_head(&target.network, number))
                     .collect();
                 let (topic, messages) = match kind {
@@ -86,8 +85,8 @@ async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
                 gossip.publish(topic, &messages).await?;
                 // Twice the packet rate allowed per guest. Sending faster would only waste CPU.
                 tokio::time::sleep(std::time::Duration::from_millis(10)).await;
-                number += TOGETHER;
-                sent.add(TOGETHER);
+                number += HEADS_PER_PACKET;
+                sent.add(HEADS_PER_PACKET);
             }
         };
         let ended: std::io::Result<()> = flooding.await;

@@ -22,10 +22,10 @@ const STREAMS: usize = 10;
 /// Number of entries in the catalog. They total 1.5 MiB, far more than a stream's receive window.
 const ENTRIES: u64 = 48;
 /// yamux's initial window, minus space for the request.
-const FILLING: usize = 250 * 1024;
+const FILLER_BYTES: usize = 250 * 1024;
 /// The node's timeout for stalled readers.
 const HOLD: Duration = Duration::from_secs(15);
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let member = Publisher::new(network_id(), "unread catalog");
@@ -33,12 +33,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     victims.run()?;
     let (id, target, catalog) = (member.id, victims.target(0), Catalog::new(ENTRIES, entry));
     let offering = stage.attack([offer(target, member, catalog, Count::default())]);
-    victims.wait_for_catalog(&[0], &id, PATIENCE)?;
+    victims.wait_for_catalog(&[0], &id, TIMEOUT)?;
     drop(offering);
     let requested = Count::default();
     let _attackers =
         stage.attack((1..=GUESTS).map(|guest| request(target, id, guest, requested.clone())));
-    requested.wait_for(u64::from(GUESTS) * STREAMS as u64, PATIENCE);
+    requested.wait_for(u64::from(GUESTS) * STREAMS as u64, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
     figures.push(Figure::done("catalogs requested", requested.get()));
     Ok(figures)
@@ -50,15 +50,14 @@ async fn request(target: Target, publisher: Id, guest: u16, requested: Count) {
     loop {
         let holding = async {
             let visitor = Visitor::hostile(guest);
-            let connection =
-                Connection::open(&target, &visitor, sync::holds_nothing(&target)).await?;
+            let connection = Connection::open(&target, &visitor, sync::empty_node(&target)).await?;
             let mut streams = Vec::new();
             for _ in 0..STREAMS {
                 let mut stream = connection.stream(sync::PROTOCOL).await?;
                 sync::write(&mut stream, &request).await?;
                 requested.add(1);
                 if guest.is_multiple_of(2) {
-                    let _ = timeout(HOLD, stream.write_all(&vec![0; FILLING])).await;
+                    let _ = timeout(HOLD, stream.write_all(&vec![0; FILLER_BYTES])).await;
                 }
                 let _ = stream.close().await;
                 streams.push(stream);

@@ -1,7 +1,7 @@
 //! A member tries to abuse its stewards as a file host in two ways: by attaching files to an
 //! invalid entry, and by having its files served after it has been blocked.
 
-use super::downloads::{Downloads, PATIENCE};
+use super::downloads::{Downloads, TIMEOUT};
 use super::foreign::files::Asset;
 use super::observer::observe;
 use super::stage::Stage;
@@ -16,7 +16,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let of_invalid = downloads.settle(&invalid, 0)? + downloads.adopts(&invalid)?;
     downloads.node().json(
         &["trust", &downloads.member, "--block", "--yes", "--no-input"],
-        PATIENCE,
+        TIMEOUT,
     )?;
     let after = downloads.settle(&valid, 0)?;
     let mut figures = observe(stage, &downloads.victims)?;

@@ -18,7 +18,7 @@ use crate::{counties, home, up};
 const NODES: usize = 3;
 const SEED: u64 = 21;
 /// Timeout for the nodes to connect to each other.
-const MEETING: Duration = Duration::from_secs(30);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The nodes under attack. Attackers dial the first one.
 pub(crate) struct Victims {
@@ -117,7 +117,7 @@ impl Victims {
         let all: Vec<usize> = (0..NODES).collect();
         self.network.run_with(&all, variables)?;
         self.network.each(&all, |_, node| {
-            let met = node.ask_until(&["status"], MEETING, |status| {
+            let met = node.ask_until(&["status"], CONNECT_TIMEOUT, |status| {
                 let peers = status["peers"]["connected"].as_u64().unwrap_or_default();
                 if peers + 1 >= NODES as u64 {
                     Ok(())
@@ -134,16 +134,16 @@ impl Victims {
     ///
     /// # Errors
     ///
-    /// Fails if that takes longer than `patience`.
+    /// Fails if that takes longer than `limit`.
     pub(crate) fn wait_for_catalog(
         &self,
         nodes: &[usize],
         publisher: &Id,
-        patience: Duration,
+        limit: Duration,
     ) -> Result<(), Failure> {
         let id = hex::encode(publisher);
         self.network.each(nodes, |_, node| {
-            let held = node.ask_until(&["publisher", "show", &id], patience, |shown| {
+            let held = node.ask_until(&["publisher", "show", &id], limit, |shown| {
                 let head = shown["heads"][0].as_object();
                 head.map(drop).ok_or_else(|| "no head".to_owned())
             });

@@ -39,18 +39,17 @@ pub(super) struct Scene {
 struct Cleaner {
     /// The working directory, locked to prevent concurrent runs from using the same namespace
     /// names.
-    _folder: File,
+    _lock: File,
     keeps_logs: bool,
 }
 
 impl Cleaner {
     fn new() -> Result<Self, Failure> {
-        lock()?;
-        // Remove leftovers of a killed run. This deletes the locked directory too, so lock it
-        // again.
+        let lock = lock()?;
+        // Remove the leftovers of a killed run.
         clean()?;
         Ok(Self {
-            _folder: lock()?,
+            _lock: lock,
             keeps_logs: true,
         })
     }
@@ -74,9 +73,20 @@ fn lock() -> Result<File, Failure> {
     Ok(folder)
 }
 
+/// Removes the namespaces and empties the working directory. The directory itself stays, because
+/// it carries the lock.
 fn clean() -> Result<(), Failure> {
     namespaces::remove_all()?;
-    fs::remove_dir_all(FOLDER).map_err(Failure::at_file(FOLDER))
+    for entry in fs::read_dir(FOLDER).map_err(Failure::at_file(FOLDER))? {
+        let path = entry.map_err(Failure::at_file(FOLDER))?.path();
+        let removed = if path.is_dir() {
+            fs::remove_dir_all(&path)
+        } else {
+            fs::remove_file(&path)
+        };
+        removed.map_err(Failure::at_file(path))?;
+    }
+    Ok(())
 }
 
 impl Scene {

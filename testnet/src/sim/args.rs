@@ -13,12 +13,12 @@ Scenarios: join, partition, churn, crash, restored-backup, clone, thief, old-key
 split-view, freeze, flood, recall, recall-orphaned, admission, sybil, decade, country, firewalls, besieged,
 continent; `all` runs each of them.
 
-One seed is one run: the same seed gives the same digests of state and trace, bit for bit. A failure ends with exit code 50, the seed,
+Runs are deterministic: the same seed gives the same state and trace digests. A failed run exits with code 50 and prints the seed,
 the revision, the step and the command that replays it.
 
-  cargo testnet sim partition                        one run, told in figures
+  cargo testnet sim partition                        one run, with statistics
   cargo testnet sim country --seed 7 --json          400 counties with 40,000 entries
-  cargo testnet sim decade --publishers 30 --seeds 0..100      ten years, in small
+  cargo testnet sim decade --publishers 30 --seeds 0..100      ten years, with fewer nodes
   cargo testnet sim all --seeds 0..500               five hundred seeds of every scenario
   cargo run --release -p kreisnetz-testnet -- sim churn --seeds 0..100000      the long form, on all cores")]
 pub(crate) struct Sim {
@@ -62,5 +62,5 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
         .and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
     range
         .filter(|range: &Range<u64>| !range.is_empty())
-        .ok_or_else(|| "two numbers and two dots, the smaller first: 0..500".to_owned())
+        .ok_or_else(|| "expected a non-empty range such as 0..500".to_owned())
 }

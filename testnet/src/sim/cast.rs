@@ -8,11 +8,10 @@ mod sybils;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
-use kreisnetz_identity::{
-    Ags, Class, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer,
-};
+use kreisnetz_catalog::{Admission, Chain, CharterError, Terms, Trustee};
+use kreisnetz_identity::{Ags, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer};
 use kreisnetz_protocol::NodeOwners;
+use kreisnetz_testkit::{identity, numbered_key, signer, trustee};
 
 use super::scenario::Scenario;
 use crate::counties;
@@ -64,8 +63,8 @@ pub(crate) struct Part {
 /// The attributes claimed by an identity.
 #[derive(Clone, Debug)]
 pub(crate) struct Claims {
-    pub(crate) class: Class,
-    pub(crate) ags: Option<Ags>,
+    /// Empty for a partner.
+    pub(crate) ags: String,
     pub(crate) name: String,
 }
 
@@ -92,14 +91,6 @@ pub(crate) struct Cast {
     numbers: BTreeMap<PublisherId, NodeId>,
 }
 
-/// Error creating an identity or the charter. Indicates a bug in the simulator.
-#[derive(Debug, thiserror::Error)]
-#[error("the simulated {name} has no identity: {problem}")]
-pub(crate) struct CastError {
-    name: String,
-    problem: String,
-}
-
 impl Cast {
     /// Builds the cast of a scenario.
     ///
@@ -108,13 +99,13 @@ impl Cast {
     ///
     /// # Errors
     ///
-    /// If an identity or the charter is invalid.
-    pub(crate) fn of(scenario: &Scenario) -> Result<Arc<Self>, CastError> {
+    /// If the charter exceeds a limit.
+    pub(crate) fn of(scenario: &Scenario) -> Result<Arc<Self>, CharterError> {
         let founders = scenario
             .vouching
             .as_ref()
             .map_or(scenario.publishers, |vouching| vouching.founders);
-        let mut real = claims(scenario.publishers)?;
+        let mut real = claims(scenario.publishers);
         if scenario.decade.is_some() {
             let second = |first: &Claims| Claims {
                 name: format!("{}-2", first.name),
@@ -127,8 +118,7 @@ impl Cast {
             .as_ref()
             .map_or_else(Vec::new, |plan| sybils::claims(plan, &real));
         others.extend((0..scenario.guests).map(|number| Claims {
-            class: Class::Partner,
-            ags: None,
+            ags: String::new(),
             name: format!("guest-{number}"),
         }));
         let copied = scenario.copies.iter().map(|copy| &copy.node);
@@ -136,7 +126,7 @@ impl Cast {
             .chain(scenario.theft.iter().map(|theft| &theft.node))
             .filter_map(|name| real.iter().position(|claims| claims.name == *name));
         let copies: Vec<NodeId> = originals.map(NodeId::of).collect();
-        let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys)?;
+        let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys);
         (cast.copies, cast.guests) = (copies, scenario.guests);
         // In `decade`, the last county joins on the last day.
         cast.initial = scenario.publishers - usize::from(scenario.decade.is_some());
@@ -148,22 +138,14 @@ impl Cast {
     }
 
     /// Builds a cast of `size` publishers, all of them founders.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::of`].
     #[cfg(test)]
-    pub(crate) fn new(size: usize) -> Result<Arc<Self>, CastError> {
+    pub(crate) fn new(size: usize) -> Arc<Self> {
         Self::founding("simulated", size)
     }
 
     /// Builds the cast of a differently named network, which gives it different IDs.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::of`].
-    pub(crate) fn founding(name: &str, size: usize) -> Result<Arc<Self>, CastError> {
-        Self::make(name, claims(size)?, size, Vec::new(), 0).map(Arc::new)
+    pub(crate) fn founding(name: &str, size: usize) -> Arc<Self> {
+        Arc::new(Self::make(name, claims(size), size, Vec::new(), 0))
     }
 
     fn make(
@@ -172,13 +154,13 @@ impl Cast {
         founders: usize,
         others: Vec<Claims>,
         former_keys: u64,
-    ) -> Result<Self, CastError> {
+    ) -> Self {
         let network = NetworkId::derive(name, &[7; 16]);
         let (size, all) = (real.len(), real.into_iter().chain(others));
         let parts: Vec<Part> = all
             .enumerate()
             .map(|(number, claims)| Part::new(number, claims, network, former_keys))
-            .collect::<Result<_, _>>()?;
+            .collect();
         let founders = parts.iter().take(founders.min(size));
         let admission = Admission::starting_from(founders.map(|part| part.identity.publisher()));
         let numbers: BTreeMap<PublisherId, NodeId> = parts
@@ -186,7 +168,7 @@ impl Cast {
             .enumerate()
             .map(|(index, part)| (part.identity.publisher(), NodeId::of(index)))
             .collect();
-        Ok(Self {
+        Self {
             network,
             admission: Arc::new(admission),
             charter: None,
@@ -197,19 +179,16 @@ impl Cast {
             parts,
             copies: Vec::new(),
             numbers,
-        })
+        }
     }
 
-    fn first_charter(&self, founders: usize) -> Result<Chain, CastError> {
+    fn first_charter(&self, founders: usize) -> Result<Chain, CharterError> {
         let terms = Terms {
             name: "simulated".to_owned(),
             trustees: self.parts[..founders].iter().map(Part::trustee).collect(),
             ..Terms::default()
         };
-        Chain::found(self.network, terms).map_err(|error| CastError {
-            name: "network".to_owned(),
-            problem: error.to_string(),
-        })
+        Chain::found(self.network, terms)
     }
 
     /// Returns the publishers that take part from the start.
@@ -302,96 +281,56 @@ impl Cast {
 }
 
 impl Part {
-    fn new(
-        number: usize,
-        claims: Claims,
-        network: NetworkId,
-        former_keys: u64,
-    ) -> Result<Self, CastError> {
-        let Claims { class, ags, name } = claims;
-        let identity = Identity::create(network, class, ags, &name, &[&key(number, ROOT)], 1)
-            .map(Arc::new)
-            .map_err(|error| CastError {
-                name: name.clone(),
-                problem: error.to_string(),
-            })?;
+    fn new(number: usize, claims: Claims, network: NetworkId, former_keys: u64) -> Self {
+        let Claims { ags, name } = claims;
+        let identity = identity(network, &ags, &name, &numbered_key(number, ROOT));
         let current = FIRST_EPOCH + former_keys;
-        Ok(Self {
-            signer: delegate(number, &identity, current)?,
+        Self {
+            signer: delegate(number, &identity, current),
             former: (FIRST_EPOCH..current)
                 .map(|epoch| delegate(number, &identity, epoch))
-                .collect::<Result<_, _>>()?,
+                .collect(),
             name,
             identity,
             number,
-        })
+        }
     }
 
     /// Delegates to a new signing key, as `recover` does.
-    ///
-    /// # Errors
-    ///
-    /// If `epoch` is 0.
-    pub(crate) fn delegate(&self, epoch: u64) -> Result<Arc<Signer>, CastError> {
+    pub(crate) fn delegate(&self, epoch: u64) -> Arc<Signer> {
         delegate(self.number, &self.identity, epoch)
     }
 
     /// Returns the root key, as printed on the recovery sheet.
     pub(crate) fn root_key(&self) -> SecretKey {
-        key(self.number, ROOT)
+        numbered_key(self.number, ROOT)
     }
 
     /// Returns the publisher as a trustee. Simulated nodes need no addresses.
     pub(crate) fn trustee(&self) -> Trustee {
-        Trustee {
-            identity: Arc::clone(&self.identity),
-            addresses: Vec::new(),
-        }
+        trustee(&self.identity)
     }
 }
 
 /// Returns the claims of the first `size` publishers.
-fn claims(size: usize) -> Result<Vec<Claims>, CastError> {
+fn claims(size: usize) -> Vec<Claims> {
     let counties = counties::first(size);
-    let claim = |number: usize| {
-        let (class, ags, name) = match counties.get(number) {
-            Some(county) => (Class::County, county.ags.clone(), county.slug.clone()),
-            None => (
-                Class::Municipality,
-                municipal_key(number),
-                format!("gemeinde-{number:05}"),
-            ),
-        };
-        match ags.parse() {
-            Ok(ags) => Ok(Claims {
-                class,
-                ags: Some(ags),
-                name,
-            }),
-            Err(error) => Err(CastError {
-                name,
-                problem: format!("{error}"),
-            }),
-        }
+    let claim = |number: usize| match counties.get(number) {
+        Some(county) => Claims {
+            ags: county.ags.clone(),
+            name: county.slug.clone(),
+        },
+        None => Claims {
+            ags: municipal_key(number),
+            name: format!("gemeinde-{number:05}"),
+        },
     };
     (0..size).map(claim).collect()
 }
 
-fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Result<Arc<Signer>, CastError> {
-    let (root, signing) = (key(number, ROOT), key(number, epoch));
-    Signer::delegate(Arc::clone(identity), &[&root], signing, epoch)
-        .map(Arc::new)
-        .map_err(|error| CastError {
-            name: identity.name().to_owned(),
-            problem: error.to_string(),
-        })
-}
-
-fn key(number: usize, epoch: u64) -> SecretKey {
-    let mut seed = [0; 32];
-    seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
-    seed[8..16].copy_from_slice(&epoch.to_be_bytes());
-    SecretKey::from_seed(&seed)
+fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Arc<Signer> {
+    let [root, key] = [ROOT, epoch].map(|epoch| numbered_key(number, epoch));
+    Arc::new(signer(identity, &root, key, epoch))
 }
 
 /// Returns a made-up eight-digit municipal AGS.
@@ -400,13 +339,12 @@ fn municipal_key(number: usize) -> String {
 }
 
 #[cfg(test)]
-#[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
 
     #[test]
     fn counties_precede_municipalities() {
-        let cast = Cast::new(402).unwrap();
+        let cast = Cast::new(402);
         assert_eq!(cast.name(NodeId(0)), "uelzen");
         assert_eq!(cast.name(NodeId(401)), "gemeinde-00401");
         assert_eq!(cast.admission.members().count(), 402);
@@ -415,13 +353,13 @@ mod tests {
 
     #[test]
     fn scales_to_11000_publishers() {
-        let cast = Cast::new(11_000).unwrap();
+        let cast = Cast::new(11_000);
         assert_eq!(cast.admission.members().count(), 11_000);
     }
 
     #[test]
     fn ids_depend_on_network() {
-        let (ours, theirs) = (Cast::new(1).unwrap(), Cast::founding("foreign", 1).unwrap());
+        let (ours, theirs) = (Cast::new(1), Cast::founding("foreign", 1));
         assert_eq!(ours.name(NodeId(0)), theirs.name(NodeId(0)));
         assert_ne!(ours.publisher(NodeId(0)), theirs.publisher(NodeId(0)));
     }

@@ -11,9 +11,9 @@ use kreisnetz_protocol::HeadCheck;
 
 /// Cache of the heads verified in this run.
 #[derive(Debug, Default)]
-pub(crate) struct Once(Mutex<BTreeMap<Digest, Verified<Head>>>);
+pub(crate) struct CachedHeadCheck(Mutex<BTreeMap<Digest, Verified<Head>>>);
 
-impl Once {
+impl CachedHeadCheck {
     /// Records a head that the simulator has signed under a valid delegation.
     pub(crate) fn insert(&self, head: &Verified<Head>) {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -21,7 +21,7 @@ impl Once {
     }
 }
 
-impl HeadCheck for Once {
+impl HeadCheck for CachedHeadCheck {
     fn check(
         &self,
         head: Signed<Head>,

@@ -7,21 +7,12 @@ use kreisnetz_catalog::{Change, Leaf};
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
-use serde::Serialize;
 
-use super::dice::Dice;
+use super::rng::SimRng;
 
 pub(crate) const KIND: &str = "asset";
 /// One in eight changes to a live entry is a withdrawal.
-const WITHDRAWN_OF_EIGHT: u64 = 1;
-
-#[derive(Serialize)]
-struct Small<'a> {
-    v: u64,
-    kind: &'a str,
-    slug: &'a str,
-    title: &'a str,
-}
+const WITHDRAWAL_ODDS: u64 = 1;
 
 /// A live entry with one file, whose digest is derived from the title.
 #[derive(Clone, Debug)]
@@ -58,12 +49,7 @@ pub(crate) fn put(slug: Slug, title: &str) -> Change {
 }
 
 pub(crate) fn encode(slug: &Slug, title: &str) -> Vec<u8> {
-    kreisnetz_canonical::encode(&Small {
-        v: 1,
-        kind: KIND,
-        slug: slug.as_str(),
-        title,
-    })
+    kreisnetz_testkit::entry(slug.as_str(), title)
 }
 
 /// Returns a title that pads an entry to about `entry_bytes`, capped at the gossip message limit.
@@ -73,9 +59,9 @@ pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     let width = (entry_bytes as usize)
         .min(GOSSIP_MESSAGE_BYTES_MAX)
         .saturating_sub(OTHER_BYTES);
-    let (mut title, mut dice) = (format!("Fassung {version} "), Dice::of(version, "title"));
+    let (mut title, mut rng) = (format!("Fassung {version} "), SimRng::of(version, "title"));
     while title.len() < width {
-        title += &format!("{:016x}", dice.number());
+        title += &format!("{:016x}", rng.number());
     }
     title
 }
@@ -101,16 +87,14 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
 
 /// Returns a random change that adds, updates or withdraws an entry. `recalls` is the share of
 /// changes to live entries that are recalls, per thousand.
-pub(crate) fn change(held: &[Leaf], dice: &mut Dice, title: &str, recalls: u32) -> Option<Change> {
-    let number = dice.below(held.len() as u64 + 2);
-    let withdraws = dice.below(8) < WITHDRAWN_OF_EIGHT;
+pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
+    let number = rng.below(held.len() as u64 + 2);
+    let withdraws = rng.below(8) < WITHDRAWAL_ODDS;
     match held.get(usize::try_from(number).unwrap_or_default()) {
-        Some(leaf) if leaf.entry().is_some() && dice.is_one_of_thousand(recalls) => {
-            Some(Change::Withdraw {
-                slug: leaf.slug().clone(),
-                reason: RECALL.into(),
-            })
-        }
+        Some(leaf) if leaf.entry().is_some() && rng.per_mille(recalls) => Some(Change::Withdraw {
+            slug: leaf.slug().clone(),
+            reason: RECALL.into(),
+        }),
         Some(leaf) if withdraws && leaf.entry().is_some() => Some(Change::Withdraw {
             slug: leaf.slug().clone(),
             reason: "mistake".into(),
@@ -137,7 +121,7 @@ mod tests {
             1,
             b"entry",
         )];
-        let (mut one, mut other) = (Dice::of(3, "changes"), Dice::of(3, "changes"));
+        let (mut one, mut other) = (SimRng::of(3, "changes"), SimRng::of(3, "changes"));
         for _ in 0..32 {
             assert_eq!(
                 change(&held, &mut one, "neu", 0),

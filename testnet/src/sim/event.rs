@@ -7,8 +7,8 @@ use kreisnetz_identity::Verified;
 use kreisnetz_protocol::RequestId;
 
 use super::cast::NodeId;
-use super::ledger::Kind;
 use super::messages::MessageId;
+use super::traffic::Kind;
 
 /// A scheduled event.
 #[derive(Debug)]
@@ -33,13 +33,13 @@ pub(crate) enum Event {
     Request {
         to: NodeId,
         from: NodeId,
-        asker: Asker,
+        requester: Requester,
         bytes: Arc<[u8]>,
     },
     /// A response frame or a stream error arrives.
     Frame {
         to: NodeId,
-        asker: Asker,
+        requester: Requester,
         part: Part,
     },
     /// An engine's timer fires.
@@ -70,7 +70,7 @@ pub(crate) enum Event {
         measured: bool,
     },
     /// A store finishes signing and committing a publication.
-    Sealed {
+    Published {
         node: NodeId,
         run: u32,
         number: u64,
@@ -87,7 +87,7 @@ pub(crate) enum Event {
         crash: bool,
     },
     /// A node stops, and will restart from an older snapshot.
-    SetBack { node: NodeId, away: u64 },
+    StopForRestore { node: NodeId, away: u64 },
     /// A node publishes to a single peer, then is restored from a snapshot while that peer is
     /// offline.
     Strand { node: NodeId, away: u64 },
@@ -100,7 +100,7 @@ pub(crate) enum Event {
     /// A node restarts.
     Back { node: NodeId },
     /// A hostile node takes its periodic turn.
-    Act { node: NodeId },
+    Action { node: NodeId },
     /// A running node is cloned and the copy starts.
     Copy { copy: NodeId },
     /// A copy is shut down permanently.
@@ -119,7 +119,7 @@ pub(crate) enum Event {
 
 /// Recipient of a response: an engine, or a hostile peer that discards it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Asker {
+pub(crate) enum Requester {
     Engine { request: RequestId, run: u32 },
     Nobody,
 }
@@ -174,7 +174,7 @@ impl Event {
             Self::Merge { node, delta, .. } => {
                 (*node, "merge", begin(delta.head.digest().as_bytes()))
             }
-            Self::Sealed { node, number, .. } => (*node, "sealed", *number),
+            Self::Published { node, number, .. } => (*node, "sealed", *number),
             Self::Cut { number, active } => (
                 NodeId(0),
                 if *active { "cut" } else { "heal" },
@@ -182,14 +182,14 @@ impl Event {
             ),
             Self::CutNoticed { number } => (NodeId(0), "cut noticed", *number as u64),
             Self::Stop { node, crash, .. } => (*node, if *crash { "crash" } else { "stop" }, 0),
-            Self::SetBack { node, .. } => (*node, "set back", 0),
+            Self::StopForRestore { node, .. } => (*node, "set back", 0),
             Self::Strand { node, .. } => (*node, "strand", 0),
             Self::Recover { node } => (*node, "recover", 0),
             Self::Informed { node } => (*node, "informed", 0),
             Self::Retire { copy } => (*copy, "retire", 0),
             Self::Recall { node } => (*node, "recall", 0),
             Self::Back { node } => (*node, "back", 0),
-            Self::Act { node } => (*node, "act", 0),
+            Self::Action { node } => (*node, "act", 0),
             Self::Copy { copy } => (*copy, "copy", 0),
             Self::Admit { node } => (*node, "admit", 0),
             Self::Charter { node, chain, .. } => (*node, "charter", chain.number()),

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_net::addresses::AddressSource;
-use kreisnetz_net::dial_failure::{DialEnd, DialFailure};
+use kreisnetz_net::dial_failure::{DialFailure, DialOutcome};
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::dialler::{Dialler, OUTBOUND_NEEDED};
+use kreisnetz_net::eviction::{Eviction, InboundConnection};
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_net::places::{Place, Places};
 use libp2p::{Multiaddr, PeerId};
 
 use super::cast::NodeId;
@@ -20,15 +20,15 @@ use super::scenario::Firewalls;
 
 /// A node's dialler and inbound connection slots.
 #[derive(Debug)]
-pub(crate) struct Doors {
+pub(crate) struct Connector {
     dialler: Dialler,
-    places: Places,
+    places: Eviction,
     /// Inbound peers and when they connected.
     inbound: BTreeMap<NodeId, Micros>,
-    places_max: usize,
+    inbound_max: usize,
 }
 
-impl Doors {
+impl Connector {
     /// Creates the state of a starting node. `before` is its state from before a restart.
     pub(crate) fn open(
         node: NodeId,
@@ -45,9 +45,9 @@ impl Doors {
         dialler.restore_anchors(before.iter().flat_map(|before| before.dialler.anchors()));
         Self {
             dialler,
-            places: Places::default(),
+            places: Eviction::default(),
             inbound: BTreeMap::new(),
-            places_max: firewalls.places,
+            inbound_max: firewalls.places,
         }
     }
 
@@ -60,7 +60,7 @@ impl Doors {
 
     /// Records a dial timeout.
     pub(crate) fn failed(&mut self, now: Micros, peer: NodeId, entropy: u64) {
-        let end = DialEnd::Failed(vec![(address(peer), DialFailure::TimedOut)]);
+        let end = DialOutcome::Failed(vec![(address(peer), DialFailure::TimedOut)]);
         self.dialler.failed(at(now), peer_id(peer), end, || entropy);
     }
 
@@ -76,17 +76,17 @@ impl Doors {
     /// # Errors
     ///
     /// Fails if no slot is available.
-    pub(crate) fn judge(&mut self, now: Micros, peer: NodeId) -> Result<Option<NodeId>, ()> {
-        if self.inbound.len() < self.places_max {
+    pub(crate) fn admit(&mut self, now: Micros, peer: NodeId) -> Result<Option<NodeId>, ()> {
+        if self.inbound.len() < self.inbound_max {
             return Ok(None);
         }
-        let taken = self.inbound.iter().map(|(node, since)| Place {
+        let taken = self.inbound.iter().map(|(node, since)| InboundConnection {
             connection: *node,
             peer: peer_id(*node),
             since: at(*since),
         });
         self.places
-            .make_room(at(now), peer_id(peer), taken)
+            .evict_for(at(now), peer_id(peer), taken)
             .map(Some)
             .ok_or(())
     }
@@ -106,16 +106,16 @@ impl Doors {
 
 /// Connectivity statistics.
 #[derive(Debug, Default)]
-pub(crate) struct Company {
+pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
     /// The longest period during which a county had too few connections, and that county.
     pub(crate) longest: Option<(Micros, NodeId)>,
-    /// Number of evicted connections. `gave_way_at` is the time of the last eviction.
+    /// Number of evicted connections. `last_eviction` is the time of the last eviction.
     pub(crate) gave_way: u64,
-    pub(crate) gave_way_at: Micros,
+    pub(crate) last_eviction: Micros,
 }
 
-impl Company {
+impl Connectivity {
     /// Records a node's connection count, or `None` if the node is down.
     pub(crate) fn counted(&mut self, now: Micros, node: NodeId, connections: Option<usize>) {
         if connections.is_some_and(|connections| connections < OUTBOUND_NEEDED) {
@@ -126,8 +126,8 @@ impl Company {
     }
 
     /// Records an eviction.
-    pub(crate) fn gives_way(&mut self, now: Micros) {
-        (self.gave_way, self.gave_way_at) = (self.gave_way + 1, now);
+    pub(crate) fn record_eviction(&mut self, now: Micros) {
+        (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }
 
     /// Ends all ongoing periods of too few connections. Called at the end of the run.

@@ -18,10 +18,10 @@ use std::fmt::Debug;
 use kreisnetz_protocol::Request;
 
 use super::cast::{Cast, NodeId};
-use super::check::Once;
+use super::catalog_cache::CatalogCache;
+use super::check::CachedHeadCheck;
 use super::clock::Micros;
-use super::dice::Dice;
-use super::library::Library;
+use super::rng::SimRng;
 use super::scenario::Mode;
 use super::store::Store;
 
@@ -29,20 +29,20 @@ pub(crate) use self::forger::Forger;
 
 /// Context available to a hostile node.
 #[derive(Debug)]
-pub(crate) struct Stage<'a> {
+pub(crate) struct AttackContext<'a> {
     pub(crate) now: Micros,
     pub(crate) me: NodeId,
     pub(crate) cast: &'a Cast,
     pub(crate) store: &'a Store,
     pub(crate) peers: Vec<NodeId>,
-    pub(crate) library: &'a mut Library,
-    pub(crate) check: &'a Once,
-    pub(crate) dice: &'a mut Dice,
+    pub(crate) catalog_cache: &'a mut CatalogCache,
+    pub(crate) check: &'a CachedHeadCheck,
+    pub(crate) rng: &'a mut SimRng,
 }
 
 /// An unsolicited message from a hostile node.
 #[derive(Debug)]
-pub(crate) enum Act {
+pub(crate) enum Action {
     Gossip { to: NodeId, bytes: Vec<u8> },
     Request { to: NodeId, bytes: Vec<u8> },
 }
@@ -55,16 +55,16 @@ pub(crate) struct Reply {
 }
 
 /// An attack. Like a real attacker, it sends raw bytes.
-pub(crate) trait Misdeed: Debug + Send {
+pub(crate) trait Adversary: Debug + Send {
     /// Returns unsolicited messages to send. Called four times per second.
-    fn act(&mut self, _stage: &mut Stage<'_>) -> Vec<Act> {
+    fn act(&mut self, _stage: &mut AttackContext<'_>) -> Vec<Action> {
         Vec::new()
     }
 
     /// Overrides the response to a request. `None` defers to the honest engine.
-    fn answer(
+    fn respond(
         &mut self,
-        _stage: &mut Stage<'_>,
+        _stage: &mut AttackContext<'_>,
         _peer: NodeId,
         _request: &Request,
     ) -> Option<Reply> {
@@ -72,7 +72,7 @@ pub(crate) trait Misdeed: Debug + Send {
     }
 
     /// Observes an incoming gossip message.
-    fn hears(&mut self, _bytes: &[u8]) {}
+    fn on_gossip(&mut self, _bytes: &[u8]) {}
 
     /// Returns whether to withhold a message from a peer.
     fn withholds(&self, _peer: NodeId, _bytes: &[u8]) -> bool {
@@ -82,12 +82,12 @@ pub(crate) trait Misdeed: Debug + Send {
 
 impl Mode {
     /// Creates this mode's attack for a network with `nodes` nodes.
-    pub(crate) fn misdeed(self, nodes: usize) -> Box<dyn Misdeed> {
+    pub(crate) fn adversary(self, nodes: usize) -> Box<dyn Adversary> {
         match self {
             Self::Replay => Box::new(replay::Replay::default()),
             Self::Foreign => Box::new(foreign::Foreign::default()),
-            Self::Equivocate => Box::new(equivocate::Stories::of_one_head()),
-            Self::SplitView => Box::new(equivocate::Stories::of_several_heads(nodes)),
+            Self::Equivocate => Box::new(equivocate::Equivocator::single_head()),
+            Self::SplitView => Box::new(equivocate::Equivocator::several_heads(nodes)),
             Self::Freeze => Box::new(freeze::Freeze::default()),
             Self::Suppress => Box::new(suppress::Suppress),
             Self::Mixed => Box::new(mixed::Mixed),

@@ -26,7 +26,7 @@ pub(crate) enum Invariant {
     /// county ever merges such a catalog.
     FormerKey,
     /// I3: no node moves to a lower head of a publisher.
-    NeverBack,
+    Monotonic,
     /// I4: every stored record passes verification, and every stored catalog matches its root.
     Verifies,
     /// I6: if two heads conflict, every honest node ends up storing the same conflict.
@@ -34,7 +34,7 @@ pub(crate) enum Invariant {
     /// I8: the state a node keeps for other nodes stays within its limits at every step.
     Bounded,
     /// I9: only hostile peers are banned.
-    NobodyBlamed,
+    NoHonestBans,
     /// False counties and partners are members only while three keys from two Länder vouch for
     /// them.
     FalseMembers,
@@ -48,7 +48,7 @@ pub(crate) enum Invariant {
     /// Every step of a script can be carried out.
     Script,
     /// I12: every rejection is reported, and a truncated or failed response deletes nothing.
-    Loud,
+    RejectionsReported,
 }
 
 /// A violated invariant, with the node and time.
@@ -67,17 +67,17 @@ impl std::fmt::Display for Invariant {
             Self::Acknowledged => "I1 (an acknowledged publication is never lost)",
             Self::RecallKept => "I1 (a recall is never lost)",
             Self::FormerKey => "I7 (a former key has no effect)",
-            Self::NeverBack => "I3 (no node moves back)",
-            Self::Verifies => "I4 (what is stored verifies again)",
+            Self::Monotonic => "I3 (no node moves back)",
+            Self::Verifies => "I4 (stored data passes verification)",
             Self::ConflictShown => "I6 (all nodes show the same conflict)",
             Self::Bounded => "I8 (state stays within its bounds)",
-            Self::NobodyBlamed => "I9 (no honest node is cut off)",
+            Self::NoHonestBans => "I9 (no honest node is banned)",
             Self::FalseMembers => "membership (no false member without a quorum)",
             Self::StaysMember => "membership (no honest county lapses)",
             Self::Agreement => "agreement (on charter, members and catalogs)",
             Self::Files => "files (those of live entries can be fetched)",
             Self::Script => "script (every step can be carried out)",
-            Self::Loud => "I12 (a refusal is loud)",
+            Self::RejectionsReported => "I12 (every rejection is reported)",
         })
     }
 }
@@ -113,47 +113,47 @@ impl Checker {
     }
 
     /// Checks I1 on restart: the node's store contains its acknowledged head.
-    pub(crate) fn keeps_acknowledged(&mut self, place: Checkpoint<'_>, node: &Node) {
-        let held = node.store.rank(place.node);
-        let promised = self.acknowledged.get(&place.node).copied();
+    pub(crate) fn check_own_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
+        let held = node.store.rank(at_node.node);
+        let promised = self.acknowledged.get(&at_node.node).copied();
         if held < promised {
             self.violated(
                 Invariant::Acknowledged,
-                place,
-                format!("{promised:?} was acknowledged, {held:?} is there"),
+                at_node,
+                format!("{promised:?} was acknowledged, but {held:?} is stored"),
             );
         }
     }
 
     /// Checks I1 at the end of the run: the node has every publisher's acknowledged head.
-    pub(crate) fn holds_acknowledged(&mut self, place: Checkpoint<'_>, node: &Node) {
+    pub(crate) fn check_all_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let missing = self
             .acknowledged
             .iter()
             .find(|(publisher, rank)| node.store.rank(**publisher) < Some(**rank));
         if let Some((publisher, rank)) = missing.map(|(publisher, rank)| (*publisher, *rank)) {
-            let name = place.cast.name(publisher);
+            let name = at_node.cast.name(publisher);
             self.violated(
                 Invariant::Acknowledged,
-                place,
+                at_node,
                 format!("{rank:?} of {name} was acknowledged and is not held"),
             );
         }
     }
 
     /// Checks I3 on every commit.
-    pub(crate) fn moves_on(
+    pub(crate) fn check_monotonic(
         &mut self,
-        place: Checkpoint<'_>,
+        at_node: Checkpoint<'_>,
         publisher: NodeId,
         before: Option<Rank>,
         after: Rank,
     ) {
         if before.map(order) >= Some(order(after)) {
-            let name = place.cast.name(publisher);
+            let name = at_node.cast.name(publisher);
             self.violated(
-                Invariant::NeverBack,
-                place,
+                Invariant::Monotonic,
+                at_node,
                 format!("{name} went from {before:?} to {after:?}"),
             );
         }
@@ -161,40 +161,40 @@ impl Checker {
 
     /// Checks I3 when a node starts and at the end of the run. For every catalog that changed in
     /// this run, the engine must not be behind the store.
-    pub(crate) fn engine_follows_store(&mut self, place: Checkpoint<'_>, node: &Node) {
+    pub(crate) fn check_engine_matches_store(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         let is_member = |publisher: &_| {
             node.trust
                 .as_ref()
                 .is_none_or(|trust| trust.is_member(publisher))
         };
-        let differs = node.store.since_ground().find(|(publisher, held)| {
-            let publisher = place.cast.publisher(*publisher);
+        let differs = node.store.stored_during_run().find(|(publisher, held)| {
+            let publisher = at_node.cast.publisher(*publisher);
             is_member(&publisher)
                 && engine.identity(&publisher).is_some()
                 && engine.frontier().rank(&publisher) < Some(held.rank())
         });
         if let Some((publisher, _)) = differs {
-            let name = place.cast.name(publisher);
+            let name = at_node.cast.name(publisher);
             self.violated(
-                Invariant::NeverBack,
-                place,
-                format!("the engine is behind the store with {name}"),
+                Invariant::Monotonic,
+                at_node,
+                format!("the engine's head of {name} is older than the stored one"),
             );
         }
     }
 
     /// Checks I4 at the end of the run, once for each catalog ever stored.
-    pub(crate) fn verifies_again(
+    pub(crate) fn check_stored_catalogs(
         &mut self,
-        place: Checkpoint<'_>,
+        at_node: Checkpoint<'_>,
         held: &SignedCatalog,
         check: &dyn HeadCheck,
     ) {
-        let Some(publisher) = place.cast.number(&held.head.publisher) else {
+        let Some(publisher) = at_node.cast.number(&held.head.publisher) else {
             return;
         };
-        let identity = &place.cast.part(publisher).identity;
+        let identity = &at_node.cast.part(publisher).identity;
         let head = parse_head(held.head.bytes())
             .ok()
             .and_then(|head| check.check(head, identity).ok());
@@ -211,23 +211,23 @@ impl Checker {
         if head.is_none() || root != held.head.root || !entries {
             self.violated(
                 Invariant::Verifies,
-                place,
+                at_node,
                 format!(
                     "the catalog {} of {}",
                     held.head.seq,
-                    place.cast.name(publisher)
+                    at_node.cast.name(publisher)
                 ),
             );
         }
     }
 
     /// Checks I8 after every input.
-    pub(crate) fn stays_bounded(&mut self, place: Checkpoint<'_>, node: &Node) {
+    pub(crate) fn check_bounds(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
         if engine.lag() > WANTS_MAX || engine.frontier().len() > PUBLISHERS_MAX {
             self.violated(
                 Invariant::Bounded,
-                place,
+                at_node,
                 format!(
                     "{} catalogs wanted, {} held",
                     engine.lag(),
@@ -238,56 +238,61 @@ impl Checker {
     }
 
     /// Checks I8 when a request is sent.
-    pub(crate) fn asks_within_bounds(
+    pub(crate) fn check_request_bounds(
         &mut self,
-        place: Checkpoint<'_>,
+        at_node: Checkpoint<'_>,
         (all, pulls): (usize, usize),
     ) {
         if all > REQUESTS_PER_PEER || pulls > DELTAS_PER_PEER {
             self.violated(
                 Invariant::Bounded,
-                place,
+                at_node,
                 format!("{all} requests to one peer, {pulls} of them for catalogs"),
             );
         }
     }
 
     /// Checks I9 when a node bans a peer.
-    pub(crate) fn blames(
+    pub(crate) fn check_ban(
         &mut self,
-        place: Checkpoint<'_>,
+        at_node: Checkpoint<'_>,
         peer: NodeId,
         is_suspect: bool,
         reason: &'static str,
     ) {
         if !is_suspect {
-            let name = place.cast.name(peer);
+            let name = at_node.cast.name(peer);
             self.violated(
-                Invariant::NobodyBlamed,
-                place,
-                format!("{name} was cut off for {reason}"),
+                Invariant::NoHonestBans,
+                at_node,
+                format!("{name} was banned for {reason}"),
             );
         }
     }
 
     /// Checks I12 after every input.
-    pub(crate) fn refuses_loudly(&mut self, place: Checkpoint<'_>, rejected: usize, told: usize) {
-        if rejected > told {
+    pub(crate) fn check_refusals_reported(
+        &mut self,
+        at_node: Checkpoint<'_>,
+        rejected: usize,
+        reported: usize,
+    ) {
+        if rejected > reported {
             self.violated(
-                Invariant::Loud,
-                place,
-                format!("{rejected} messages rejected, {told} refusals told"),
+                Invariant::RejectionsReported,
+                at_node,
+                format!("{rejected} messages rejected, but only {reported} reported"),
             );
         }
     }
 
     /// Records a violation, unless one is already recorded.
-    pub(crate) fn violated(&mut self, invariant: Invariant, place: Checkpoint<'_>, what: String) {
-        let node = place.cast.name(place.node).to_owned();
+    pub(crate) fn violated(&mut self, invariant: Invariant, at_node: Checkpoint<'_>, what: String) {
+        let node = at_node.cast.name(at_node.node).to_owned();
         self.violation.get_or_insert(Violation {
             invariant,
             node,
-            at: place.now,
+            at: at_node.now,
             what,
         });
     }

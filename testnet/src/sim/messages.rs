@@ -65,7 +65,7 @@ impl MessageId {
 impl Seen {
     /// Marks a message as seen and returns whether it was new.
     pub(crate) fn insert(&mut self, message: MessageId) -> bool {
-        let (word, bit) = place(message);
+        let (word, bit) = bit_position(message);
         if self.0.len() <= word {
             self.0.resize(word + 1, 0);
         }
@@ -75,12 +75,12 @@ impl Seen {
     }
 
     pub(crate) fn contains(&self, message: MessageId) -> bool {
-        let (word, bit) = place(message);
+        let (word, bit) = bit_position(message);
         self.0.get(word).is_some_and(|seen| seen & bit != 0)
     }
 }
 
-const fn place(message: MessageId) -> (usize, u64) {
+const fn bit_position(message: MessageId) -> (usize, u64) {
     (message.0 as usize / 64, 1 << (message.0 % 64))
 }
 

@@ -9,12 +9,12 @@ use kreisnetz_protocol::{Engine, RequestId};
 
 use super::cast::NodeId;
 use super::clock::Micros;
-use super::firewalls::Doors;
-use super::hostile::Misdeed;
-use super::ledger::Ledger;
+use super::firewalls::Connector;
+use super::hostile::Adversary;
 use super::messages::{MessageId, Seen};
 use super::reputation::Reputation;
 use super::store::Store;
+use super::traffic::Traffic;
 use super::trust::Trust;
 
 #[derive(Debug)]
@@ -28,7 +28,7 @@ pub(crate) struct Node {
     pub(crate) signer: Option<Arc<Signer>>,
     /// Keyed by peer ID.
     pub(crate) reputation: Reputation,
-    pub(crate) ledger: Ledger,
+    pub(crate) traffic: Traffic,
     /// Wall-clock offset in seconds.
     pub(crate) skew: i64,
     /// Incarnation number. Events addressed to an earlier incarnation are dropped.
@@ -37,7 +37,7 @@ pub(crate) struct Node {
     pub(crate) anchors: BTreeMap<NodeId, u32>,
     pub(crate) connections: BTreeSet<NodeId>,
     /// The real dialler, in scenarios with firewalls.
-    pub(crate) doors: Option<Doors>,
+    pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
     /// Recent changes for which this node sent IDONTWANT to its mesh peers, each with the time of
@@ -51,14 +51,14 @@ pub(crate) struct Node {
     pub(crate) uplink_free: Micros,
     pub(crate) kbit: u64,
     /// Snapshots of the store.
-    pub(crate) images: Vec<Store>,
+    pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
-    pub(crate) is_set_back: bool,
+    pub(crate) restores_snapshot: bool,
     /// False while a newcomer is still in its grace period for catching up with an honest peer.
     pub(crate) is_informed: bool,
     /// Number of steps until the node crashes.
-    pub(crate) fuse: Option<u32>,
-    pub(crate) misdeed: Option<Box<dyn Misdeed>>,
+    pub(crate) crash_in: Option<u32>,
+    pub(crate) adversary: Option<Box<dyn Adversary>>,
     /// The node's view of membership, if the nodes run admission.
     pub(crate) trust: Option<Trust>,
     /// The changes of a publication that is about to be signed.
@@ -91,12 +91,12 @@ impl Node {
             peer_id,
             signer: None,
             reputation: Reputation::default(),
-            ledger: Ledger::default(),
+            traffic: Traffic::default(),
             skew,
             run: 0,
             anchors: BTreeMap::new(),
             connections: BTreeSet::new(),
-            doors: None,
+            connector: None,
             mesh: BTreeSet::new(),
             seen: Seen::default(),
             declined: VecDeque::new(),
@@ -105,11 +105,11 @@ impl Node {
             disk_free: 0,
             uplink_free: 0,
             kbit,
-            images: Vec::new(),
-            is_set_back: false,
+            snapshots: Vec::new(),
+            restores_snapshot: false,
             is_informed: true,
-            fuse: None,
-            misdeed: None,
+            crash_in: None,
+            adversary: None,
             trust: None,
             drafts: None,
             is_absent: false,
@@ -122,7 +122,7 @@ impl Node {
     }
 
     /// Returns the number of requests in flight to a peer, and how many of them are pulls.
-    pub(crate) fn asked_of(&self, peer: NodeId) -> (usize, usize) {
+    pub(crate) fn in_flight_to(&self, peer: NodeId) -> (usize, usize) {
         let open = self.open.values().filter(|open| open.peer == peer);
         open.fold((0, 0), |(all, pulls), open| {
             (all + 1, pulls + usize::from(open.is_pull))
@@ -136,7 +136,7 @@ impl Node {
         self.seen = Seen::default();
         self.open.clear();
         self.mesh.clear();
-        self.fuse = None;
+        self.crash_in = None;
         self.trust = None;
         self.drafts = None;
         self.deadline = Micros::MAX;

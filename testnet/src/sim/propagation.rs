@@ -28,7 +28,7 @@ impl Propagation {
     }
 
     /// Records that a node received a head.
-    pub(crate) fn heard(&mut self, publisher: NodeId, seq: u64, now: Micros) {
+    pub(crate) fn head_received(&mut self, publisher: NodeId, seq: u64, now: Micros) {
         if let Some(at) = self.published.get(&(publisher, seq)) {
             self.heads.push(waited(now - at));
         }
@@ -40,10 +40,11 @@ impl Propagation {
         if seq <= before {
             return;
         }
-        let came = self
+        let received = self
             .published
             .range((publisher, before + 1)..=(publisher, seq));
-        self.entries.extend(came.map(|(_, at)| waited(now - at)));
+        self.entries
+            .extend(received.map(|(_, at)| waited(now - at)));
     }
 
     pub(crate) fn heads(&self) -> Percentiles {

@@ -12,7 +12,7 @@ pub(crate) struct Recall {
     pub(crate) adopters: BTreeSet<NodeId>,
     /// Signing time and sequence number.
     pub(crate) signed: Option<(Micros, u64)>,
-    asked: BTreeMap<NodeId, Micros>,
+    queried: BTreeMap<NodeId, Micros>,
     had: BTreeMap<NodeId, Micros>,
 }
 
@@ -30,14 +30,14 @@ impl Recall {
             publisher,
             adopters,
             signed: None,
-            asked: BTreeMap::new(),
+            queried: BTreeMap::new(),
             had: BTreeMap::new(),
         }
     }
 
     /// Records that an adopter queried an honest node that has the recall.
-    pub(crate) fn asked(&mut self, adopter: NodeId, now: Micros) {
-        self.asked.entry(adopter).or_insert(now);
+    pub(crate) fn queried(&mut self, adopter: NodeId, now: Micros) {
+        self.queried.entry(adopter).or_insert(now);
     }
 
     /// Records that a node stored a catalog of the recalling publisher.
@@ -62,13 +62,13 @@ impl Recall {
     /// Returns the first adopter that did not receive the recall within `at_most` after it was
     /// signed.
     ///
-    /// If `since_asked` is set, the time is instead measured from when the adopter first queried an
+    /// If `since_query` is set, the time is instead measured from when the adopter first queried an
     /// honest node that had the recall. Adopters that made no such query are ignored.
-    pub(crate) fn late(&self, at_most: Micros, since_asked: bool) -> Option<Late> {
+    pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {
-            if since_asked {
-                self.asked.get(adopter).copied()
+            if since_query {
+                self.queried.get(adopter).copied()
             } else {
                 Some(signed)
             }

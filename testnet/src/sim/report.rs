@@ -8,8 +8,8 @@ use serde::Serialize;
 
 use super::cast::NodeId;
 use super::clock::SECOND;
-use super::ledger::Sums;
 use super::propagation::Percentiles;
+use super::traffic::Sums;
 use super::world::World;
 
 /// Size of an `Arc`'s two reference counts.
@@ -76,7 +76,7 @@ impl Report {
             entry_bytes: world.scenario.entry_bytes,
             virtual_s: world.now / SECOND,
             converged_s: world
-                .agreement
+                .convergence
                 .took()
                 .filter(|_| !world.scenario.is_scripted())
                 .map(|took| took as f64 / SECOND as f64),
@@ -90,10 +90,10 @@ impl Report {
             offences: world.offences.clone(),
             cut_off: cut_off(world),
             lonely_s: world
-                .company
+                .connectivity
                 .longest
                 .map_or(0.0, |(time, _)| time as f64 / SECOND as f64),
-            gave_way: world.company.gave_way,
+            gave_way: world.connectivity.gave_way,
             figures: world.figures.clone(),
             restored: world.counts.restored,
             merges: world.counts.merges,
@@ -112,8 +112,8 @@ impl Report {
 fn sums(world: &World) -> (Sums, Sums) {
     let (mut sent, mut received) = (Sums::default(), Sums::default());
     for node in &world.nodes {
-        sent.join(&node.ledger.sent);
-        received.join(&node.ledger.received);
+        sent.join(&node.traffic.sent);
+        received.join(&node.traffic.received);
     }
     (sent, received)
 }

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::RevisionError;
 
-use super::cast::{Cast, CastError, NodeId};
+use super::cast::{Cast, NodeId};
 use super::clock::{Micros, shown};
+use super::control_run;
 use super::invariants::Violation;
 use super::report::Report;
+use super::requirements::{self, Unmet};
 use super::scenario::{Crowd, Hostile, Mode, Scenario};
 use super::store::InitialState;
 use super::trace::TracedEvent;
-use super::twin;
-use super::verdict::{self, Unmet};
 use super::world::{PARTS, Side, World, initial_state};
 
 /// State shared by all seeds of a scenario.
@@ -27,8 +27,8 @@ pub(crate) struct Setup {
 /// Error setting up a scenario: an unknown node name or a simulator bug.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum SetupError {
-    #[error(transparent)]
-    Cast(#[from] CastError),
+    #[error("the first charter is invalid: {0}")]
+    Charter(#[from] kreisnetz_catalog::CharterError),
     #[error("the first catalogs cannot be signed: {0}")]
     InitialState(#[from] RevisionError),
     #[error("{0:?} is not among the nodes")]
@@ -132,25 +132,29 @@ impl Setup {
         PARTS * (1 + u64::from(self.scenario.hold.as_without_hostile))
     }
 
-    /// Runs one seed, calling `told` to report progress.
+    /// Runs one seed, calling `on_progress` to report progress.
     ///
     /// # Errors
     ///
     /// If an invariant is violated or a requirement of the scenario is not met.
-    pub(crate) fn run(&self, seed: u64, mut told: impl FnMut()) -> Result<Report, Box<Failed>> {
+    pub(crate) fn run(
+        &self,
+        seed: u64,
+        mut on_progress: impl FnMut(),
+    ) -> Result<Report, Box<Failed>> {
         let mut world = self.world(seed, Side::Hostile);
-        let ended = world.run(&mut told);
+        let ended = world.run(&mut on_progress);
         ended.map_err(|violation| failed(&world, violation.into()))?;
         let difference = if self.scenario.hold.as_without_hostile {
             let mut honest = self.world(seed, Side::Honest);
-            let ended = honest.run(&mut told);
+            let ended = honest.run(&mut on_progress);
             ended.map_err(|violation| failed(&honest, violation.into()))?;
-            twin::difference(&world, &honest)
+            control_run::difference(&world, &honest)
         } else {
             None
         };
         let report = Report::of(&world);
-        match verdict::unmet(&world, &report, difference) {
+        match requirements::unmet(&world, &report, difference) {
             Some(unmet) => Err(Box::new(Failed {
                 report: Some(report),
                 ..*failed(&world, unmet.into())
@@ -172,7 +176,7 @@ impl Setup {
 }
 
 fn failed(world: &World, what: Broken) -> Box<Failed> {
-    let told = |step: &TracedEvent| {
+    let describe = |step: &TracedEvent| {
         format!(
             "{} {} {} {:x}",
             shown(step.at),
@@ -181,7 +185,7 @@ fn failed(world: &World, what: Broken) -> Box<Failed> {
             step.detail
         )
     };
-    let steps = world.trace.last().map(told).collect();
+    let steps = world.trace.last().map(describe).collect();
     Box::new(Failed {
         seed: world.seed,
         step: world.trace.steps(),

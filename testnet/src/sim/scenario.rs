@@ -122,7 +122,7 @@ pub(crate) struct Scenario {
     pub(crate) copies: Vec<Copied>,
     pub(crate) theft: Option<Theft>,
     #[serde(default)]
-    pub(crate) hold: Hold,
+    pub(crate) hold: Requirements,
 }
 
 /// Kinds of hostile behaviour.
@@ -169,7 +169,7 @@ impl Mode {
     ];
 
     /// Returns whether this mode signs two heads with the same sequence number.
-    pub(crate) const fn contradicts_itself(self) -> bool {
+    pub(crate) const fn equivocates(self) -> bool {
         matches!(self, Self::Equivocate | Self::SplitView)
     }
 }
@@ -358,7 +358,7 @@ pub(crate) struct Firewalls {
 /// Requirements checked at the end of a run, in addition to the invariants.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub(crate) struct Hold {
+pub(crate) struct Requirements {
     /// Maximum time from the last disturbance until all honest nodes have converged.
     pub(crate) converged_s: Option<u64>,
     /// Maximum p99 latency until a node learns of a new head.
@@ -492,7 +492,7 @@ impl Scenario {
             ),
             (
                 self.links.latency_ms.0 <= self.links.latency_ms.1,
-                "latency_ms is a least and a most",
+                "latency_ms must be [minimum, maximum]",
             ),
             (
                 self.links.kbit > 0 && self.links.slow_kbit > 0,
@@ -501,17 +501,17 @@ impl Scenario {
             (self.links.anchors > 0, "a node needs an anchor"),
             (
                 self.crowd.is_none_or(|crowd| crowd.one_each_among > 0),
-                "a crowd is one of each way among so many nodes",
+                "crowd.one_each_among is out of range",
             ),
             (
-                self.is_scripted() || self.last_thing() < self.until_s,
+                self.is_scripted() || self.last_event_s() < self.until_s,
                 "something happens after the end of the run",
             ),
             (
                 self.partitions
                     .iter()
                     .all(|partition| partition.from_s < partition.until_s),
-                "a partition ends after it began",
+                "a partition must end after it begins",
             ),
         ];
         match rules.iter().find(|(holds, _)| !holds) {
@@ -535,7 +535,7 @@ impl Scenario {
     }
 
     /// Returns the time of the last scheduled event, in seconds.
-    pub(crate) fn last_thing(&self) -> u64 {
+    pub(crate) fn last_event_s(&self) -> u64 {
         let publications = self
             .publications
             .iter()

@@ -7,10 +7,10 @@ use serde::Serialize;
 
 use super::args::Sim;
 use super::clock::shown;
-use super::ledger::Sums;
 use super::report::Report;
 use super::run::{Failed, Setup};
 use super::seeds::{Outcome, Worst};
+use super::traffic::Sums;
 use crate::terminal::{Terminal, Tone};
 
 const SCHEMA: &str = "kreisnetz.sim/1";
@@ -115,7 +115,7 @@ fn print_run(terminal: Terminal, report: &Report) {
             );
         }
     }
-    line("sent a node", bytes(&report.sent_per_node));
+    line("sent per node", bytes(&report.sent_per_node));
     line(
         "messages",
         format!(
@@ -134,7 +134,7 @@ fn print_run(terminal: Terminal, report: &Report) {
         line(
             "connections",
             format!(
-                "fewer than three for {:.0} s at most, {} ended for another",
+                "below three for up to {:.0} s, {} evicted",
                 report.lonely_s, report.gave_way
             ),
         );

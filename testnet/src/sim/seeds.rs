@@ -10,7 +10,7 @@ use super::report::Report;
 use super::run::{Failed, Setup};
 
 /// Scenarios with more publishers than this run one seed at a time, to limit memory use.
-const PUBLISHERS_SIDE_BY_SIDE: usize = 2_000;
+const PARALLEL_PUBLISHERS_MAX: usize = 2_000;
 
 /// Combined result of all seeds.
 #[derive(Debug, Default)]
@@ -37,18 +37,18 @@ pub(crate) struct Worst {
 }
 
 /// Message from a worker thread.
-enum Said {
+enum WorkerMessage {
     /// Progress of the run with this seed.
     Part(u64),
     Ended(Box<Result<Report, Box<Failed>>>),
 }
 
-/// Runs all seeds, calling `told` with the seed on each progress step. If `told` returns `false`,
+/// Runs all seeds, calling `on_progress` with the seed on each progress step. If `on_progress` returns `false`,
 /// no further seeds are started.
 pub(crate) fn run_all(
     setup: &Setup,
     seeds: Range<u64>,
-    mut told: impl FnMut(u64) -> bool,
+    mut on_progress: impl FnMut(u64) -> bool,
 ) -> Outcome {
     let next = AtomicU64::new(seeds.start);
     let stop = AtomicBool::new(false);
@@ -61,9 +61,9 @@ pub(crate) fn run_all(
                 let sender = sender;
                 while let Some(seed) = take(&next, &seeds, &stop) {
                     // Ignore send errors: if the receiver is gone, the command is exiting.
-                    let result = setup.run(seed, || drop(sender.send(Said::Part(seed))));
+                    let result = setup.run(seed, || drop(sender.send(WorkerMessage::Part(seed))));
                     stop.fetch_or(result.is_err(), Ordering::SeqCst);
-                    if sender.send(Said::Ended(Box::new(result))).is_err() {
+                    if sender.send(WorkerMessage::Ended(Box::new(result))).is_err() {
                         return;
                     }
                 }
@@ -71,11 +71,11 @@ pub(crate) fn run_all(
         }
         drop(sender);
         let mut outcome = Outcome::default();
-        for said in results {
-            match said {
-                Said::Ended(result) => outcome.add(*result),
-                Said::Part(seed) if told(seed) => {}
-                Said::Part(_) => stop.store(true, Ordering::SeqCst),
+        for message in results {
+            match message {
+                WorkerMessage::Ended(result) => outcome.add(*result),
+                WorkerMessage::Part(seed) if on_progress(seed) => {}
+                WorkerMessage::Part(_) => stop.store(true, Ordering::SeqCst),
             }
         }
         outcome
@@ -84,7 +84,7 @@ pub(crate) fn run_all(
 
 fn workers(setup: &Setup, seeds: &Range<u64>) -> usize {
     let cores = thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get);
-    let most = if setup.scenario.publishers > PUBLISHERS_SIDE_BY_SIDE {
+    let most = if setup.scenario.publishers > PARALLEL_PUBLISHERS_MAX {
         1
     } else {
         cores

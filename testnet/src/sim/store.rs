@@ -259,7 +259,7 @@ impl Store {
     }
 
     /// Returns the newest catalog of each publisher that was stored during the run.
-    pub(crate) fn since_ground(&self) -> impl Iterator<Item = (NodeId, &Arc<SignedCatalog>)> {
+    pub(crate) fn stored_during_run(&self) -> impl Iterator<Item = (NodeId, &Arc<SignedCatalog>)> {
         self.catalogs
             .iter()
             .filter_map(|(publisher, kept)| Some((*publisher, kept.back()?)))
@@ -268,7 +268,7 @@ impl Store {
     /// Returns a digest of the durable state.
     pub(crate) fn state(&self) -> Digest {
         let mut bytes = self.initial_state.digest.as_bytes().to_vec();
-        for (publisher, held) in self.since_ground() {
+        for (publisher, held) in self.stored_during_run() {
             bytes.extend(publisher.0.to_be_bytes());
             bytes.extend(held.head.digest().as_bytes());
         }

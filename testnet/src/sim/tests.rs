@@ -7,7 +7,7 @@ use super::invariants::Invariant;
 use super::report::Report;
 use super::run::{Broken, Setup};
 use super::scenario::{Firewalls, Scenario};
-use super::world::{Fault, Side};
+use super::world::{InjectedBug, Side};
 
 fn setup(name: &str, publishers: Option<usize>) -> Setup {
     let mut scenario = Scenario::load(name).unwrap();
@@ -146,7 +146,7 @@ fn orphaned_recall_spreads_from_honest_holders() {
         .sum();
     assert!(
         reached > 0,
-        "nobody who came late asked an honest holder: the run says nothing"
+        "vacuous run: no late adopter queried an honest holder"
     );
 }
 
@@ -170,7 +170,7 @@ fn suppression_succeeds_unless_publisher_is_queried() {
     };
     assert!(
         names.iter().filter(holds).count() < names.len(),
-        "the peers that suppress it make a difference"
+        "suppression must affect the run"
     );
 }
 
@@ -241,13 +241,13 @@ fn small_network_survives_a_decade() {
 #[test]
 fn decade_finds_broken_rules() {
     let setup = setup("decade", Some(30));
-    for (fault, invariant) in [
-        (Fault::IgnoresSilentVouchers, Invariant::StaysMember),
-        (Fault::ReplacesNoSteward, Invariant::Files),
-        (Fault::TakesNoCharter, Invariant::Agreement),
+    for (injected_bug, invariant) in [
+        (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
+        (InjectedBug::ReplacesNoSteward, Invariant::Files),
+        (InjectedBug::DropsCharters, Invariant::Agreement),
     ] {
         let mut world = setup.world(0, Side::Hostile);
-        world.fault = Some(fault);
+        world.injected_bug = Some(injected_bug);
         assert_eq!(world.run(|| ()).unwrap_err().invariant, invariant);
     }
 }
@@ -277,7 +277,7 @@ fn inline_change_beats_pull() {
 }
 
 /// 100 counties, of which 10 are dialable. A node that wants ten connections gets six or seven.
-fn firewalls_in_small() -> Setup {
+fn small_firewalls() -> Setup {
     let mut scenario = Scenario::load("firewalls").unwrap();
     scenario.publishers = 100;
     scenario.firewalls = Some(Firewalls {
@@ -292,13 +292,10 @@ fn firewalls_in_small() -> Setup {
 
 #[test]
 fn firewalled_counties_keep_three_connections() {
-    let setup = firewalls_in_small();
+    let setup = small_firewalls();
     for seed in 0..2 {
         let report = setup.run(seed, || ()).unwrap();
-        assert!(
-            report.gave_way > 0,
-            "there are places for all: it says nothing"
-        );
+        assert!(report.gave_way > 0, "vacuous run: there are slots for all");
     }
 }
 
@@ -354,17 +351,17 @@ fn unmet_requirement_fails_run() {
     assert!(matches!(failed.what, Broken::Demand(_)), "{}", failed.what);
 }
 
-/// Returns the invariant that is violated when `fault` is injected.
-fn broken_by(fault: Fault, scenario: &str) -> Invariant {
+/// Returns the invariant that is violated when `injected_bug` is injected.
+fn violated_by(injected_bug: InjectedBug, scenario: &str) -> Invariant {
     let mut world = setup(scenario, None).world(3, Side::Hostile);
-    world.fault = Some(fault);
+    world.injected_bug = Some(injected_bug);
     world.run(|| ()).unwrap_err().invariant
 }
 
 #[test]
 fn checker_finds_lost_acknowledgement() {
     assert_eq!(
-        broken_by(Fault::ForgetsAcknowledged, "crash"),
+        violated_by(InjectedBug::ForgetsAcknowledged, "crash"),
         Invariant::Acknowledged
     );
 }
@@ -374,7 +371,7 @@ fn checker_finds_a_discarded_loser() {
     let setup = setup("restored-backup", None);
     let broken = (0..12).find_map(|seed| {
         let mut world = setup.world(seed, Side::Hostile);
-        world.fault = Some(Fault::KeepsNoLosers);
+        world.injected_bug = Some(InjectedBug::KeepsNoLosers);
         world.run(|| ()).err().map(|violation| violation.invariant)
     });
     assert!(matches!(
@@ -386,25 +383,25 @@ fn checker_finds_a_discarded_loser() {
 #[test]
 fn checker_finds_ban_of_honest_peer() {
     assert_eq!(
-        broken_by(Fault::BlamesEverybody, "partition"),
-        Invariant::NobodyBlamed
+        violated_by(InjectedBug::PenalisesAllPeers, "partition"),
+        Invariant::NoHonestBans
     );
 }
 
 #[test]
 fn checker_finds_false_member() {
     let mut world = Setup::new(small_sybil()).unwrap().world(3, Side::Hostile);
-    world.fault = Some(Fault::TakesAFalseIdentity);
+    world.injected_bug = Some(InjectedBug::AdmitsFalseIdentity);
     let violation = world.run(|| ()).unwrap_err();
     assert_eq!(violation.invariant, Invariant::FalseMembers);
 }
 
 #[test]
 fn disabled_eviction_starves_counties() {
-    let mut world = firewalls_in_small().world(1, Side::Hostile);
-    world.fault = Some(Fault::KeepsPlaces);
+    let mut world = small_firewalls().world(1, Side::Hostile);
+    world.injected_bug = Some(InjectedBug::NeverEvicts);
     world.run(|| ()).unwrap();
-    let (longest, _) = world.company.longest.unwrap();
+    let (longest, _) = world.connectivity.longest.unwrap();
     assert!(longest > world.scenario.hold.lonely_s.unwrap() * SECOND);
 }
 

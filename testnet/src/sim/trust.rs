@@ -27,7 +27,7 @@ pub(crate) struct Trust {
 pub(crate) struct Outcome {
     pub(crate) admission: Arc<Admission>,
     /// Publishers whose inceptions admission needs.
-    pub(crate) spoken_for: Arc<[PublisherId]>,
+    pub(crate) needed_identities: Arc<[PublisherId]>,
 }
 
 /// Cache of outcomes by input, shared so that nodes with the same data compute the result only
@@ -111,7 +111,7 @@ impl Trust {
             .entry((self.charter, self.inputs))
             .or_insert_with(|| Outcome {
                 admission: Arc::new(self.register.admit()),
-                spoken_for: self.register.spoken_for().into_iter().collect(),
+                needed_identities: self.register.spoken_for().into_iter().collect(),
             });
         std::mem::replace(&mut self.outcome, outcome.clone())
     }

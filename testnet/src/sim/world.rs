@@ -1,28 +1,28 @@
 //! The simulation's state and event loop. Events are dispatched to the submodules.
 
 mod admitting;
-mod answers;
 mod charters;
 mod connections;
 mod copying;
 mod decade;
 mod dialling;
 mod files;
+mod final_checks;
 mod forging;
 mod gossip;
 mod hostility;
+mod operators;
 mod outages;
 mod outputs;
-mod people;
 mod publishing;
 mod recalling;
 mod restoring;
-mod setting;
+mod setup;
 mod storing;
+mod streams;
 mod sybil;
-mod verdict;
 
-pub(crate) use self::setting::{Side, initial_state};
+pub(crate) use self::setup::{Side, initial_state};
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,25 +30,25 @@ use std::sync::Arc;
 use kreisnetz_protocol::Input;
 
 use super::acknowledged::Acknowledged;
-use super::agreement::Agreement;
 use super::cast::{Cast, NodeId};
-use super::check::Once;
+use super::catalog_cache::CatalogCache;
+use super::check::CachedHeadCheck;
 use super::clock::{MILLISECOND, Micros, SECOND, day, moment};
-use super::cut::Cut;
-use super::dice::Dice;
-use super::event::{Asker, Event};
-use super::firewalls::Company;
+use super::convergence::Convergence;
+use super::event::{Event, Requester};
+use super::firewalls::Connectivity;
 use super::invariants::{Checker, Checkpoint, Invariant, Violation};
-use super::library::Library;
-use super::matchmaking::Matchmaking;
 use super::messages::{MessageId, Messages};
 use super::node::Node;
+use super::partition::Cut;
 use super::propagation::Propagation;
 use super::queue::Queue;
 use super::recall::Recall;
+use super::rng::SimRng;
 use super::scenario::Scenario;
 use super::trace::{Trace, TracedEvent};
 use super::trust::Outcomes;
+use super::vouch_schedule::VouchSchedule;
 
 /// Number of progress steps per run.
 pub(crate) const PARTS: u64 = 20;
@@ -61,8 +61,8 @@ pub(crate) struct World {
     pub(crate) seed: u64,
     pub(crate) now: Micros,
     pub(crate) nodes: Vec<Node>,
-    pub(crate) library: Library,
-    pub(crate) agreement: Agreement,
+    pub(crate) catalog_cache: CatalogCache,
+    pub(crate) convergence: Convergence,
     pub(crate) checker: Checker,
     pub(crate) propagation: Propagation,
     pub(crate) trace: Trace,
@@ -71,14 +71,14 @@ pub(crate) struct World {
     /// The scenario's recall, if any.
     pub(crate) recall: Option<Recall>,
     /// Vouching schedule, if the network grows.
-    matchmaking: Option<Matchmaking>,
+    vouch_schedule: Option<VouchSchedule>,
     outcomes: Outcomes,
     /// Peak number of false counties and partners admitted by any honest node.
     false_members: usize,
     /// See [`Report::figures`](super::report::Report::figures).
     pub(crate) figures: BTreeMap<&'static str, u64>,
     /// Connectivity of firewalled counties.
-    pub(crate) company: Company,
+    pub(crate) connectivity: Connectivity,
     pub(crate) counts: Counts,
     /// Only tracked if the scenario forks.
     pub(crate) acknowledged: Acknowledged,
@@ -92,16 +92,16 @@ pub(crate) struct World {
     messages: Messages,
     /// Publisher and sequence number announced by each message.
     announces: BTreeMap<MessageId, (NodeId, u64)>,
-    judging: BTreeMap<u64, (NodeId, MessageId)>,
+    validating: BTreeMap<u64, (NodeId, MessageId)>,
     streams: BTreeMap<u64, Stream>,
     next_token: u64,
     cuts: Vec<Cut>,
-    check: Arc<Once>,
-    chance: Chance,
+    check: Arc<CachedHeadCheck>,
+    rngs: Rngs,
     side: Side,
     /// Fault injected by a test of the checker.
     #[cfg(test)]
-    pub(crate) fault: Option<Fault>,
+    pub(crate) injected_bug: Option<InjectedBug>,
 }
 
 /// Counters for the [`Report`](super::report::Report).
@@ -117,65 +117,65 @@ pub(crate) struct Counts {
 /// A deliberate bug, injected to test the checker.
 #[cfg(test)]
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Fault {
+pub(crate) enum InjectedBug {
     /// A store loses its own newest catalog on restart.
     ForgetsAcknowledged,
     /// A store keeps no losing catalog.
     KeepsNoLosers,
     /// A node penalizes every peer that sends it gossip.
-    BlamesEverybody,
+    PenalisesAllPeers,
     /// A node admits a false identity.
-    TakesAFalseIdentity,
+    AdmitsFalseIdentity,
     /// The vouches of silent counties do not count.
     IgnoresSilentVouchers,
     /// The first stewards of a file are never replaced.
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
-    TakesNoCharter,
+    DropsCharters,
     /// Connections are never evicted when all slots are taken.
-    KeepsPlaces,
+    NeverEvicts,
 }
 
 /// A stream with a pending response.
 #[derive(Debug)]
 struct Stream {
     peer: NodeId,
-    asker: Asker,
-    kind: super::ledger::Kind,
+    requester: Requester,
+    kind: super::traffic::Kind,
 }
 
 /// Random number generators, one per purpose.
 #[derive(Debug)]
-struct Chance {
-    links: Dice,
-    peers: Dice,
-    starts: Dice,
-    stores: Dice,
-    fuses: Dice,
-    images: Dice,
-    hostile: Dice,
+struct Rngs {
+    links: SimRng,
+    peers: SimRng,
+    starts: SimRng,
+    stores: SimRng,
+    crashes: SimRng,
+    snapshots: SimRng,
+    hostile: SimRng,
 }
 
 impl World {
-    /// Runs the scenario to its end, calling `told` [`PARTS`] times to report progress.
+    /// Runs the scenario to its end, calling `on_progress` [`PARTS`] times to report progress.
     ///
     /// # Errors
     ///
     /// The first invariant violation, which ends the run.
-    pub(crate) fn run(&mut self, mut told: impl FnMut()) -> Result<(), Violation> {
+    pub(crate) fn run(&mut self, mut on_progress: impl FnMut()) -> Result<(), Violation> {
         if let Some(plan) = self.scenario.decade {
-            decade::run(self, plan, &mut told)?;
+            decade::run(self, plan, &mut on_progress)?;
         } else if let Some(plan) = self.scenario.sybil.clone() {
             sybil::run(self, &plan)?;
-            (0..PARTS).for_each(|_| told());
+            (0..PARTS).for_each(|_| on_progress());
         } else {
             let until = self.scenario.until();
             for part in 1..=PARTS {
                 self.run_until(until / PARTS * part)?;
-                told();
+                on_progress();
             }
             self.run_until(until)?;
-            self.company.end(until);
+            self.connectivity.end(until);
             self.check_admission()?;
         }
         self.check_end();
@@ -197,7 +197,7 @@ impl World {
                 what,
                 detail,
             });
-            self.happen(event);
+            self.dispatch(event);
             self.violation()?;
         }
         self.now = until;
@@ -226,19 +226,23 @@ impl World {
         *self.figures.entry(figure).or_default() += amount as u64;
     }
 
-    fn happen(&mut self, event: Event) {
+    fn dispatch(&mut self, event: Event) {
         match event {
             Event::Join { node } => self.join(node),
             Event::Dial { node, peer, run } => self.dial(node, peer, run),
             Event::Seek { node, run } => self.seek(node, run),
-            Event::Gossip { to, from, message } => self.hear(to, from, message),
+            Event::Gossip { to, from, message } => self.receive_gossip(to, from, message),
             Event::Request {
                 to,
                 from,
-                asker,
+                requester,
                 bytes,
-            } => self.requested(to, from, asker, &bytes),
-            Event::Frame { to, asker, part } => self.answered(to, asker, part),
+            } => self.requested(to, from, requester, &bytes),
+            Event::Frame {
+                to,
+                requester,
+                part,
+            } => self.frame_arrived(to, requester, part),
             Event::Deadline { node } => self.deadline(node),
             Event::Commit { node, run, delta } => self.commit(node, run, *delta),
             Event::Examined {
@@ -252,24 +256,24 @@ impl World {
                 number,
                 measured,
             } => self.publish(node, number, measured),
-            Event::Sealed {
+            Event::Published {
                 node,
                 run,
                 number,
                 measured,
-            } => self.sealed(node, run, number, measured),
+            } => self.publication_committed(node, run, number, measured),
             Event::Merge { node, run, delta } => self.merge(node, run, *delta),
             Event::Cut { number, active } => self.cut(number, active),
             Event::CutNoticed { number } => self.cut_noticed(number),
             Event::Stop { node, away, crash } => self.stop(node, away, crash),
-            Event::SetBack { node, away } => self.set_back(node, away),
+            Event::StopForRestore { node, away } => self.stop_for_restore(node, away),
             Event::Strand { node, away } => self.strand(node, away),
             Event::Recover { node } => self.recover(node),
             Event::Informed { node } => self.informed(node),
             Event::Retire { copy } => self.retire(copy),
             Event::Recall { node } => self.recall(node),
             Event::Back { node } => self.back(node),
-            Event::Act { node } => self.act(node),
+            Event::Action { node } => self.act(node),
             Event::Copy { copy } => self.copy(copy),
             Event::Admit { node } => self.admit(node),
             Event::Charter { node, run, chain } => {
@@ -283,30 +287,35 @@ impl World {
 
     /// Feeds an input to a node's engine and executes its outputs. The node may crash between any
     /// two outputs.
-    fn tell(&mut self, node: NodeId, input: Input<NodeId>) {
+    fn feed(&mut self, node: NodeId, input: Input<NodeId>) {
         let at = moment(self.now, self.node(node).skew);
         let Some(engine) = self.node_mut(node).engine.as_mut() else {
             return;
         };
         engine.handle(at, input);
-        let (mut rejected, mut told) = (0, 0);
+        let (mut rejected, mut reported) = (0, 0);
         while let Some(output) = self
             .node_mut(node)
             .engine
             .as_mut()
             .and_then(kreisnetz_protocol::Engine::next_output)
         {
-            if self.burns_down(node) {
+            if self.step_towards_crash(node) {
                 return;
             }
             rejected += usize::from(outputs::is_rejection(&output));
-            told += usize::from(outputs::is_told(&output));
+            reported += usize::from(outputs::is_refusal_notice(&output));
             self.perform(node, output);
         }
-        self.checker
-            .refuses_loudly(place(&self.cast, node, self.now), rejected, told);
-        self.checker
-            .stays_bounded(place(&self.cast, node, self.now), &self.nodes[node.index()]);
+        self.checker.check_refusals_reported(
+            checkpoint(&self.cast, node, self.now),
+            rejected,
+            reported,
+        );
+        self.checker.check_bounds(
+            checkpoint(&self.cast, node, self.now),
+            &self.nodes[node.index()],
+        );
         self.plan_deadline(node);
     }
 
@@ -321,7 +330,7 @@ impl World {
             .as_ref()
             .map_or(u64::MAX, kreisnetz_protocol::Engine::deadline);
         if due <= self.now / MILLISECOND {
-            self.tell(node, Input::DeadlineReached);
+            self.feed(node, Input::DeadlineReached);
         } else {
             self.plan_deadline(node);
         }
@@ -359,6 +368,6 @@ impl World {
     }
 }
 
-fn place(cast: &Cast, node: NodeId, now: Micros) -> Checkpoint<'_> {
+fn checkpoint(cast: &Cast, node: NodeId, now: Micros) -> Checkpoint<'_> {
     Checkpoint { cast, node, now }
 }

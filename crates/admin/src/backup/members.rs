@@ -6,6 +6,7 @@ use std::path::{Component, Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 
+use kreisnetz_entries::json_schema;
 use kreisnetz_home::config::Loaded;
 use kreisnetz_home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS;
@@ -78,7 +79,8 @@ fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure
         let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
             continue;
         };
-        if part != WITHDRAWN_FOLDER {
+        // The node writes the schemas again when it starts.
+        if part != WITHDRAWN_FOLDER && part != json_schema::FOLDER {
             let name = format!("{name}/{part}");
             add(path, name, members)?;
         }

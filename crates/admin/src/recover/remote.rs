@@ -143,7 +143,7 @@ impl Peers {
 
     fn private_address(&self) -> Option<IpAddr> {
         let mut addresses = self.contacts.iter().flat_map(Contact::addresses);
-        addresses.find_map(|address| match self.rules.judge(address) {
+        addresses.find_map(|address| match self.rules.check(address) {
             Err(Refusal::NotPublic(ip)) => Some(ip),
             _ => None,
         })
@@ -247,7 +247,7 @@ async fn receive(
     loop {
         match pull.take(client.next_frame(&mut stream).await.ok()?) {
             (Some(more), Progress::More) => pull = more,
-            (_, Progress::Whole(delta)) => {
+            (_, Progress::Complete(delta)) => {
                 // Accept missing entries: another peer may have them, and `Selection` fails if none
                 // does. Preferring an older but complete catalog would allow a rollback.
                 let absent = delta.absent();

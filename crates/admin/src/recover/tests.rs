@@ -5,6 +5,7 @@ use std::fs;
 use kreisnetz_api::LeafChange;
 use kreisnetz_catalog::{Change, LeafTree, Revision};
 use kreisnetz_store::{Publication, publish};
+use kreisnetz_testkit::{key, withdraw};
 use tempfile::TempDir;
 
 use super::*;
@@ -36,25 +37,7 @@ fn clock() -> Clock {
 }
 
 fn put(slug: &str) -> Change {
-    #[derive(serde::Serialize)]
-    struct Bare<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-    }
-    let kind = "note";
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind: kind.to_owned(),
-        entry: kreisnetz_canonical::encode(&Bare { v: 1, kind, slug }),
-    }
-}
-
-fn recall(slug: &str) -> Change {
-    Change::Withdraw {
-        slug: slug.parse().unwrap(),
-        reason: "recall".to_owned(),
-    }
+    kreisnetz_testkit::put(slug, slug)
 }
 
 impl County {
@@ -101,7 +84,12 @@ impl County {
     fn stolen(&self) -> Catalog {
         let held = self.held().catalog.unwrap();
         let tree = LeafTree::new(&held.leaves);
-        let revision = Revision::after(Some(&held.head), &tree, vec![put("evil"), recall("a")], 0);
+        let revision = Revision::after(
+            Some(&held.head),
+            &tree,
+            vec![put("evil"), withdraw("a", "recall")],
+            0,
+        );
         let entry = |digest: &Digest| held.entries.get(digest).cloned();
         let signed = revision.unwrap().sign(
             &self.signer(),
@@ -289,10 +277,7 @@ fn alarm_defaults_to_trusted_catalog() {
 #[test]
 fn restores_erased_entries_from_snapshot() {
     let county = County::new();
-    let erase = |slug: &str| Change::Withdraw {
-        slug: slug.parse().unwrap(),
-        reason: "personal-data".to_owned(),
-    };
+    let erase = |slug: &str| withdraw(slug, "personal-data");
     // The attacker erases in two steps. The county's own store keeps snapshots like any other
     // replica.
     county.publish(vec![erase("a")]);
@@ -478,7 +463,7 @@ fn publishes_empty_catalog_only_on_request() {
 fn empty_home_uses_signed_backup_settings() {
     for is_signed in [true, false] {
         let county = County::new();
-        let peer = peer_id(&SecretKey::from_seed(&[7; 32]));
+        let peer = peer_id(&key(7));
         let bootstrap = format!("[\"/ip4/127.0.0.1/tcp/1/p2p/{peer}\"]");
         county
             .loaded()
@@ -503,10 +488,7 @@ fn error_explains_private_addresses() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
     let refusal = |ranges: Option<&str>| {
-        let bootstrap = format!(
-            "/ip4/127.0.0.1/tcp/1024/p2p/{}",
-            peer_id(&SecretKey::from_seed(&[7; 32]))
-        );
+        let bootstrap = format!("/ip4/127.0.0.1/tcp/1024/p2p/{}", peer_id(&key(7)));
         let mut variables = BTreeMap::from([("KREISNETZ_NETWORK__BOOTSTRAP".into(), bootstrap)]);
         variables.extend(
             ranges.map(|ranges| ("KREISNETZ_NETWORK__PRIVATE_RANGES".into(), ranges.into())),
@@ -642,7 +624,7 @@ fn threshold_needs_distinct_sheets() {
 fn drops_tombstone_flood() {
     let mut catalog = County::new().held().catalog.unwrap();
     let tombstone = |slug: String, reason: &str| {
-        Leaf::withdrawn(slug.parse().unwrap(), "note".into(), 1, reason.into())
+        Leaf::withdrawn(slug.parse().unwrap(), "asset".into(), 1, reason.into())
     };
     catalog.leaves.push(tombstone("recalled".into(), "recall"));
     for (reason, remaining) in [("mistake", 3), ("legal", 2)] {

@@ -81,41 +81,6 @@ error-not_found-vouch = Sie bürgen nicht für { $county }
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 
 
-help-command-vouch =
-    kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
-
-    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
-    fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
-    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
-    frühere Kennung desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
-    Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
-
-      --method WEG         telefonisch (Vorgabe), Brief oder persönlich
-      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
-      --withdraw           die Bürgschaft für KREIS zurücknehmen
-
-help-command-pending =
-    kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
-
-    Zeigt Anbieter, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
-    melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
-    kreisnetz hilfe admission.
-
-      pending list           die Liste; mit --all auch ausgeblendete Anfragen
-      pending accept KREIS   nur auf diesem Knoten ohne Bürgschaften zulassen
-      pending later KREIS    für 30 Tage zurückstellen
-      pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
-
-help-command-trust =
-    kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
-
-      --confirm            vermerken, dass die Prüfziffern verglichen wurden
-      --allow              auf diesem Knoten ohne Bürgschaften zulassen
-      --block              auf diesem Knoten sperren
-      --forget             die lokale Regel aufheben
-
-    Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
-    Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
 vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Kennung dieses AGS: { $id }
 lapsing =
     { $count ->

@@ -56,17 +56,3 @@ hint-signature_invalid-backup =
 hint-proof_invalid-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
 hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER
-
-help-command-backup =
-    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Entwürfe in
-    einer tar-Datei. Schlüssel werden nicht gesichert.
-
-      backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
-      backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
-                               backup.dir, davon bleiben backup.keep erhalten
-      backup verify [DATEI]    prüfen und zur Probe zurückspielen; sonst die neueste
-      backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
-          --replace            in einen benutzten; sein Inhalt kommt beiseite
-          --unsigned           auch eine, die der Kreis nicht signiert hat
-
-    Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.

@@ -7,47 +7,6 @@ error-usage-publiccode_contact = Weder { $ref } noch der Anbieter nennt eine Kon
 error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
 hint-usage-publiccode = das kann nur der Anbieter ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 
-help-command-export =
-    kreisnetz export bundle -o DATEI: Kataloge, wie signiert, in einer Datei
-
-    Für einen Kreis ohne Netz und für das Archiv. Jeder Katalog darin ist
-    signiert, die Datei selbst nicht. Sie wird beim Schreiben geprüft.
-
-      export bundle        alle Kataloge, in denen hier gesucht wird
-      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
-      --before-erasure TAG   sein Katalog vor einer Löschung, für recover
-      -o DATEI             wohin; eine vorhandene wird mit --yes ersetzt
-
-      export dcat          der eigene als RDF für Datenportale; nach stdout ohne -o
-      --all                die aller Kreise; --publisher KREIS der eines anderen
-      --format ttl|jsonld|rdfxml
-      --profile de3|cpsv|adms|full   de3 Datensätze, cpsv Verwaltungsleistungen
-      --kind ART           nur diese Arten
-      --programme REF      nur von diesem Programm gefördert
-
-      export publiccode REF   als publiccode.yml: wie sie kam, bis der Eintrag
-                           geändert ist; dann, oder mit --native, aus dem Eintrag
-
-      export csv           Treffer einer Suche; alle Schalter von search
-      --topic --land --licence --adopted-by --min-adopters --has --where --since
-      --all --sort --limit --offset --fail-empty
-
-      -o treffer.xlsx      für Excel und LibreOffice, auch als .csv; ohne -o
-                           mit Kommas (RFC 4180), für Programme. Über 10 000
-                           Treffer stehen nach Anbietern geordnet.
-
-help-command-import =
-    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
-
-    Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
-    gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
-    einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
-
-      --check              alles prüfen, nichts speichern
-
-    Codes: 0 alles übernommen oder vorhanden, 3 manches abgelehnt, 20 nichts
-    Brauchbares, 7 kein Bündel.
-
 export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog

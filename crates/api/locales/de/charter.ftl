@@ -103,24 +103,3 @@ error-usage-charter_twice = Zwei Treuhänder hätten den AGS { $ags }: { $first 
 hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
 error-usage-charter_few = Treuhänder müssen mindestens { $need } Kreise aus { $need_laender } Ländern sein, damit sie weitere aufnehmen können; hier sind es { $have } aus { $laender }
 hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor
-
-help-command-charter =
-    kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
-
-      charter show -o DATEI      schreibt die Datei für beitretende Kreise
-      charter propose -o DATEI   entwirft die nächste Fassung oder gründet ein Netz
-        --trustee KREIS|DATEI    neuer Treuhänder; DATEI ist seine identity.cbor
-        --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
-        --drop KREIS             ein (früherer) Treuhänder braucht Bürgschaften
-        --address KREIS=ADRESSE  ersetzt die Adressen eines Treuhänders; mehrfach
-        --block KREIS|EINTRAG    sperrt einen Anbieter oder endgültig einen Eintrag
-        --unblock KREIS          hebt die Sperre eines Anbieters auf
-        --merge DATEI            führt das Netz dieser Satzung mit Ihrem zusammen
-        --name NAME              der Name des Netzes
-      charter sign DATEI         zeigt die Änderungen und unterzeichnet sie
-        --sheet DATEI            das Wiederherstellungsblatt; sonst eintippen
-      charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
-        --without-majority       obwohl Unterschriften fehlen
-
-    Mehr als die Hälfte der Treuhänder unterzeichnet. Die erste Fassung übernimmt
-    jeder Gründungskreis nach Abgleich der Prüfziffern. Anleitung: docs/founding.md

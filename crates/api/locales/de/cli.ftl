@@ -1,4 +1,4 @@
-# Was Antworten umgibt, und Fragen.
+# Fehlerausgabe, Hinweise, Zeitangaben und Rückfragen.
 
 failure-first = Fehler: { $text }
 failure-more = {"        "}{ $text }
@@ -49,8 +49,8 @@ init-for = Für: { $name }, { $land }, AGS { $ags }
 init-plan = Angelegt werden config.toml, die Schlüssel des Knotens und Ihr Wiederherstellungsblatt. Fortfahren? [J/n]
 init-copied = Abgeschrieben? Mit der Eingabetaste wird der Schlüssel ausgeblendet.
 init-group = Gruppe { $group } des Schlüssels:
-init-group-wrong = Das stimmt nicht. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
-init-unchanged = Hinweis: Diese Identität gibt es schon; nichts wurde geändert
+init-group-wrong = Die Eingabe stimmt nicht überein. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
+init-unchanged = Hinweis: Diese Identität besteht bereits; es wurde nichts geändert
 
 config-ok = Die Einstellungen sind in Ordnung.
 config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config set { $key } { $before }
@@ -65,7 +65,7 @@ adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröf
 acknowledge-go-on = Bestätigen? [j/N]
 
 
-error-usage-name_invalid = „{ $value }“ ist kein Name für { $flag }
+error-usage-name_invalid = „{ $value }“ ist kein gültiger Name für { $flag }
 error-usage-name_alike = „{ $name }“ könnte für { $county } gehalten werden
 error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen Verzeichnis; --name gilt nur für Gemeinden
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile

@@ -1,4 +1,4 @@
-# Die Texte von `kreisnetz hilfe`. Jede Option steht im Text ihres Befehls; ein Test sieht nach.
+# Texte von `kreisnetz hilfe`. Ein Test prüft, dass der Text jedes Befehls alle seine Optionen nennt.
 
 help-top =
     Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
@@ -25,18 +25,20 @@ help-top =
     exit-codes, formats, accessibility, admission, reachability, recovery
 
 help-global =
-    Optionen jedes Befehls
+    Optionen aller Befehle
       --home ORDNER        Datenordner (oder KREISNETZ_HOME)
       --json               ein Dokument auf stdout, auch bei Fehlern
       --jsonl              Ereignisse, eines je Zeile
       --fields a,b.c       nur diese Felder eines Eintrags
       --lang de|en         Sprache der Texte
-      -q, --quiet          nur Fehler
+      -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
       -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
       -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
       --no-input           nichts fragen
-      --timeout 30s        für eine Antwort des Knotens; 0: keine Grenze
+      --timeout 30s        Wartezeit je Anfrage an den Knoten; 0: unbegrenzt
       --color auto|always|never
+
+help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 
 help-command-init =
     kreisnetz init: legt Identität, Schlüssel, config.toml und erste Entwürfe an
@@ -51,7 +53,7 @@ help-command-init =
                            mit der Endung .html zum Drucken. Nicht im Datenordner
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
       --network DATEI      die Satzung; sonst /etc/kreisnetz/charter.cbor
-      --proxy ADRESSE      der Proxy auf dem Weg ins Internet, none für keinen
+      --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
 
 help-command-run =
     kreisnetz run: startet den Knoten im Vordergrund
@@ -73,17 +75,17 @@ help-command-status =
                            der mit einem anderen endet
 
 help-command-doctor =
-    kreisnetz doctor [ADRESSE|DATEI…]: welche Wege aus dem Netz des Kreises führen
+    kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
 
     Prüft Proxy, Namensauflösung, TCP, UDP und HTTPS, das Zertifikat, große
-    Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Jeder
-    Satz ist so geschrieben, dass Sie ihn an das Rechenzentrum weiterleiten können.
-    Ein offener Weg genügt.
+    Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
+    Ergebnis können Sie an Ihr Rechenzentrum weiterleiten. Es genügt, wenn eine
+    Verbindungsart funktioniert.
 
     ADRESSE ist https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480, DATEI eine
     Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
 
-      --pre                vor `init`: nur die Wege, ohne einen Knoten
+      --pre                nur die Verbindungen prüfen, auch schon vor `init`
       --report [DATEI]     schreibt einen Bericht für den Support:
                            Version, Prüfungen, Einstellungen, Protokoll; ohne
                            Schlüssel, Kennwörter und interne Adressen
@@ -99,7 +101,7 @@ help-command-publish =
       --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
                            Identität übernehmen, mit Dateien und Entwürfen
 
-    Ohne NAME bleibt, was `nachnutzen` oder `zurückziehen` seither geändert haben.
+    Ohne NAME bleiben Änderungen durch `nachnutzen` und `zurückziehen` erhalten.
 
 help-command-withdraw =
     kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
@@ -122,7 +124,7 @@ help-command-acknowledge =
     Beim Zusammenführen verdrängte Einträge liegen als Entwürfe in conflicts/.
 
 help-command-draft =
-    kreisnetz entwurf: eine TOML-Datei je Eintrag, unter drafts/ im Datenordner
+    kreisnetz entwurf: verwaltet die Entwürfe (TOML-Dateien im Ordner drafts/)
 
       liste, list          alle Entwürfe, und ob sie veröffentlicht sind
       neu, new ART NAME    einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
@@ -158,11 +160,11 @@ help-command-search =
       --has files,cost,evaluation
       --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
       --all                auch abgelaufene Angebote, Gesuche und Aufrufe
-      --sort relevance|fresh|adopters|similar   similar: von Kreisen wie Ihrem genutzt
-      --limit 20           Zeilen; --offset 0: davor ausgelassene
+      --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
+      --limit 20           Höchstzahl der Treffer; --offset N überspringt N
       --fail-empty         Code 4, wenn nichts gefunden wurde
 
-    Filter nehmen mehrere Werte mit Kommas. Kein Treffer ist Code 0.
+    Mehrere Werte trennen Sie mit Kommas. Eine Suche ohne Treffer endet mit Code 0.
 
     Eigene Synonyme stehen in synonyms.txt im Datenordner, eine Gruppe je Zeile:
     Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
@@ -187,7 +189,7 @@ help-command-proof =
     Auch für einen Namen, der nicht geführt wird oder zurückgezogen ist, gibt es
     einen Nachweis. Eine vorhandene Datei wird nur mit --yes ersetzt.
 
-      -o, --output DATEI   wohin; ohne Angabe NAME.proof
+      -o, --output DATEI   Zieldatei (Vorgabe: NAME.proof)
 
 help-command-verify =
     kreisnetz verify DATEI…: prüft Nachweise, ohne Knoten, Datenordner und Netz
@@ -223,8 +225,8 @@ help-command-adopt =
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
 
-    Kreise mit Kreisen, Bausteine und Dienste miteinander. Kosten im Jahr gelten
-    für den eigenen Kreis, soweit der Eintrag sie nennt.
+    Vergleichen lassen sich Kreise oder Bausteine und Dienste. Die jährlichen Kosten
+    gelten für Ihren Kreis, soweit der Eintrag sie nennt.
 
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
@@ -234,9 +236,9 @@ help-command-compare =
 help-command-inbox =
     kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
 
-    Rückrufe, neue Versionen und das Ende der Wartung dessen, was Sie nachnutzen,
-    fällige Bestätigungen, Nachnutzer, Evaluationen und Rückmeldungen zu Ihren
-    Einträgen. Ein Rückruf bleibt stehen, bis die Nachnutzung beendet ist.
+    Zu Ihren Nachnutzungen: Rückrufe, neue Versionen, Ende der Wartung und fällige
+    Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
+    Ein Rückruf wird angezeigt, bis die Nachnutzung beendet ist.
 
       inbox list           ungelesene Nachrichten
       inbox read ID        diese als gelesen markieren
@@ -248,22 +250,22 @@ help-command-watch =
       --ref EINTRAG        nur dieser Eintrag und was sich auf ihn bezieht
       --publisher KREIS    nur dieser Kreis
       --kind ART           nur Einträge dieser Art
-      --mine               nur was eigene Einträge und Nachnutzungen angeht
+      --mine               nur zu eigenen Einträgen und Nachnutzungen
       --since NR           ab dieser Änderung in der Liste des Knotens
-      --count N            nach so vielen aufhören
+      --count N            nach N Änderungen beenden
 
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
       -o liste.xlsx        für Excel und LibreOffice, auch als .csv
-      --newer              nur, wo es eine neuere Version gibt
+      --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 
 help-command-adopters =
     kreisnetz nachnutzer EINTRAG: wer ihn nutzt, und auf welcher Stufe
 
       -o liste.xlsx        für Excel und LibreOffice, auch als .csv
-      --all                auch, wer es beendet hat
+      --all                auch beendete Nachnutzungen
 
 help-command-publisher =
     kreisnetz anbieter zeigen KREIS: Identität, Katalogstände, Auffälligkeiten
@@ -286,7 +288,7 @@ help-command-config =
       config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
       config check         alle Einstellungen prüfen
       config schema        JSON-Schema der Datei
-      config path          die Datei dieses Ordners
+      config path          Pfad der Einstellungsdatei
 
 help-command-version =
     kreisnetz version: Version von Programm und Formaten
@@ -297,15 +299,180 @@ help-command-completions =
 help-command-help =
     kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
 
+help-command-man =
+    kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
+
+      --to ORDNER          speichert sie dort, mit einer Seite für jeden Befehl
+
+help-command-vouch =
+    kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
+
+    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
+    fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
+    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
+    frühere Kennung desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
+    Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
+
+      --method WEG         telefonisch (Vorgabe), Brief oder persönlich
+      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
+      --withdraw           die Bürgschaft für KREIS zurücknehmen
+
+help-command-pending =
+    kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
+
+    Zeigt Anbieter, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
+    melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
+    kreisnetz hilfe admission.
+
+      pending list           die Liste; mit --all auch ausgeblendete Anfragen
+      pending accept KREIS   nur auf diesem Knoten ohne Bürgschaften zulassen
+      pending later KREIS    für 30 Tage zurückstellen
+      pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
+
+help-command-trust =
+    kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
+
+      --confirm            vermerken, dass die Prüfziffern verglichen wurden
+      --allow              auf diesem Knoten ohne Bürgschaften zulassen
+      --block              auf diesem Knoten sperren
+      --forget             die lokale Regel aufheben
+
+    Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
+    Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
+
+help-command-backup =
+    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Entwürfe in
+    einer tar-Datei. Schlüssel werden nicht gesichert.
+
+      backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
+      backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
+                               backup.dir, davon bleiben backup.keep erhalten
+      backup verify [DATEI]    prüfen und zur Probe zurückspielen; sonst die neueste
+      backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
+          --replace            in einen belegten; sein Inhalt wird verschoben
+          --unsigned           auch eine, die der Kreis nicht signiert hat
+
+    Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.
+
+help-command-export =
+    kreisnetz export bundle -o DATEI: speichert signierte Kataloge in einer Datei
+
+    Für einen Kreis ohne Netz und für das Archiv. Jeder Katalog darin ist
+    signiert, die Datei selbst nicht. Sie wird beim Schreiben geprüft.
+
+      export bundle        alle Kataloge, in denen hier gesucht wird
+      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
+      --before-erasure TAG   sein Katalog vor einer Löschung, für recover
+      -o DATEI             Zieldatei; überschreiben mit --yes
+
+      export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
+      --all                alle Kreise; --publisher KREIS wählt einen aus
+      --format ttl|jsonld|rdfxml
+      --profile de3|cpsv|adms|full   de3 Datensätze, cpsv Verwaltungsleistungen
+      --kind ART           nur diese Arten
+      --programme REF      nur von diesem Programm gefördert
+
+      export publiccode REF   die importierte publiccode.yml; nach einer Änderung
+                           oder mit --native wird sie aus dem Eintrag erzeugt
+
+      export csv           Treffer einer Suche; mit allen Optionen von search
+      --topic --land --licence --adopted-by --min-adopters --has --where --since
+      --all --sort --limit --offset --fail-empty
+
+      -o treffer.xlsx      für Excel und LibreOffice, auch als .csv; ohne -o
+                           mit Kommas (RFC 4180), für Programme. Über 10 000
+                           Treffer stehen nach Anbietern geordnet.
+
+help-command-import =
+    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
+
+    Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
+    gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
+    einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
+
+      --check              alles prüfen, nichts speichern
+
+    Codes: 0 alles übernommen oder vorhanden, 3 teilweise abgelehnt, 20 alles
+    abgelehnt, 7 kein Bündel.
+
+help-command-charter =
+    kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
+
+      charter show -o DATEI      schreibt die Datei für beitretende Kreise
+      charter propose -o DATEI   entwirft die nächste Fassung oder gründet ein Netz
+        --trustee KREIS|DATEI    neuer Treuhänder; DATEI ist seine identity.cbor
+        --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
+        --drop KREIS             ein (früherer) Treuhänder braucht Bürgschaften
+        --address KREIS=ADRESSE  ersetzt die Adressen eines Treuhänders; mehrfach
+        --block KREIS|EINTRAG    sperrt einen Anbieter oder endgültig einen Eintrag
+        --unblock KREIS          hebt die Sperre eines Anbieters auf
+        --merge DATEI            führt das Netz dieser Satzung mit Ihrem zusammen
+        --name NAME              der Name des Netzes
+      charter sign DATEI         zeigt die Änderungen und unterzeichnet sie
+        --sheet DATEI            das Wiederherstellungsblatt; sonst eintippen
+      charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
+        --without-majority       obwohl Unterschriften fehlen
+
+    Mehr als die Hälfte der Treuhänder unterzeichnet. Die erste Fassung übernimmt
+    jeder Gründungskreis nach Abgleich der Prüfziffern. Anleitung: docs/founding.md
+
+help-command-migrate =
+    kreisnetz migrate: stellt die Datenbank auf das Format dieser Version um
+
+      --undo               den Stand vor der letzten Umstellung wiederherstellen
+      --dry-run            nur anzeigen, was geschehen würde
+
+    Halten Sie den Knoten vorher an. Beim Start stellt er auch von selbst um.
+    Zuvor wird eine Kopie angelegt, die 24 Betriebsstunden erhalten bleibt.
+    Nach --undo kommt das seither Veröffentlichte von anderen Kreisen zurück.
+    Prüfen Sie mit kreisnetz status, ob diese Ihren neuesten Katalog haben.
+
+help-command-paper =
+    kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
+
+    Ein Blatt zu 1 bis 4 Lösungen: Anlass, Kosten, Erfahrungen anderer Kreise,
+    offene Punkte, Beschlussvorschlag und Quellen. Was in eckigen Klammern steht,
+    ergänzen Sie. Nach einer Suche genügen die Nummern der Treffer. Ein Bericht
+    steht dabei für seine Lösung, ein Dienst für die Software, mit der er läuft.
+
+      kreisnetz vorlage 1 3 -o vorlage.html
+
+      -o vorlage.html      für Browser, Word und LibreOffice
+      -o vorlage.doc       dasselbe; ein Doppelklick öffnet die Textverarbeitung
+      -o vorlage.md        als Markdown; ohne -o auf den Bildschirm
+
+help-command-recover =
+    kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
+
+    Nach Verlust des Rechners oder Diebstahl des Schlüssels; bei angehaltenem
+    Knoten. Vor dem Signieren sehen Sie eine Vorschau. Mehr: hilfe recovery
+
+      --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
+                           wird der Schlüssel abgefragt
+      --from DATEI         den Katalog aus dieser Sicherung oder diesem Bündel
+      --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
+      --keep NAME          diese neuere Änderung übernehmen; '*' für alle
+      --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
+      --offline            keinen anderen Knoten fragen
+      --retire             nach einer Fusion: zuletzt signieren, Schlüssel löschen
+
+help-command-web =
+    kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
+
+      --open               im Browser öffnen (BROWSER, sonst xdg-open)
+
+    Seite einschalten: kreisnetz config set web.enabled true, dann den Knoten
+    neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
+
 help-topic-environment =
     Umgebung
 
     KREISNETZ_HOME                 Datenordner
-    KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_SEARCH__LIMIT
+    KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_LOG__LEVEL
     LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
     NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
     ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
-    HTTPS_PROXY                    Weg nach außen, wo proxy.url env ist
+    HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
     STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
     RUNTIME_DIRECTORY              wo die Gruppe des Knotens den Socket zum
                                    Lesen findet; systemd setzt es
@@ -314,8 +481,8 @@ help-topic-environment =
     Datenordner, Umgebung. Mit eigenem Datenordner entfällt /etc.
 
 help-topic-exit-codes =
-    Codes. 0: erledigt, auch nichts zu tun und kein Treffer. Ein Code ändert seine
-    Bedeutung nie; ein unbekannter heißt Fehler.
+    Code 0 bedeutet Erfolg, auch wenn es nichts zu tun oder keinen Treffer gab. Die
+    Bedeutung eines Codes ändert sich nie. Unbekannte Codes gelten als Fehler.
 
 help-topic-formats =
     Formate
@@ -380,4 +547,56 @@ help-topic-reachability =
     Kreise, aus deren Netz nur HTTPS hinausführt, erreichen Ihren Knoten über Ihren
     Webserver: network.https_listen, beschrieben in docs/operating.md.
 
+help-topic-recovery =
+    Wiederherstellung
+
+    Der Wiederherstellungsschlüssel auf Ihrem Blatt weist Ihren Kreis aus. Er
+    liegt auf keinem Rechner. Mit ihm erzeugt kreisnetz recover neue Schlüssel für
+    den Knoten und signiert Ihren Katalog erneut. Frühere Schlüssel gelten danach
+    nicht mehr.
+
+    Rechner verloren: Führen Sie kreisnetz recover auf einem neuen Rechner aus.
+    Katalog und Dateien kommen von anderen Knoten. Einstellungen und Entwürfe
+    holen Sie vorher mit kreisnetz backup restore DATEI zurück. Ohne Sicherung
+    stellen Sie dem Befehl bei Bedarf Proxy oder private Adressen voran:
+      KREISNETZ_PROXY__URL=http://proxy.intern:3128
+      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+
+    Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
+    Knoten an und führen dort kreisnetz recover aus. Anderswo signierte Änderungen
+    werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit --from eine
+    Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit --drop weg.
+
+    Eine Sicherung von nach dem Diebstahl enthält die fremden Einträge, ebenso
+    ein daraus wiederhergestellter Datenordner. Prüfen Sie die Liste von recover.
+
+    Blatt verloren oder gestohlen: Legen Sie mit kreisnetz init in einem leeren
+    Datenordner eine neue Identität an. Übernehmen Sie Ihre Einträge mit
+    kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
+    neue statt für die alte Identität zu bürgen.
+
 help-slug = { $slug } (Code { $exit }): { $message }
+
+# Deutscher Name eines vorgeschlagenen Befehls; er muss auch ein Alias des Befehls sein. Befehle für
+# die IT behalten ihren englischen Namen aus den Anleitungen.
+command-name =
+    { $command ->
+        [draft-lint] entwurf prüfen
+        [draft-list] entwurf liste
+        [draft-new] entwurf neu
+        [draft] entwurf
+        [publisher-show] anbieter zeigen
+        [publish] veröffentlichen
+        [withdraw] zurückziehen
+        [search] suche
+        [show] zeige
+        [compare] vergleiche
+        [paper] vorlage
+        [adopt] nachnutzen
+        [adopters] nachnutzer
+        [adoptions] nachnutzungen
+        [inbox] posteingang
+        [watch] beobachten
+        [help] hilfe
+       *[other] {""}
+    }

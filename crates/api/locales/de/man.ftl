@@ -1,10 +1,5 @@
 # Die Handbuchseiten.
 
-help-command-man =
-    kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
-
-      --to ORDNER          speichert sie dort, mit einer Seite für jeden Befehl
-
 man-summary = digitale Lösungen der Landkreise finden, vergleichen und nachnutzen
 man-name = BEZEICHNUNG
 man-synopsis = ÜBERSICHT

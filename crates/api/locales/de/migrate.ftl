@@ -1,13 +1,3 @@
-help-command-migrate =
-    kreisnetz migrate: stellt die Datenbank auf das Format dieser Version um
-
-      --undo               den Stand vor der letzten Umstellung wiederherstellen
-      --dry-run            nur anzeigen, was geschehen würde
-
-    Halten Sie den Knoten vorher an. Beim Start stellt er auch von selbst um.
-    Zuvor wird eine Kopie angelegt, die 24 Betriebsstunden erhalten bleibt.
-    Nach --undo kommt das seither Veröffentlichte von anderen Kreisen zurück.
-    Prüfen Sie mit kreisnetz status, ob diese Ihren neuesten Katalog haben.
 migrate-current = Die Datenbank hat Format { $format }; eine Umstellung ist nicht nötig.
 migrate-planned = Die Datenbank würde Format { $format } erhalten. Es wurde nichts geändert.
 migrate-done =

@@ -63,17 +63,3 @@ error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) ist keine Lösun
 hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Baustein,Dienst
 error-usage-paper_ending = Eine Vorlage wird als .html, .doc oder .md geschrieben, nicht als { $value }
 hint-usage-paper_ending = Nehmen Sie -o vorlage.doc; Word und LibreOffice speichern sie auch als .docx oder PDF
-
-help-command-paper =
-    kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
-
-    Ein Blatt zu 1 bis 4 Lösungen: Anlass, Kosten, Erfahrungen anderer Kreise,
-    offene Punkte, Beschlussvorschlag und Quellen. Was in eckigen Klammern steht,
-    ergänzen Sie. Nach einer Suche genügen die Nummern der Treffer. Ein Bericht
-    steht dabei für seine Lösung, ein Dienst für die Software, mit der er läuft.
-
-      kreisnetz vorlage 1 3 -o vorlage.html
-
-      -o vorlage.html      für Browser, Word und LibreOffice
-      -o vorlage.doc       dasselbe; ein Doppelklick öffnet die Textverarbeitung
-      -o vorlage.md        als Markdown; ohne -o auf den Bildschirm

@@ -3,13 +3,6 @@ problem-config_wrong_mailbox = „{ $key }“ ist { $value }; erlaubt: eine E-Ma
 error-usage-read_only = Hier sind nur GET und HEAD erlaubt
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
 
-help-command-web =
-    kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
-
-      --open               im Browser öffnen (BROWSER, sonst xdg-open)
-
-    Seite einschalten: kreisnetz config set web.enabled true, dann den Knoten
-    neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
 error-config_invalid-web_off = Die Seite ist ausgeschaltet
 hint-config_invalid-web_off =
     kreisnetz config set web.enabled true

@@ -35,7 +35,6 @@ greeting =
       kreisnetz entwurf neu Baustein NAME
 
     Alle Befehle, auch zum Einrichten: kreisnetz hilfe
-help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
 hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
 hint-usage-compare_drop = lassen Sie { $odd } weg: kreisnetz vergleiche { $refs }

@@ -60,20 +60,6 @@ web-hits = { $value } Treffer
 web-hits-word = Treffer
 web-kind = Art des Eintrags
 web-everything = Alles
-web-kinds-county = Kreise
-web-kinds-service = Dienste
-web-kinds-asset = Bausteine
-web-kinds-strategy = Strategien
-web-kinds-training = Lernangebote
-web-kinds-actor = Akteure
-web-kinds-participation = Beteiligungen
-web-kinds-feedback = Rückmeldungen
-web-kinds-pilot = Erprobungen
-web-kinds-evaluation = Evaluationen
-web-kinds-adoption = Nachnutzungen
-web-kinds-support-offer = Hilfsangebote
-web-kinds-support-request = Hilfegesuche
-web-kinds-programme = Förderprogramme
 web-kinds-other = Sonstiges
 web-sorted = Zuerst:
 web-order-relevance = passendste
@@ -194,11 +180,6 @@ web-step-report = Nutzung im Haus melden
 web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
 web-files-and-proof = Dateien und Prüfung
-web-files =
-    { $count ->
-        [one] 1 Datei
-       *[other] { $count } Dateien
-    }, { $size }
 web-verify = Wie Sie prüfen, dass das stimmt
 web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } unterschrieben (Stand Nr. { $seq }). Unser Knoten hat die Unterschrift geprüft. Ob der Inhalt stimmt, sagt die Unterschrift nicht; fragen Sie dazu einen Kreis, der es nutzt.
 web-check-digits = Prüfziffern

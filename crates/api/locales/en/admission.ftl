@@ -81,41 +81,6 @@ error-not_found-vouch = you do not vouch for { $county }
 hint-not_found-vouch = your vouches: kreisnetz vouch
 
 
-help-command-vouch =
-    kreisnetz vouch [COUNTY]: confirms publicly that an identity is genuine
-
-    Alone it lists your vouches. With COUNTY it shows both check digits, asks
-    whether they were compared by telephone, and publishes the vouch. It holds
-    until withdrawn, and replaces your vouch for an earlier identity of the same
-    AGS. Whoever would lapse is listed first. The limit is 24 counties and
-    partners, and 300 of your own municipalities.
-
-      --method phone,letter,meeting   how you compared; phone if absent
-      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
-      --withdraw           take the vouch for COUNTY back
-
-help-command-pending =
-    kreisnetz pending: who does not belong to the network, and what is missing
-
-    Publishers that are not members yet, or no longer; your own first. A new node
-    introduces itself to the nodes it connects to. kreisnetz help admission
-    explains the rule.
-
-      pending list         the same; --all: those too that are not shown
-      pending accept X     a member here without vouches, as trust X --allow
-      pending later X      do not show it for 30 days
-      pending ignore X     never show it; trust X --forget takes that back
-
-help-command-trust =
-    kreisnetz trust COUNTY: check digits to compare, and the local policy
-
-      --confirm            note that the digits were compared, after a question
-      --allow              a member here without vouches; no other node sees it so
-      --block              never a member here
-      --forget             the rule of the network again
-
-    The policy is a file, policy.toml in the home. quorum = 4 in it asks for
-    more vouchers than the network does; fewer are never enough.
 vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
 lapsing =
     { $count ->

@@ -56,17 +56,3 @@ hint-signature_invalid-backup =
 hint-proof_invalid-backup = take another copy of it, or an older one: kreisnetz backup list DIR
 hint-already_initialised-replace = --replace moves what is there aside; --home DIR restores elsewhere
 hint-missing_input-backup_dir = name a folder, or once for all: kreisnetz config set backup.dir DIR
-
-help-command-backup =
-    kreisnetz backup: everything of this home that no other county has, as one
-    tar file: own catalog and identity, settings, drafts. It holds no key.
-
-      backup list [DIR]        backups of a folder, the newest first
-      backup create [DIR]      write one; the node may run. Without DIR: backup.dir,
-                               of which backup.keep are kept
-      backup verify [FILE]     check it (default: the newest), rehearse a restore
-      backup restore FILE      into an empty home, while no node runs
-          --replace            into a used one, whose content is moved aside
-          --unsigned           even one that the county did not sign
-
-    A restored home has no keys: kreisnetz recover creates them.

@@ -7,46 +7,6 @@ error-usage-publiccode_contact = neither { $ref } nor its publisher names a cont
 error-usage-publiccode_language = { $ref } names its languages otherwise than as de or en
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } tells what there is
 
-help-command-export =
-    kreisnetz export bundle -o FILE: catalogs as signed, in one file
-
-    For a county without a network, and for the archive. Every catalog in it
-    proves itself; the file needs no signature. It is verified while written.
-
-      export bundle        all catalogs that are searched here
-      --publisher COUNTY   only of this county; may be repeated
-      --before-erasure DAY   its catalog before it erased entries, for recover
-      -o FILE              where to; one that exists is replaced with --yes
-
-      export dcat          one's own as RDF for data portals; to stdout without -o
-      --all                those of all counties; --publisher COUNTY another one's
-      --format ttl|jsonld|rdfxml
-      --profile de3|cpsv|adms|full   de3 datasets, cpsv public services
-      --kind KIND          only these kinds
-      --programme REF      only what this programme funds
-
-      export publiccode REF   as publiccode.yml: as it came, until its entry is
-                           edited; then, or with --native, from the entry
-
-      export csv           hits of a search; takes all flags of search
-      --topic --land --licence --adopted-by --min-adopters --has --where --since
-      --all --sort --limit --offset --fail-empty
-
-      -o hits.xlsx         for Excel and LibreOffice, also as .csv; without -o
-                           with commas (RFC 4180), for programs. More than 10,000
-                           hits are in the order of their publishers.
-
-help-command-import =
-    kreisnetz import FILE: takes over what holds of a bundle
-
-    Every catalog is verified like a peer's answer; what does not verify is listed
-    and the others go on. What is held is skipped, so run it again after a break.
-    FILE may be an https: address, too.
-
-      --check              look at everything, store nothing
-
-    Exit: 0 all taken or held, 3 some refused, 20 nothing of use, 7 no bundle.
-
 export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog

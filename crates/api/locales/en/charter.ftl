@@ -103,24 +103,3 @@ error-usage-charter_twice = two trustees would have the AGS { $ags }: { $first }
 hint-usage-charter_twice = leave one out, or remove it with --drop ID
 error-usage-charter_few = a charter needs { $need } counties of { $need_laender } Länder as trustees, so that they can admit others; this one has { $have } of { $laender }
 hint-usage-charter_few = add one with --trustee COUNTY, or --trustee FILE for its identity.cbor
-
-help-command-charter =
-    kreisnetz charter [show [FILE]]: the trustees and blocks of the network
-
-      charter show -o FILE        writes the file that a joining county needs
-      charter propose -o FILE     drafts the next version, or founds a network
-        --trustee COUNTY|FILE     a new trustee; FILE is its identity.cbor
-        --remove-trustee COUNTY   it stays a member without vouches
-        --drop COUNTY             a (former) trustee needs vouches from now on
-        --address COUNTY=ADDR     replaces a trustee's addresses; may be repeated
-        --block COUNTY|REF        blocks a publisher, or an entry for good
-        --unblock COUNTY          ends the block of a publisher
-        --merge FILE              joins the network of this charter with yours
-        --name NAME               the name of the network
-      charter sign FILE           shows the changes and adds your signature
-        --sheet FILE              the recovery sheet; else type the key in
-      charter take FILE           puts it in force; nodes pass it on
-        --without-majority        although signatures are missing
-
-    More than half of the trustees sign. A first version is not signed: every
-    founder compares its digits and takes it. Recipes: docs/founding.md

@@ -1,4 +1,4 @@
-# What surrounds answers, and questions.
+# Error layout, notes, relative times and prompts.
 
 failure-first = error: { $text }
 failure-more = {"       "}{ $text }
@@ -40,33 +40,33 @@ ago-years =
     }
 
 prompt = ? { $text }
-init-begin = A few questions, about 2 minutes. Nothing is written before the last answer.
+init-begin = Setup takes about 2 minutes. Nothing is saved until the last question.
 init-county = County (name or AGS):
 init-name = Name of the municipality:
 init-contact = Role mailbox:
-init-proxy = Proxy on the way to the internet, such as http://proxy.intern:3128 (empty: as the environment says, none: no proxy):
+init-proxy = Proxy for outbound connections, such as http://proxy.intern:3128 (empty: use the environment, none: no proxy):
 init-for = For: { $name }, { $land }, AGS { $ags }
-init-plan = Next: config.toml, the node's keys, and your recovery sheet. Go on? [Y/n]
-init-copied = Written down? Press Enter, and it disappears.
+init-plan = This creates config.toml, the node's keys and your recovery sheet. Continue? [Y/n]
+init-copied = Written down? Press Enter to hide the key.
 init-group = Group { $group } of the key:
 init-group-wrong = That does not match. Press Enter to see the key again, and correct your copy.
-init-unchanged = note: this identity is there already; nothing was changed
+init-unchanged = note: this identity already exists; nothing was changed
 
-config-ok = The settings are in order.
+config-ok = The settings are valid.
 config-set = { $key } is now { $value }. Undo: kreisnetz config set { $key } { $before }
-config-set-reload = A running node takes it over on SIGHUP: sudo systemctl reload kreisnetz
-config-set-restart = A running node takes it over when it is restarted: sudo systemctl restart kreisnetz
-config-set-but = note: the node does not start with these settings: { $why }
+config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnetz
+config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
+config-set-but = note: the node will not start with these settings: { $why }
 config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.
 
-publish-go-on = This will be signed and published in the name of your county; copies cannot be called back. Sign it? [y/N]
-withdraw-go-on = Everybody will see that it was withdrawn; copies that others have stay with them. Sign it? [y/N]
-adopt-go-on = Everybody will see what your county does with it. Sign it? [y/N]
+publish-go-on = This will be signed and published on behalf of your county. Copies held by others cannot be retracted. Sign it? [y/N]
+withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/N]
+adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/N]
 acknowledge-go-on = Acknowledge them? [y/N]
 
 
-error-usage-name_invalid = "{ $value }" is not a name for { $flag }
-error-usage-name_alike = "{ $name }" could be taken for { $county }
-error-usage-name_needless = a county is called as the official list calls it; --name is for municipalities
-hint-usage-name_invalid = 3 to 100 characters of Latin script in one line
-hint-usage-name_alike = choose a name that says what you are: Stadt …, Zweckverband …, … GmbH
+error-usage-name_invalid = "{ $value }" is not a valid name for { $flag }
+error-usage-name_alike = "{ $name }" could be mistaken for { $county }
+error-usage-name_needless = counties use their name from the official list; --name is only for municipalities
+hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
+hint-usage-name_alike = choose a name that includes your legal form: Stadt …, Zweckverband …, … GmbH

@@ -1,4 +1,4 @@
-# The texts of `kreisnetz help`. Every flag of the grammar stands in the text of its command; a test looks.
+# Texts of `kreisnetz help`. A test checks that each command's text lists all its flags.
 
 help-top =
     Usage: kreisnetz COMMAND [arguments] [flags]
@@ -6,365 +6,562 @@ help-top =
     Find and reuse
       search WORD…              search the entries of all counties
       show REF                  show one entry, such as uelzen/kuubu
-      compare · paper REF…      entries side by side · a paper for the council
-      adopt REF                 declare that your county uses it, or wants to
-      adoptions · adopters      what your county adopted · who uses an entry
-      inbox · watch             news for your county · all changes
+      compare · paper REF…      compare entries · write a council paper
+      adopt REF                 declare that your county uses an entry
+      adoptions · adopters      list your adoptions · list the users of an entry
+      inbox · watch             read news for your county · follow all changes
     Publish
       draft                     create, check, import and list drafts
-      publish · withdraw        sign and publish drafts · take an entry back
+      publish · withdraw        sign and publish drafts · withdraw an entry
     Members and proofs
-      publisher · charter       details of a county · trustees and blocks
-      pending · vouch · trust   who awaits admission · vouch · check digits
-      proof · verify            write a proof file · check it offline
+      publisher · charter       show a county · manage trustees and blocks
+      pending · vouch · trust   list applicants · vouch for one · set local policy
+      proof · verify            write a proof file · verify it offline
     Run a node
       init · run · status · doctor · peers · config · backup · recover · migrate
       acknowledge · web · export · import · version · completions · man
 
-    More: kreisnetz help COMMAND, or an error's name, or flags, environment,
+    More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
     exit-codes, formats, accessibility, admission, reachability, recovery
 
 help-global =
-    Flags of every command
+    Global flags
       --home DIR           data folder (or KREISNETZ_HOME)
-      --json               one document on stdout, failures included
-      --jsonl              events, one a line
-      --fields a,b.c       only these fields of an item
-      --lang de|en         language of texts
-      -q, --quiet          errors only
-      -n, --dry-run        preview, change nothing
-      -y, --yes            answer confirmations; never supplies a missing value
-      --no-input           ask nothing
-      --timeout 30s        for one answer of the node; 0: none
+      --json               print one JSON document, also on error
+      --jsonl              print one JSON event per line
+      --fields a,b.c       print only these fields of each item
+      --lang de|en         output language
+      -q, --quiet          suppress notes and progress
+      -n, --dry-run        preview without changing anything
+      -y, --yes            skip confirmations; does not supply missing values
+      --no-input           never prompt
+      --timeout 30s        timeout for each request to the node; 0 disables it
       --color auto|always|never
 
+help-global-see = Global flags: kreisnetz help flags
+
 help-command-init =
-    kreisnetz init: makes identity, keys, config.toml and the first drafts
+    kreisnetz init: create an identity, keys, config.toml and initial drafts
 
-    A few questions, each with a flag. A second run changes nothing.
+    Prompts for missing values. Running it again changes nothing.
 
-      --county X           name, slug or AGS of the county; AGS of a municipality
+      --county X           name, slug or AGS of a county, or AGS of a municipality
       --name NAME          name of the municipality
-      --partner NAME       an association, a company: no county, no AGS
-      --contact MAIL       role mailbox, never a person's
-      --sheet FILE         write the recovery sheet there instead of showing it;
-                           for printing if FILE ends in .html. Not in the home
-      --root-keys 2/3      three sheets, of which a recovery needs two
-      --network FILE       the charter; else /etc/kreisnetz/charter.cbor
-      --proxy ADDRESS      the proxy on the way to the internet, none for no proxy
+      --partner NAME       join as an association or company, without an AGS
+      --contact MAIL       role mailbox, not a personal address
+      --sheet FILE         save the recovery sheet instead of showing it. Must be
+                           outside the data folder. Use .html for printing
+      --root-keys 2/3      create three sheets, any two of which can recover
+      --network FILE       charter file (default: /etc/kreisnetz/charter.cbor)
+      --proxy ADDRESS      proxy for outbound connections, or none
 
 help-command-run =
-    kreisnetz run: the node, in the foreground
+    kreisnetz run: run the node in the foreground
 
-    The log goes to stderr. SIGTERM and SIGINT stop it in order, with exit 0.
+    Logs to stderr. On SIGTERM or SIGINT, shuts down cleanly and exits with 0.
 
-      -v, --verbose        log at level debug; -vv: trace, libraries included
+      -v, --verbose        log at debug level; -vv for trace, including libraries
 
 help-command-status =
-    kreisnetz status: ready, degraded or not, and why
+    kreisnetz status: show the node's state and health checks
 
-    Exit: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
-    running (then the store tells what it knows).
+    Exit codes: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
+    running (the stored state is shown).
 
-      --wait               return when the node is ready
-      --format nagios      one line and the codes 0 to 3 of a Nagios plugin
-      --format checkmk     one line of a Checkmk local check, always with code 0:
-                           the agent drops the output of a check that fails
+      --wait               wait until the node is ready
+      --format nagios      act as a Nagios plugin, with exit codes 0 to 3
+      --format checkmk     act as a Checkmk local check. Always exits with 0,
+                           because the agent discards output otherwise
 
 help-command-doctor =
-    kreisnetz doctor [ADDRESS|FILE…]: which ways lead out of the county's network
+    kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
 
-    Tries the proxy, name resolution, TCP, UDP and HTTPS, the certificate, large
-    requests, late answers and the clock, and adds the checks of `status`. Each
-    sentence is written so that you can pass it on to the data centre. One open way
-    is enough.
+    Tests the proxy, DNS, TCP, UDP, HTTPS, certificates, large requests, slow
+    responses and the clock, and runs the checks of `status`. You can forward the
+    results to your data centre. One working transport is enough.
 
-    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480, FILE a charter
-    file; without them, the addresses are tried that the node knows.
+    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480. FILE is a
+    charter file. By default, the addresses known to the node are tested.
 
-      --pre                before `init`: the ways alone, without a node
-      --report [FILE]      writes a report for people who help you: version, checks,
-                           settings, log; without keys, passwords and internal
-                           addresses
+      --pre                check connectivity only; works before `init`
+      --report [FILE]      write a support report with version, checks, settings
+                           and log. Omits keys, passwords and internal addresses
 
-    Exit codes: 0 all is well, 3 warnings, 1 errors.
+    Exit codes: 0 no problems, 3 warnings, 1 errors.
 
 help-command-publish =
-    kreisnetz publish [SLUG…]: one signed head for all changes of your drafts
+    kreisnetz publish [SLUG…]: sign and publish the changes in your drafts
 
-      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
-      --wait N             wait until N other nodes hold the new head
-      --confirm            state that your unchanged entries are still accurate
-      --from COUNTY        take over the entries of a predecessor, or of your
-                           county's earlier identity, with files and drafts
+      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
+      --wait N             wait until N other nodes have the new catalog
+      --confirm            confirm that your unchanged entries are still accurate
+      --from COUNTY        import the entries, files and drafts of a predecessor
+                           or of your county's previous identity
 
-    Without a SLUG, what `adopt` or `withdraw` changed since stays as it is.
+    Entries since changed by `adopt` or `withdraw` are skipped unless named.
 
 help-command-withdraw =
-    kreisnetz withdraw SLUG: takes an entry back; a note with the reason stays
+    kreisnetz withdraw SLUG: withdraw an entry
 
-    An earlier withdrawal can be changed to recall, legal or personal-data.
+    A note with the reason stays public. You can later change the reason to recall,
+    legal or personal-data.
 
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
-      --source NAME        instead of SLUG: ends the mirror of this source;
-                           withdraws all its entries and deletes their drafts
-      --expect SEQ         refuse unless the catalog is at this SEQ or EPOCH.SEQ
+      --source NAME        instead of SLUG: stop mirroring this source, withdraw
+                           all its entries and delete their drafts
+      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
 
 help-command-acknowledge =
-    kreisnetz acknowledge: accepts heads that this machine did not sign
+    kreisnetz acknowledge: accept heads that this machine did not sign
 
-    `status` reports such heads until you acknowledge them. They are harmless
-    if somebody restored or cloned this machine. If nobody did, the signing key
-    is stolen: run `kreisnetz recover` instead. Entries that lost when the
-    catalogs were merged are saved as drafts in conflicts/.
+    `status` reports such heads until you acknowledge them. They are harmless if
+    this machine was restored or cloned. Otherwise the signing key was stolen: run
+    `kreisnetz recover` instead. Entries that were overridden when the catalogs
+    were merged are saved as drafts in conflicts/.
 
 help-command-draft =
-    kreisnetz draft: one TOML file an entry, under drafts/ of the home
+    kreisnetz draft: manage drafts, the TOML files in drafts/ in the data folder
 
-      draft list           all drafts, and whether they are published
-      draft new KIND SLUG  a template of a kind: service, asset, pilot …
-        --title "WORDS"    its title; for a support-request, what you look for
-        --topic T          its field of action, such as community or mobility
-      draft lint [PATH…]   every fault of every draft, with file and line
-      draft import FILE    a publiccode.yml (or - for standard input)
+      draft list           list drafts and whether they are published
+      draft new KIND SLUG  create a draft from a template: service, asset, pilot …
+        --title "WORDS"    title; for a support-request, what you need
+        --topic T          topic, such as community or mobility
+      draft lint [PATH…]   check drafts and report errors with file and line
+      draft import FILE    import a publiccode.yml (- for stdin)
       draft import FOLDER --source NAME
-                           mirrors all publiccode.yml files of a folder or an
-                           archive (tar, tar.gz, zip) from a public directory
-                           such as openCode; the same NAME renews the mirror
-      draft take SLUG      makes a draft of a proposal that staff sent by form;
-                           --dry-run only shows it
-        --as NAME          under another slug
-      draft discard SLUG   deletes a proposal; draft list names those that wait
+                           mirror all publiccode.yml files in a folder or archive
+                           (tar, tar.gz, zip) from a public directory such as
+                           openCode. Repeat with the same NAME to update
+      draft take SLUG      turn a staff proposal into a draft; --dry-run shows it
+        --as NAME          use a different slug
+      draft discard SLUG   delete a proposal; draft list shows the open ones
 
 help-command-search =
-    kreisnetz search WORD…: finds entries, by German and English word forms
+    kreisnetz search WORD…: search entries, matching German and English word forms
 
-      -o list.xlsx         for Excel and LibreOffice, also as .csv
+      -o list.xlsx         save for Excel or LibreOffice; also .csv
       --kind K             asset, service, county …
-      --topic T            field of action: energy-climate, or "energy and climate"
+      --topic T            energy-climate or "energy and climate"
       --land L             Niedersachsen, NI or 03
-      --licence L          SPDX id, or copyleft, permissive, open-data …
-      --publisher COUNTY   only of this county
+      --licence L          SPDX identifier, or copyleft, permissive, open-data …
+      --publisher COUNTY   published by this county
       --adopted-by COUNTY  adopted by this county
-      --min-adopters N     used by N counties at least, confirmed
+      --min-adopters N     in confirmed use by at least N counties
       --where FACET=VALUE  repeatable: state, type, operating_model, privacy,
                            standard, rural_type, level, funding, evidence, lang,
-                           year, audience, actor_type … (all of them: --json)
+                           year, audience, actor_type … (--json lists all)
       --has files,cost,evaluation
-      --since 1y           changed within this time
-      --all                expired offers, requests and calls too
-      --sort relevance|fresh|adopters|similar   similar: used by counties like mine
-      --limit 20           rows; --offset 0: rows left out before
-      --fail-empty         exit 4 if nothing was found
+      --since 1y           changed within this period
+      --all                include expired offers, requests and calls
+      --sort relevance|fresh|adopters|similar   similar: used by similar counties
+      --limit 20           maximum number of hits; --offset N skips the first N
+      --fail-empty         exit with 4 instead of 0 if there are no hits
 
-    Filters take several values with commas. No hit is exit 0.
+    Filters accept comma-separated values.
 
-    Synonyms of your own stand in synonyms.txt in the data folder, a group a line:
-    Rufbus, Bürgerbus. They count from the next start of the node.
+    Add your own synonyms to synonyms.txt in the data folder, one group per line:
+    Rufbus, Bürgerbus. Restart the node to apply them.
 
 help-command-show =
-    kreisnetz show REF: one entry, such as uelzen/kuubu or kuubu@2.1.0
+    kreisnetz show REF: show an entry, such as uelzen/kuubu or kuubu@2.1.0
 
-    On one screen: who uses it, what it would cost your county, whether it works,
-    and whom to ask.
+    The overview lists its users, the cost for your county, evaluation results and
+    a contact.
 
-      --all                everything, with the course and costs in each county
-      --files              its files with SHA-256
-      --versions           its versions
-      --diff               what changed since the version your county adopted
-      --file PATH -o FILE  fetch and verify one file of it, without adopting
+      --all                show everything, including each county's history and
+                           costs
+      --files              list its files with their SHA-256
+      --versions           list its versions
+      --diff               show changes since the version your county adopted
+      --file PATH -o FILE  download and verify one file without adopting
 
 help-command-proof =
-    kreisnetz proof REF: writes one file that anyone checks offline
+    kreisnetz proof REF: write a proof that anyone can verify offline
 
-    The file holds the entry, its path to the signed catalog, the keys, and the
-    statements of other counties that had seen that catalog. A name that is not
-    listed, or was withdrawn, has a proof too. A file that is there is replaced
-    only with --yes.
+    The file contains the entry, its Merkle path to the signed catalog, the keys,
+    and statements from other counties that have seen that catalog. You can also
+    prove that an entry is absent or withdrawn. Use --yes to overwrite a file.
 
-      -o, --output FILE    where to; SLUG.proof if absent
+      -o, --output FILE    output file (default: SLUG.proof)
 
 help-command-verify =
-    kreisnetz verify FILE…: checks proof files, without node, home and network
+    kreisnetz verify FILE…: verify proofs without a node, data folder or network
 
-    If this machine has a node, keys that were replaced since are reported.
-    Exit: 0 all are valid, 20 invalid, 22 two catalogs with one number,
-    3 only some of the files are valid.
+    If this machine has a node, keys that have since been replaced are reported.
+    Exit codes: 0 all valid, 3 some valid, 20 invalid, 22 two catalogs with the
+    same sequence number.
 
-      --digits "4821 …"    the 32 check digits that the county told you by
-                           telephone; without them they are shown to compare
+      --digits "4821 …"    the 32 check digits that the county gave you by phone.
+                           If omitted, they are shown for you to compare
 
 help-command-adopt =
-    kreisnetz adopt REF: a signed statement that your county uses an entry
+    kreisnetz adopt REF: publish a signed statement that your county uses an entry
 
-    Without --stage the first time: interest. Run again, it changes only what
-    is named, and confirms operation.
+    The initial stage defaults to interest. Running it again changes only the
+    values you give, and confirms that the entry is still in operation.
 
       --stage interest|alignment|agreed|rollout|operation|ended
       --operating-model M  self-hosted, it-provider, joint, saas, efa, none
-      --ended-reason CODE  why it ended
+      --ended-reason CODE  why the adoption ended
       --note T             public note
-      --cost-once EUR      paid once; --cost-year EUR: paid a year
-      --effort-days N      person days spent
-      --to DIR             write the files there, with a SHA256SUMS
-      --update             go on to the version that is offered now
-      --despite-recall     although its publisher recalled it
-      --no-files           do not fetch the files
+      --cost-once EUR      one-time cost
+      --cost-year EUR      annual cost
+      --effort-days N      effort in person-days
+      --to DIR             save the files there, with a SHA256SUMS file
+      --update             switch to the current version
+      --despite-recall     adopt even though the publisher recalled it
+      --no-files           do not download the files
 
 help-command-compare =
-    kreisnetz compare REF REF…: 2 to 6 entries side by side
+    kreisnetz compare REF REF…: compare 2 to 6 entries side by side
 
-    Counties with counties, assets and services with each other. Costs a year
-    are those for your own county, as far as the entry states them.
+    You can compare counties, or any mix of assets and services. Annual costs are
+    calculated for your county if the entry has the figures.
 
-      --all                every row, even if they do not fit the window
-      --only-diff          only rows that differ
-      -o comparison.xlsx   for Excel and LibreOffice, also as .csv
-      --csv                to stdout with commas (RFC 4180), for programs
+      --all                show all rows, even if they do not fit the window
+      --only-diff          show only rows that differ
+      -o comparison.xlsx   save for Excel or LibreOffice; also .csv
+      --csv                print machine-readable CSV (RFC 4180)
 
 help-command-inbox =
-    kreisnetz inbox: what has happened that concerns your county
+    kreisnetz inbox: show news that concerns your county
 
-    Recalls, new versions and the end of support of what you adopted,
-    confirmations that are due, adopters, evaluations and feedback of your
-    entries. A recall stays listed until the adoption has ended.
+    For entries you adopted: recalls, new versions, end of support and due
+    confirmations. For your own entries: adopters, evaluations and feedback. A
+    recall stays listed until you end the adoption.
 
-      inbox list           unread messages
-      inbox read ID        this one was read
-      inbox clear          all were read
+      inbox list           list unread messages
+      inbox read ID        mark a message as read
+      inbox clear          mark all messages as read
 
 help-command-watch =
-    kreisnetz watch: changes of entries as they are stored, until Ctrl-C
+    kreisnetz watch: print changes to entries as they arrive, until Ctrl-C
 
-      --ref REF            only of this entry, and what refers to it
-      --publisher COUNTY   only of this county
+      --ref REF            only this entry and those that refer to it
+      --publisher COUNTY   only entries of this county
       --kind K             only entries of this kind
-      --mine               only what concerns your entries and adoptions
-      --since SEQ          from this change of the node's log on
-      --count N            end after so many
+      --mine               only changes concerning your entries and adoptions
+      --since SEQ          start at this position in the node's change log
+      --count N            exit after N changes
 
 help-command-adoptions =
-    kreisnetz adoptions: what your county adopted
+    kreisnetz adoptions: list your county's adoptions
 
-      -o list.xlsx         for Excel and LibreOffice, also as .csv
-      --newer              only where there is a newer version
-      --stage S            only at this stage
+      -o list.xlsx         save for Excel or LibreOffice; also .csv
+      --newer              only those with a newer version available
+      --stage S            only those at this stage
 
 help-command-adopters =
-    kreisnetz adopters REF: who uses an entry, and at which stage
+    kreisnetz adopters REF: list the counties that use an entry, with their stage
 
-      -o list.xlsx         for Excel and LibreOffice, also as .csv
-      --all                those that ended it too
+      -o list.xlsx         save for Excel or LibreOffice; also .csv
+      --all                include ended adoptions
 
 help-command-publisher =
-    kreisnetz publisher show COUNTY: identity, heads, and any conflicts
+    kreisnetz publisher show COUNTY: show its identity, heads and conflicts
 
-    COUNTY is a slug, an AGS, a name or an id; self is one's own. Two conflicting
-    heads are available as bytes at GET /v1/publishers/COUNTY/conflict.
+    COUNTY is a slug, AGS, name or ID, or self for your own county. To download
+    two conflicting heads, use GET /v1/publishers/COUNTY/conflict.
 
 help-command-peers =
-    kreisnetz peers: connections to other nodes
+    kreisnetz peers: show connections to other nodes
 
-      peers list           all of them
+      peers list           list all peers
       peers dial ADDR      connect to an address
 
 help-command-config =
-    kreisnetz config: settings; every key is explained in config/node.toml
+    kreisnetz config: show and change settings; config/node.toml describes them
 
-      config show          all settings; --origin: layer, file and line of each
-      config get KEY       one value
-      config set KEY VALUE keeps comments, validates first; --system: machine's file
-      config check         whether all layers are in order
-      config schema        JSON Schema of the file
-      config path          the file of this home
+      config show          show all; --origin adds each value's file and line
+      config get KEY       print one value
+      config set KEY VALUE validate and save a value; --system for the machine
+      config check         validate all settings
+      config schema        print the JSON Schema of the settings file
+      config path          print the path of the settings file
 
 help-command-version =
-    kreisnetz version: version of program and formats
+    kreisnetz version: show the versions of the program and its formats
 
 help-command-completions =
-    kreisnetz completions SHELL: completions for bash, zsh or fish, on stdout
+    kreisnetz completions SHELL: print a completion script for bash, zsh or fish
 
 help-command-help =
-    kreisnetz help [TOPIC]: this help, of a command, topic or failure
+    kreisnetz help [TOPIC]: show help for a command, topic or error code
+
+help-command-man =
+    kreisnetz man: print the manual page kreisnetz(1)
+
+      --to DIR             save it there instead, with one page per command
+
+help-command-vouch =
+    kreisnetz vouch [COUNTY]: publicly confirm that an identity is genuine
+
+    Without COUNTY, lists your vouches. Otherwise shows both sets of check digits,
+    asks whether you compared them, and publishes the vouch. It is valid until
+    withdrawn, and replaces your vouch for an earlier identity with the same AGS.
+    Any publishers that would lose membership are listed first. You can vouch for
+    up to 24 counties and partners, and 300 of your own municipalities.
+
+      --method phone,letter,meeting   how you compared them (default: phone)
+      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
+      --withdraw           withdraw your vouch for COUNTY
+
+help-command-pending =
+    kreisnetz pending: list publishers awaiting admission and what they lack
+
+    Includes former members. Your own county is listed first. A new node
+    introduces itself to the nodes it connects to. For the rules, see
+    kreisnetz help admission.
+
+      pending list         list them; --all includes hidden ones
+      pending accept X     admit X on this node only, like trust X --allow
+      pending later X      hide X for 30 days
+      pending ignore X     hide X permanently; undo with trust X --forget
+
+help-command-trust =
+    kreisnetz trust COUNTY: show its check digits, or set your local policy for it
+
+      --confirm            record that you compared the check digits
+      --allow              admit it without vouches, on this node only
+      --block              block it on this node
+      --forget             remove the local rule
+
+    The policy is stored in policy.toml in the data folder. Set quorum = 4 there
+    to require more vouches than the network does. You cannot require fewer.
+
+help-command-backup =
+    kreisnetz backup: back up your catalog, identity, settings and drafts
+
+    A backup is one tar file. It contains no keys.
+
+      backup list [DIR]        list backups, newest first
+      backup create [DIR]      create one, even while the node runs. DIR defaults
+                               to backup.dir, which keeps backup.keep backups
+      backup verify [FILE]     verify one and test a restore (default: newest)
+      backup restore FILE      restore into an empty data folder; stop the node
+          --replace            move an existing folder's contents aside
+          --unsigned           accept a backup that the county did not sign
+
+    After a restore, run kreisnetz recover to create new keys.
+
+help-command-export =
+    kreisnetz export: export catalogs or search hits
+
+      export bundle -o FILE   all searchable catalogs, for offline transfer or
+                           archiving. Each catalog is signed, and verified while
+                           the file is written
+      --publisher COUNTY   only this county; repeatable
+      --before-erasure DAY   its catalog from before an erasure, for recover
+      -o FILE              output file; use --yes to overwrite
+
+      export dcat          your catalog as RDF for data portals (default: stdout)
+      --all                all counties; --publisher COUNTY selects one
+      --format ttl|jsonld|rdfxml
+      --profile de3|cpsv|adms|full   de3 datasets, cpsv public services
+      --kind KIND          only these kinds
+      --programme REF      only entries funded by this programme
+
+      export publiccode REF   the imported publiccode.yml. Generated from the entry
+                           instead if that was edited, or with --native
+
+      export csv           search hits; accepts all flags of search
+      --topic --land --licence --adopted-by --min-adopters --has --where --since
+      --all --sort --limit --offset --fail-empty
+
+      -o hits.xlsx         save for Excel or LibreOffice; also .csv. Without -o,
+                           prints machine-readable CSV (RFC 4180). More than
+                           10,000 hits are ordered by publisher.
+
+help-command-import =
+    kreisnetz import FILE: import the valid catalogs of a bundle
+
+    Each catalog is verified as if it came from a peer. Invalid ones are reported
+    and skipped. Catalogs already stored are skipped too, so you can repeat an
+    interrupted import. FILE may also be an https: URL.
+
+      --check              verify without storing anything
+
+    Exit codes: 0 success, 3 some rejected, 20 all rejected, 7 not a bundle.
+
+help-command-charter =
+    kreisnetz charter [show [FILE]]: show or change trustees and blocks
+
+      charter show -o FILE        save the file that a new county needs to join
+      charter propose -o FILE     draft the next version, or found a network
+        --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
+        --remove-trustee COUNTY   remove a trustee; it stays a member
+        --drop COUNTY             require vouches from a (former) trustee
+        --address COUNTY=ADDR     replace a trustee's addresses; repeatable
+        --block COUNTY|REF        block a publisher, or an entry permanently
+        --unblock COUNTY          unblock a publisher
+        --merge FILE              merge that charter's network with yours
+        --name NAME               set the network's name
+      charter sign FILE           review the changes and add your signature
+        --sheet FILE              recovery sheet (default: prompt for the key)
+      charter take FILE           apply it; nodes pass it on
+        --without-majority        apply it even if signatures are missing
+
+    A majority of the trustees must sign. The first version is not signed: each
+    founder compares its check digits and takes it. See docs/founding.md.
+
+help-command-migrate =
+    kreisnetz migrate: upgrade the store to this version's format
+
+      --undo               restore the store from before the last migration
+      --dry-run            show what would happen
+
+    Stop the node first. It also migrates automatically at startup. A copy of the
+    old store is kept until the node has run for 24 hours. After --undo, later
+    publications are restored from other counties: check with kreisnetz status
+    that they have your latest catalog.
+
+help-command-paper =
+    kreisnetz paper REF… -o FILE: write a decision paper for the council
+
+    Covers 1 to 4 solutions: background, costs, other counties' experience, open
+    questions, proposed decision and sources. Fill in the parts in square
+    brackets. After a search, you can use the row numbers. A report selects its
+    solution, and a service selects the software it runs on.
+
+      kreisnetz paper 1 3 -o paper.html
+
+      -o paper.html        for browsers, Word and LibreOffice
+      -o paper.doc         the same, but opens in a word processor
+      -o paper.md          Markdown; printed to stdout without -o
+
+help-command-recover =
+    kreisnetz recover: revoke your keys and publish your catalog under new ones
+
+    Use this if the machine is lost or the key is stolen. Stop the node, or use a
+    clean machine. Shows a preview before signing. More: kreisnetz help recovery
+
+      --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
+      --from FILE          publish the catalog in this backup or bundle
+      --drop SLUG          omit this entry; 'spam-*' matches a prefix
+      --keep SLUG          keep this change from a newer catalog; '*' keeps all
+      --network FILE       charter, if the one on the sheet is missing or outdated
+      --offline            do not contact other nodes
+      --retire             after a merger: sign one last time and keep no key
+
+help-command-web =
+    kreisnetz web: print the URL of the web interface for your county's staff
+
+      --open               open it in a browser ($BROWSER or xdg-open)
+
+    To enable it, run kreisnetz config set web.enabled true and restart the node.
+    Your web server can also connect through the socket set in web.socket.
 
 help-topic-environment =
     Environment
 
     KREISNETZ_HOME                 data folder
-    KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_SEARCH__LIMIT
-    LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang says so
-    NO_COLOR TERM COLUMNS LINES    colour and size of the window
-    ACCESSIBLE                     1: no tables, words in place of signs
-    HTTPS_PROXY                    way out, where proxy.url is env
-    STATE_DIRECTORY XDG_DATA_HOME  where the data folder is
-    RUNTIME_DIRECTORY              where the node's group finds the socket for
-                                   reading; systemd sets it
+    KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_LOG__LEVEL
+    LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang is set
+    NO_COLOR TERM COLUMNS LINES    colour and terminal size
+    ACCESSIBLE                     1: no tables, words instead of symbols
+    HTTPS_PROXY                    proxy, if proxy.url is env
+    STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
+    RUNTIME_DIRECTORY              location of the read-only socket for the
+                                   node's group; set by systemd
 
-    Layers, later wins: built in, /etc/kreisnetz, config.toml of the home,
-    environment. A named home does not read /etc.
+    Precedence, lowest first: defaults, /etc/kreisnetz, config.toml in the data
+    folder, environment. If you specify a data folder, /etc is not read.
 
 help-topic-exit-codes =
-    Exit codes. 0: done, also nothing to do and no hit. A code never changes its
-    meaning; an unknown one means failure.
+    Exit codes. 0 means success, even if there was nothing to do or no hit. Codes
+    never change their meaning. Treat an unknown code as an error.
 
 help-topic-formats =
     Formats
 
-    --json prints one document: schema, data, as_of, source (node or store),
-    warnings; a failure is a document too. --jsonl prints events; the last line is
-    summary or error. Absent values are null. Times are RFC 3339 in UTC, money is
-    in cents, sizes in bytes. Drafts are TOML; entries are deterministic CBOR.
+    --json prints one document with schema, data, as_of, source (node or store)
+    and warnings. Errors are documents too. --jsonl prints events, ending with
+    summary or error. Missing values are null. Times are RFC 3339 in UTC, amounts
+    are in cents and sizes in bytes. Drafts are TOML; entries are deterministic
+    CBOR.
 
 help-topic-accessibility =
     Accessibility
 
-    ACCESSIBLE=1 or ui.accessible = true: one name and value a line in place of
-    tables, words in place of signs, no bars, no colour. Colour is never the only
-    sign. In a pipe, tables are columns apart by tabs.
+    With ACCESSIBLE=1 or ui.accessible = true, output has one name and value per
+    line instead of tables, words instead of symbols, and no progress bars or
+    colour. Colour is never the only indicator. Piped tables are tab-separated.
 
 help-topic-admission =
     Admission
 
-    Only the catalogs of members are searched and relayed. Members are the
-    present and former trustees of the charter, and every county or partner for
-    which 3 member counties of 2 Länder vouch. A municipality needs its own
-    county. Only counties vouch. A vouch holds until it is withdrawn, even if
-    its author switches its node off.
+    Only the catalogs of members are searched and relayed. Members are the current
+    and former trustees of the charter, and every county or partner that has
+    vouches from 3 member counties in at least 2 Länder. A municipality needs a
+    vouch from its own county. Only counties can vouch. A vouch is valid until it
+    is withdrawn, even if the vouching county shuts down its node.
 
-    What you do: run the node, publish, and ask counties to compare check digits
-    with you by telephone and to vouch for you. Collect five vouches, so that
-    you depend on no single one. kreisnetz pending shows what is missing. You
-    can search and adopt before you are a member.
+    To join, run the node, publish, and ask counties to compare check digits with
+    you by phone and vouch for you. Collect five vouches, so that you do not depend
+    on any one of them. kreisnetz pending shows what is missing. You can search
+    and adopt before you are a member.
 
-    A member that is left with too few vouches lapses, and its catalog is hidden.
-    New vouches bring it back. Two members with one AGS are marked as disputed:
+    A member with too few vouches loses membership, and its catalog is hidden
+    until it gets new ones. Two members with the same AGS are marked as disputed:
     kreisnetz help disputed.
 
 help-topic-reachability =
     Reachability
 
-    A node that nobody can dial is a full member: it dials others, directly, through
-    the county's proxy, or in ordinary HTTPS requests. It knows the proxy from
-    HTTPS_PROXY, or from you:
+    A node that accepts no inbound connections is still a full member. It connects
+    to others directly, through the county's proxy, or with ordinary HTTPS
+    requests. Set the proxy with HTTPS_PROXY or:
 
       kreisnetz config set proxy.url http://proxy.intern:3128
 
-    `kreisnetz doctor` says which ways are open, and who opens the others.
+    `kreisnetz doctor` shows which transports work and who can enable the others.
 
-    To be dialled, open udp/4480 and tcp/4480. Where others see another address than
-    the machine has, as behind a firewall, name it and start the node again:
+    To accept connections, open udp/4480 and tcp/4480. If the public address differs
+    from the machine's, as it does behind NAT, set it and restart the node:
 
       kreisnetz config set network.external '["/ip4/203.0.113.10/tcp/443"]'
 
-    The node tells the others. Once you have published something, it signs its
-    peer id and addresses into the entry `node` of your catalog whenever they
-    change, after a restored backup, too. With network.publish_addresses = false
-    it signs nothing by itself, and the draft `node` says both.
+    After your first publication, the node signs its peer ID and addresses into the
+    `node` entry of your catalog whenever they change, including after a restore.
+    With network.publish_addresses = false, it uses the `node` draft instead and
+    does not update the entry automatically.
 
-    Private addresses are dialled only if network.private_ranges names their range,
-    and published only if network.external names them besides.
+    Private addresses are dialled only if they are in network.private_ranges, and
+    published only if they are also in network.external.
 
-    Counties whose network lets nothing but HTTPS out reach your node through your
-    web server: network.https_listen, described in docs/operating.md.
+    Counties that allow only outbound HTTPS can reach your node through your web
+    server. See network.https_listen in docs/operating.md.
+
+help-topic-recovery =
+    Recovery
+
+    The recovery key on your sheet proves your county's identity. It is not stored
+    on any machine. kreisnetz recover uses it to create new keys for the node and
+    sign your catalog again. After that, the earlier keys are invalid.
+
+    If the machine is lost, run kreisnetz recover on a new one. The catalog and its
+    files are fetched from other nodes. If you have a backup, first run
+    kreisnetz backup restore FILE to restore your settings and drafts. Otherwise,
+    set your proxy or private address ranges, if any, in the environment:
+      KREISNETZ_PROXY__URL=http://proxy.intern:3128
+      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+
+    If the key is stolen and you still trust the machine, stop the node and run
+    kreisnetz recover there. It reverts the changes that this machine did not
+    sign. On a new machine, use --from with a backup from before the theft, or
+    omit the thief's entries with --drop.
+
+    A backup created after the theft contains the thief's entries, and so does a
+    data folder restored from it. Review the list that recover shows.
+
+    If the sheet is lost or stolen, create a new identity with kreisnetz init in an
+    empty data folder. Import your entries with kreisnetz publish --from COUNTY, and
+    ask the counties that vouched for you to vouch for the new identity instead.
 
 help-slug = { $slug } (exit { $exit }): { $message }
+
+# Localised name of a suggested command. Empty to keep the English name.
+command-name =
+    { $command ->
+       *[other] {""}
+    }

@@ -1,9 +1,4 @@
-# The manual pages.
-
-help-command-man =
-    kreisnetz man: the manual page kreisnetz(1), on stdout
-
-      --to DIR             write it there instead, with a page for each command
+# Manual pages.
 
 man-summary = find, compare and adopt the digital solutions of German counties
 man-name = NAME
@@ -20,7 +15,7 @@ man-topic-reachability = REACHABILITY
 man-topic-recovery = RECOVERY
 man-files = FILES
 man-files-list =
-    /etc/kreisnetz/config.toml    settings of the machine, all explained
+    /etc/kreisnetz/config.toml    system-wide settings, with descriptions
     /var/lib/kreisnetz            data folder
     /var/backups/kreisnetz        daily backups
-    /usr/share/doc/kreisnetz      manuals; begin with docs/operating.md
+    /usr/share/doc/kreisnetz      manuals; start with docs/operating.md

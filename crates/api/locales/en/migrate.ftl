@@ -1,13 +1,3 @@
-help-command-migrate =
-    kreisnetz migrate: brings the store to the format of this version
-
-      --undo               put back the store from before the last migration
-      --dry-run            only say what would happen
-
-    Stop the node first. It also migrates by itself when it starts. The store is
-    copied before, and the copy is kept until the node has run for 24 hours.
-    After --undo, what was published since comes back from other counties:
-    make sure with kreisnetz status that they hold your newest catalog.
 migrate-current = The store has format { $format } and needs no migration.
 migrate-planned = The store would get format { $format }. Nothing was changed.
 migrate-done =

@@ -63,17 +63,3 @@ error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) is not a solutio
 hint-usage-paper_kind = find solutions with: kreisnetz search --kind asset,service
 error-usage-paper_ending = a paper is written as .html, .doc or .md, not as { $value }
 hint-usage-paper_ending = use -o paper.doc; Word and LibreOffice save it as .docx or PDF
-
-help-command-paper =
-    kreisnetz paper REF… -o FILE: a paper for the council
-
-    One sheet on 1 to 4 solutions: occasion, costs, experience of other counties,
-    open points, proposed decision and sources. You fill in what stands in square
-    brackets. After a search, the numbers of the hits will do. A report stands
-    for its solution, a service for the software that it runs on.
-
-      kreisnetz paper 1 3 -o paper.html
-
-      -o paper.html        for browsers, Word and LibreOffice
-      -o paper.doc         the same; a double click opens the word processor
-      -o paper.md          as Markdown; without -o to standard output

@@ -3,13 +3,6 @@ problem-config_wrong_mailbox = "{ $key }" is { $value }; allowed: one mail addre
 error-usage-read_only = only GET and HEAD are allowed here
 hint-usage-read_only = changes are made with the command line: kreisnetz help
 
-help-command-web =
-    kreisnetz web: the address of the page for everybody in your county
-
-      --open               open it in a browser (BROWSER, else xdg-open)
-
-    To switch the page on: kreisnetz config set web.enabled true, then restart
-    the node. Your web server can also reach it through the socket web.socket.
 error-config_invalid-web_off = the page is switched off
 hint-config_invalid-web_off =
     kreisnetz config set web.enabled true

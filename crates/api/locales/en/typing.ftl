@@ -32,7 +32,6 @@ greeting =
 
     All commands, including setup: kreisnetz help
     Auf Deutsch: kreisnetz --lang de
-help-global-see = Flags of every command: kreisnetz help flags
 error-usage-compare_same = the same entry is named each time: { $ref }
 hint-usage-compare_same = name different entries, after a search for example: kreisnetz compare 1 2
 hint-usage-compare_drop = leave out { $odd }: kreisnetz compare { $refs }

@@ -64,20 +64,6 @@ web-hits =
 web-hits-word = hits
 web-kind = Kind of entry
 web-everything = Everything
-web-kinds-county = Counties
-web-kinds-service = Services
-web-kinds-asset = Assets
-web-kinds-strategy = Strategies
-web-kinds-training = Training
-web-kinds-actor = Actors
-web-kinds-participation = Participation
-web-kinds-feedback = Feedback
-web-kinds-pilot = Pilots
-web-kinds-evaluation = Evaluations
-web-kinds-adoption = Adoptions
-web-kinds-support-offer = Support offers
-web-kinds-support-request = Support requests
-web-kinds-programme = Funding programmes
 web-kinds-other = Other
 web-sorted = First:
 web-order-relevance = best match
@@ -198,11 +184,6 @@ web-step-report = Report our use in-house
 web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
 web-files-and-proof = Files and verification
-web-files =
-    { $count ->
-        [one] 1 file
-       *[other] { $count } files
-    }, { $size }
 web-verify = How to check that this is true
 web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right; ask a county that uses it.
 web-check-digits = Check digits

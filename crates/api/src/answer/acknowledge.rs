@@ -1,12 +1,13 @@
 //! `kreisnetz.acknowledge/1`: foreign heads acknowledged by the operator.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::ForeignHeads;
 
 /// Response to `acknowledge`.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AcknowledgeData {
     pub dry_run: bool,
     /// The acknowledged heads.

@@ -1,12 +1,13 @@
 //! Membership responses: `kreisnetz.vouch/1`, `kreisnetz.pending/1` and `kreisnetz.trust/1`.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Day, Operation, Publisher};
 
 /// This county's vouches, including the one just issued.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchData {
     pub dry_run: bool,
     /// The local publisher.
@@ -20,7 +21,7 @@ pub struct VouchData {
 }
 
 /// A vouch that was just issued or, in a dry run, would be.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchGiven {
     /// The publisher being vouched for.
     pub publisher: Publisher,
@@ -49,7 +50,7 @@ pub struct VouchGiven {
 }
 
 /// A live vouch of this county.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchNote {
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
@@ -63,7 +64,7 @@ pub struct VouchNote {
 }
 
 /// Whether a vouch counts towards admission, and if not, why.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchCounts {
     /// Counts, provided that its author is a member.
@@ -81,7 +82,7 @@ pub enum VouchCounts {
 }
 
 /// Non-members and their unmet admission conditions.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingData {
     pub items: Vec<PendingNote>,
     /// Number of postponed or ignored requests, which are not listed.
@@ -90,7 +91,7 @@ pub struct PendingData {
 }
 
 /// A publisher that is not a member.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingNote {
     /// Id of the publisher, 64 hex digits.
     pub id: String,
@@ -110,7 +111,9 @@ pub struct PendingNote {
 }
 
 /// Why a publisher is not a member.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum PendingStanding {
     /// Known, but without enough vouches.
@@ -128,7 +131,7 @@ pub enum PendingStanding {
 }
 
 /// A condition of membership that is not met.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct LackNote {
     pub what: LackWhat,
     /// Current count.
@@ -137,7 +140,7 @@ pub struct LackNote {
     pub need: u64,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LackWhat {
     /// Too few counties vouch for it.
@@ -151,7 +154,7 @@ pub enum LackWhat {
 }
 
 /// The local policy for a publisher, and the check digits to compare.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TrustData {
     pub dry_run: bool,
     pub publisher: Publisher,
@@ -182,7 +185,7 @@ pub struct TrustData {
 }
 
 /// Local policy for a publisher.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LocalRule {
     /// No override; the network's admission rule applies.

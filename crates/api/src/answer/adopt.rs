@@ -1,12 +1,13 @@
 //! `kreisnetz.adopt/1`: a declared adoption.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{FetchData, File, Foreign, Publisher};
 
 /// An adoption that was signed or, in a dry run, would be.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
     /// `county/slug` of the adopted entry.
     #[serde(rename = "ref")]
@@ -17,7 +18,7 @@ pub struct AdoptData {
     pub offered: Option<Foreign>,
     /// SHA-256 of the adopted entry.
     pub digest: String,
-    /// SHA-256 of the adoption entry, for use in [`AdoptRequest::shown`](crate::AdoptRequest).
+    /// SHA-256 of the adoption entry, for use as the request's `shown`.
     pub entry: String,
     /// Stage of the adoption, such as `operation`.
     pub stage: String,

@@ -1,5 +1,6 @@
 //! `kreisnetz.adopters/1`: the counties that use an entry.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
@@ -11,7 +12,7 @@ use crate::{
 pub type AdopterCounts = AdoptionCounts;
 
 /// The counties that use an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptersData {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
@@ -29,7 +30,7 @@ pub struct AdoptersData {
 }
 
 /// One county that uses an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdopterItem {
     pub publisher: Publisher,
     /// Stage of the adoption, such as `operation`.

@@ -1,18 +1,19 @@
 //! `kreisnetz.adoptions/1`: the entries that this county uses.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Day, Foreign, InboxItem, Moment, Publisher};
 
 /// The entries that this county has adopted.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionsData {
     pub items: Vec<AdoptionItem>,
 }
 
 /// One adopted entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionItem {
     /// `county/slug` of the adopted entry.
     #[serde(rename = "ref")]
@@ -53,7 +54,7 @@ pub struct AdoptionItem {
 }
 
 /// Cost stated in an adoption.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCost {
     /// One-time cost in cents.
     pub once_cents: Option<u64>,

@@ -1,13 +1,14 @@
 //! `kreisnetz.export/1` and `kreisnetz.import/1`: catalogs that were exported or imported as one
 //! file.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Publisher;
 
 /// Result of exporting a bundle.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ExportData {
     pub dry_run: bool,
     pub file: String,
@@ -23,7 +24,7 @@ pub struct ExportData {
 }
 
 /// Result of exporting catalogs to a third-party format.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DerivedData {
     pub dry_run: bool,
     /// Output path; `null` for stdout.
@@ -40,7 +41,7 @@ impl Document for DerivedData {
 }
 
 /// A publisher omitted from a bundle.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Skipped {
     /// Slug of the publisher.
     pub publisher: String,
@@ -49,7 +50,7 @@ pub struct Skipped {
 }
 
 /// Result of importing or checking a bundle.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ImportData {
     /// Whether the bundle was only checked, not imported.
     pub check: bool,
@@ -67,7 +68,7 @@ pub struct ImportData {
 }
 
 /// Number of catalogs per outcome.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct ImportCounts {
     /// New or newer, and now stored.
     pub stored: u64,
@@ -77,7 +78,7 @@ pub struct ImportCounts {
 }
 
 /// A catalog that was refused.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ImportRefused {
     /// The publisher, if its identity is valid.
     pub publisher: Option<Publisher>,
@@ -90,7 +91,7 @@ pub struct ImportRefused {
 }
 
 /// A catalog that is new or newer.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ImportStored {
     pub publisher: Publisher,
     /// Sequence number of its head.
@@ -98,7 +99,7 @@ pub struct ImportStored {
 }
 
 /// A catalog that is older than the stored one.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ImportOld {
     pub publisher: Publisher,
     /// Epoch of the head in the bundle.
@@ -112,7 +113,7 @@ pub struct ImportOld {
 }
 
 /// Whether a bundle arrived complete and unaltered.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ImportEnd {
     /// Complete and unaltered.

@@ -1,20 +1,21 @@
 //! `kreisnetz.charter/1`: charter requests and responses.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Publisher;
 
 /// `GET /v1/charter`: the current charter.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterRequest {
     /// Whether to include [`CharterData::contents`].
     pub contents: bool,
 }
 
-/// `POST /v1/charter/file`. Files are passed in hexadecimal.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+/// An operation on a charter file. Files are passed in hexadecimal.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum CharterOperation {
     /// Describes a charter file and the effect of applying it.
@@ -26,7 +27,7 @@ pub enum CharterOperation {
 }
 
 /// Proposed changes to the charter. Publishers are identified by slug, AGS, name or id.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {
     /// New name of the network.
@@ -50,7 +51,7 @@ pub struct CharterProposal {
 }
 
 /// Request to apply a charter file.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterTaking {
     /// The file, in hexadecimal.
@@ -63,7 +64,7 @@ pub struct CharterTaking {
 }
 
 /// A version of the charter.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterData {
     pub dry_run: bool,
     /// The file that the command wrote, or would write.
@@ -93,7 +94,7 @@ pub struct CharterData {
 }
 
 /// A publisher listed in a charter.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterParty {
     /// 64 hex digits.
     pub id: String,
@@ -103,7 +104,7 @@ pub struct CharterParty {
     pub publisher: Option<Publisher>,
 }
 
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterTrustee {
     #[serde(flatten)]
     pub party: CharterParty,
@@ -112,7 +113,7 @@ pub struct CharterTrustee {
 }
 
 /// A blocked entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterEntry {
     #[serde(flatten)]
     pub party: CharterParty,
@@ -120,7 +121,7 @@ pub struct CharterEntry {
 }
 
 /// Summary of a charter version.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterVersion {
     pub version: u64,
     pub check_digits: String,
@@ -129,7 +130,7 @@ pub struct CharterVersion {
 }
 
 /// A predecessor, with the signatures of its trustees.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterPredecessor {
     #[serde(flatten)]
     pub charter: CharterVersion,
@@ -144,7 +145,7 @@ pub struct CharterPredecessor {
 }
 
 /// A difference between two versions.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterChange {
     /// `name`, `trustee_added`, `trustee_removed`, `address_added`, `address_removed`,
     /// `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked` or
@@ -157,7 +158,7 @@ pub struct CharterChange {
 }
 
 /// Effect of a charter file on a node.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterEffect {
     /// Digest of the node's charter before the operation, 64 hex digits.
     pub held: String,
@@ -175,7 +176,7 @@ pub struct CharterEffect {
 }
 
 /// Relation of a charter file to the current version.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CharterRelation {
     /// The current version or an earlier one.

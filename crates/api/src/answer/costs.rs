@@ -1,12 +1,15 @@
 //! Estimated cost of a solution for this county. Amounts are gross and exclude the county's own
 //! staff.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::stated::StatedRange;
 
 /// Reliability of an amount, from most to least reliable.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Sureness {
     /// Fully invoiced.
@@ -30,7 +33,7 @@ impl Sureness {
 }
 
 /// Components missing from a sum.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct MissingCosts {
     /// No one-off costs are stated.
     pub once: bool,
@@ -53,7 +56,7 @@ impl MissingCosts {
 }
 
 /// An amount of money.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Amount {
     pub cents: u64,
     /// Reliability of the least reliable component.
@@ -66,7 +69,7 @@ pub struct Amount {
 }
 
 /// Yearly price per inhabitant, user or site.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct UnitPrice {
     /// `per-inhabitant-year`, `per-user-year` or `per-site-year`.
     pub basis: String,
@@ -75,7 +78,7 @@ pub struct UnitPrice {
 }
 
 /// Costs according to one publisher or adopter. Unspecified values are `null`.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
@@ -91,7 +94,7 @@ pub struct Costs {
 }
 
 /// The lowest and the highest of several amounts.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostRange {
     pub min_cents: u64,
     pub max_cents: u64,
@@ -120,7 +123,7 @@ impl From<Amount> for CostRange {
 }
 
 /// Costs according to the publisher and all adopters, including former ones.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct CostSummary {
     /// Population used to scale prices per inhabitant, if known.
     pub population: Option<u64>,

@@ -1,12 +1,13 @@
 //! `kreisnetz.events/1`: changes in the catalogs, as `watch` shows them.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Foreign, InboxItem, Moment, Publisher};
 
 /// Changes of entries, in the order in which this node stored them.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct EventsData {
     /// Oldest first.
     pub items: Vec<EventItem>,
@@ -19,7 +20,7 @@ pub struct EventsData {
 }
 
 /// One change of one entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct EventItem {
     pub event: EventKind,
     /// Number of the change in this node's log.
@@ -46,7 +47,7 @@ pub struct EventItem {
     pub notice: Option<InboxItem>,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventKind {
     /// The entry is new to this node.

@@ -1,12 +1,13 @@
 //! `kreisnetz.fetch/1`: result and progress of fetching an asset's files.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{File, Foreign, Publisher};
 
 /// Result of fetching an asset's files.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct FetchData {
     /// `county/slug` of the asset.
     #[serde(rename = "ref")]

@@ -1,12 +1,13 @@
 //! `kreisnetz.inbox/1`: messages that concern this county.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Foreign, Moment, Problem, Publisher};
 
 /// Messages that concern this county, the most urgent first.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxData {
     /// Unread messages, and recalls that still affect this county.
     pub items: Vec<InboxItem>,
@@ -17,7 +18,7 @@ pub struct InboxData {
 }
 
 /// A message, with the entry that it is about.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxItem {
     /// Argument for `inbox read`. Stable until a new event occurs.
     pub id: String,
@@ -56,7 +57,9 @@ pub struct InboxItem {
 }
 
 /// The kinds of messages, the most urgent first.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum InboxKind {
     /// An adopted entry was recalled.

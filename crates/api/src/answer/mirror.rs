@@ -3,13 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Difference, Foreign, Mirror, Problem};
 
 /// Mirrored entries in the local catalog.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MirrorsData {
     /// The published mirrored entries, by slug.
     pub mirrors: BTreeMap<String, Mirror>,
@@ -18,7 +19,7 @@ pub struct MirrorsData {
 }
 
 /// The report of importing a folder or an archive.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MirrorImportData {
     pub dry_run: bool,
     /// Name or URL of the software directory.
@@ -32,7 +33,7 @@ pub struct MirrorImportData {
 }
 
 /// Import result for one piece of software.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MirrorItem {
     /// Slug of the draft.
     pub slug: String,
@@ -50,7 +51,7 @@ pub struct MirrorItem {
 }
 
 /// Effect of an import on a mirrored draft.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MirrorOutcome {
     /// The source lists the software for the first time, or again.

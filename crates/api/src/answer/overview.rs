@@ -1,12 +1,13 @@
 //! `kreisnetz.overview/1`: the network at a glance.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{InboxItem, Moment, Publisher};
 
 /// Members, data freshness and news for this county.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OverviewData {
     /// This node's publisher.
     pub own: Publisher,

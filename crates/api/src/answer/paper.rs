@@ -1,12 +1,13 @@
 //! `kreisnetz.paper/1`: data for a council paper, rendered by [`crate::paper`].
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Day, Foreign, ShowData};
 
 /// Data for a council paper.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperData {
     /// Full name of the county issuing the paper.
     pub county: Foreign,
@@ -17,7 +18,7 @@ pub struct PaperData {
 }
 
 /// A solution in a paper.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperItem {
     /// The entry with its costs, adopters and findings.
     #[serde(flatten)]
@@ -26,7 +27,9 @@ pub struct PaperItem {
 }
 
 /// An issue to resolve before a decision, from most to least serious.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case", tag = "what", content = "day")]
 pub enum OpenPoint {
     /// Its publisher recalled it.

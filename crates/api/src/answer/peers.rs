@@ -1,18 +1,19 @@
 //! `kreisnetz.peers/1`: known peers.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Moment, Publisher};
 
 /// The known peers.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeersData {
     pub items: Vec<PeerItem>,
 }
 
 /// A peer and its connection state.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeerItem {
     /// The peer's publisher; `null` until the peer has identified itself.
     pub publisher: Option<Publisher>,
@@ -47,7 +48,7 @@ pub struct PeerItem {
 }
 
 /// A node that could not be reached, and the reason.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Unreached {
     /// IP address and port, or URL, that `reason` refers to; `null` if no address is known.
     pub address: Option<String>,
@@ -60,7 +61,7 @@ pub struct Unreached {
 }
 
 /// The state of the connection to a node.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerState {
     Connected,
@@ -74,7 +75,7 @@ pub enum PeerState {
 }
 
 /// Whether a connection is direct or goes through a proxy.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerPath {
     Direct,
@@ -82,7 +83,7 @@ pub enum PeerPath {
 }
 
 /// The transport protocol of a connection.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerTransport {
     /// QUIC over UDP.

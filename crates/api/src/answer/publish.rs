@@ -1,12 +1,13 @@
 //! `kreisnetz.publish/1`: response to `publish` and `withdraw`.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Foreign, Problem, Publisher};
 
 /// Result of signing a new head of the local catalog.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublishData {
     pub dry_run: bool,
     pub publisher: Publisher,
@@ -36,7 +37,7 @@ pub struct PublishData {
     pub undo: Option<String>,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Operation {
     Add,
@@ -46,7 +47,7 @@ pub enum Operation {
 }
 
 /// A change to one entry of the catalog.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Change {
     pub op: Operation,
     /// Reference of the entry, `county/slug`.
@@ -71,7 +72,7 @@ pub struct Change {
 }
 
 /// An asset file to be published.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct PlannedFile {
     /// Path relative to the asset's directory.
     pub path: String,

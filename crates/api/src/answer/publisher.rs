@@ -1,12 +1,13 @@
 //! `kreisnetz.publisher/1`: one publisher with its identity, heads and membership.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{LackNote, Moment, PendingStanding, Publisher};
 
 /// One publisher in full: its identity, heads and membership.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
     /// Date of its last head if that is older than 30 days, otherwise `null`.
@@ -25,7 +26,7 @@ pub struct PublisherData {
 }
 
 /// Why a publisher is or is not a member.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdmissionPath {
     /// The rule that admits it.
     pub rule: AdmissionRule,
@@ -38,7 +39,7 @@ pub struct AdmissionPath {
 }
 
 /// The rules by which a publisher can be a member.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionRule {
     /// The charter names it as a trustee or former trustee.
@@ -52,7 +53,7 @@ pub enum AdmissionRule {
 }
 
 /// A stored head and its link to the previous one.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HeadNote {
     pub epoch: u64,
     pub seq: u64,
@@ -73,7 +74,7 @@ pub struct HeadNote {
 }
 
 /// Relation of a head to the previous stored head.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HeadLink {
     /// First head of its epoch.
@@ -88,7 +89,7 @@ pub enum HeadLink {
 
 /// Two heads with the same sequence number: the publisher's machine was restored or cloned, or its
 /// key was stolen. The conflict does not affect the catalog.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictNote {
     pub epoch: u64,
     pub seq: u64,
@@ -97,7 +98,7 @@ pub struct ConflictNote {
 }
 
 /// One head of a conflict.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ConflictHead {
     /// SHA-256 of the head, 64 hex digits.
     pub digest: String,

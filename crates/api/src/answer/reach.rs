@@ -1,12 +1,13 @@
 //! `kreisnetz.reach/1`: inbound reachability of this node.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Unreached;
 
 /// Reachability of this node's addresses, as reported by peers.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ReachData {
     /// Number of peers that responded.
     pub asked: u64,

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -11,7 +12,7 @@ use crate::i18n::{Language, args};
 use crate::{Entry, Foreign, RefNote, SameNote, Stated, Usage, terminal};
 
 /// The result of a search.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SearchData {
     /// The words as typed.
     pub query: String,
@@ -42,7 +43,7 @@ pub struct SearchData {
 }
 
 /// A value of a facet, with its number of hits.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct FacetValue {
     /// Value of the facet, as `--where` accepts it.
     pub value: String,
@@ -50,7 +51,7 @@ pub struct FacetValue {
 }
 
 /// An entry that a search found.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SearchHit {
     #[serde(flatten)]
     pub entry: Entry,
@@ -74,7 +75,7 @@ pub struct SearchHit {
 }
 
 /// How a hit relates to the words of the query.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HitReason {
     /// UTF-8 byte ranges of the matches in the snippet, in ascending order.
     pub marks: Vec<Range<usize>>,
@@ -90,7 +91,7 @@ pub struct HitReason {
 }
 
 /// Words that matched instead of a query word.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Substitute {
     /// The query word.
     pub typed: String,

@@ -1,5 +1,6 @@
 //! `kreisnetz.show/1`: one entry in full.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -7,7 +8,7 @@ use super::Document;
 use crate::{Admission, CostSummary, Costs, Day, Entry, File, Foreign, Moment, Publisher, Stated};
 
 /// One entry in full.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ShowData {
     #[serde(flatten)]
     pub entry: Entry,
@@ -106,7 +107,7 @@ impl ShowData {
 }
 
 /// Usage summary shown in entry lists.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Usage {
     /// Estimated cost for this county.
@@ -121,7 +122,7 @@ pub struct Usage {
 }
 
 /// A measure of a strategy.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MeasureNote {
     /// The part after `#` in a reference.
     pub id: String,
@@ -136,7 +137,7 @@ pub struct MeasureNote {
 }
 
 /// An entry that another entry refers to.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RefNote {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
@@ -148,7 +149,7 @@ pub struct RefNote {
 }
 
 /// An offer that matches a request, or a request that matches an offer.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct MatchNote {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
@@ -166,7 +167,7 @@ pub struct MatchNote {
 }
 
 /// The office to contact. It is never a person.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ContactNote {
     /// `county/slug` of the entry that contains the contact.
     #[serde(rename = "ref")]
@@ -181,7 +182,7 @@ pub struct ContactNote {
 }
 
 /// An entry or URL that is equivalent to an asset.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SameNote {
     /// `county/slug`; `null` for a URL.
     #[serde(rename = "ref")]
@@ -214,7 +215,7 @@ impl SameNote {
 }
 
 /// The side that declares two entries equivalent. Equivalence is confirmed only if both do.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SaidBy {
     /// Both entries refer to each other.
@@ -226,7 +227,7 @@ pub enum SaidBy {
 }
 
 /// A link of an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Link {
     /// Link relation type.
     pub rel: String,
@@ -237,7 +238,7 @@ pub struct Link {
 }
 
 /// A county that uses an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Adopter {
     pub publisher: Publisher,
     /// Stage of the adoption, such as `operation`.
@@ -253,7 +254,7 @@ pub struct Adopter {
 }
 
 /// What a county reports in its adoption of an entry.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(default)]
 pub struct Experience {
     /// `county/slug` of the adoption.
@@ -278,7 +279,7 @@ pub struct Experience {
 }
 
 /// The beginning of a stage of an adoption.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StageDate {
     /// The stage, such as `rollout`.
     pub stage: String,
@@ -286,7 +287,7 @@ pub struct StageDate {
 }
 
 /// An evaluation of an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct EvaluationNote {
     /// `county/slug` of the evaluation.
     #[serde(rename = "ref")]
@@ -297,7 +298,7 @@ pub struct EvaluationNote {
 }
 
 /// A statement about an entry, made in an entry of another publisher.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct JudgementNote {
     /// `county/slug` of the judgement.
     #[serde(rename = "ref")]
@@ -337,7 +338,7 @@ pub struct JudgementNote {
 }
 
 /// A reply to a judgement.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ReplyNote {
     /// `county/slug` of the reply.
     #[serde(rename = "ref")]
@@ -347,7 +348,7 @@ pub struct ReplyNote {
 }
 
 /// A county that is similar to another one.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SimilarCounty {
     pub publisher: Publisher,
     /// Dissimilarity; 0 means identical.
@@ -361,7 +362,7 @@ pub struct SimilarCounty {
 }
 
 /// The size of a county, compared with another one.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CountySize {
     /// Number of inhabitants.
     pub population: u64,
@@ -374,7 +375,7 @@ pub struct CountySize {
 }
 
 /// The components of the distance between two counties.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SimilarParts {
     /// Distance in population.
     pub population: f64,
@@ -387,7 +388,7 @@ pub struct SimilarParts {
 }
 
 /// A field that differs between the adopted version and the current one.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Difference {
     /// The field, such as `version` or `costs[0].eur`.
     pub field: String,
@@ -398,7 +399,7 @@ pub struct Difference {
 }
 
 /// A version of an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VersionNote {
     /// The publisher's version string.
     pub version: Option<Foreign>,
@@ -409,7 +410,7 @@ pub struct VersionNote {
 }
 
 /// The head that signs an entry.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Signed {
     /// Epoch of the publisher's keys.
     pub epoch: u64,

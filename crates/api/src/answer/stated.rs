@@ -1,10 +1,11 @@
 //! Cost and effort reported by adopters.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Cost and effort reported by an entry's adopters. Not every county reports every figure, so the
 /// ranges must not be summed.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Stated {
     /// Lower median of the effort in person-days.
     pub effort_days: Option<u64>,
@@ -23,7 +24,7 @@ pub struct Stated {
 }
 
 /// The lowest and the highest value that several counties state.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct StatedRange {
     pub min: u64,
     pub max: u64,

@@ -1,12 +1,13 @@
 //! `kreisnetz.status/1`: the state of a node.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::{Moment, Publisher};
 
 /// The state of a node.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StatusData {
     pub state: NodeState,
     /// Version of the program.
@@ -36,7 +37,7 @@ pub struct StatusData {
 }
 
 /// The overall state of a node.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeState {
     /// Running, and all checks pass.
@@ -48,7 +49,7 @@ pub enum NodeState {
 }
 
 /// The network that a node belongs to.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Network {
     /// Id of the network, 64 hex digits.
     pub id: String,
@@ -57,7 +58,7 @@ pub struct Network {
 }
 
 /// The current charter.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterStatus {
     pub version: u64,
     /// 8 groups of 4 digits, to compare by telephone.
@@ -69,7 +70,7 @@ pub struct CharterStatus {
     pub needs_trustees: bool,
 }
 
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct PeerCounts {
     /// Number of connected nodes.
     pub connected: u64,
@@ -78,7 +79,7 @@ pub struct PeerCounts {
 }
 
 /// Traffic since startup, excluding packet, keep-alive and encryption overhead.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct TrafficStatus {
     /// Number of requests sent. Each uses its own stream.
     pub requests: u64,
@@ -93,7 +94,7 @@ pub struct TrafficStatus {
 }
 
 /// State of the local publisher's catalog.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CatalogStatus {
     /// Epoch of the newest head.
     pub epoch: u64,
@@ -109,7 +110,7 @@ pub struct CatalogStatus {
 }
 
 /// Statistics over all stored catalogs.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Replica {
     /// Number of publishers with a verified catalog.
     pub publishers: u64,
@@ -124,7 +125,7 @@ pub struct Replica {
 }
 
 /// Membership statistics, and the vouches for the local publisher.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Members {
     /// Number of members. Members that share an AGS count once.
     pub admitted: u64,
@@ -145,14 +146,14 @@ pub struct Members {
     pub sole_supports: Vec<Publisher>,
 }
 
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Inbox {
     /// Number of unread messages; `null` if there is no inbox.
     pub unread: Option<u64>,
 }
 
 /// State of the local keys.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KeysStatus {
     /// Check digits of the local identity.
     pub check_digits: String,
@@ -166,7 +167,7 @@ pub struct KeysStatus {
 }
 
 /// Unacknowledged heads of the local catalog that were signed on another machine.
-#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHeads {
     /// Number of such heads, including those that are not listed.
     pub count: u64,
@@ -177,7 +178,7 @@ pub struct ForeignHeads {
 }
 
 /// A head of the local catalog that this machine did not sign.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHead {
     pub epoch: u64,
     pub seq: u64,
@@ -206,7 +207,7 @@ pub struct ForeignHead {
 }
 
 /// The store on disk.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct StoreStatus {
     /// Schema version.
     pub format: u64,
@@ -217,7 +218,7 @@ pub struct StoreStatus {
 }
 
 /// The time and age of the last backup.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct BackupStatus {
     pub last_at: Option<Moment>,
     /// Seconds since the last backup.
@@ -225,7 +226,9 @@ pub struct BackupStatus {
 }
 
 /// The severity of a check.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Level {
     Ok,
@@ -236,7 +239,7 @@ pub enum Level {
 }
 
 /// The result of one health check; [`crate::health::CheckId`] lists them all.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Check {
     /// Check name, such as `no_peers`.
     pub id: String,

@@ -1,12 +1,13 @@
 //! `kreisnetz.version/1`: the version of the program and of its formats.
 
 use kreisnetz_entries::county;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
 
 /// The version of the program and of its formats.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VersionData {
     /// Version of the program.
     pub version: String,

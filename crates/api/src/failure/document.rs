@@ -1,34 +1,58 @@
 //! The JSON form of a failure, `kreisnetz.error/1`, used on stdout and by the control API.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::{ErrorCode, Failure, MESSAGE};
 use crate::Problem;
 use crate::i18n::Language;
+use crate::schema::one_of;
 
 /// Name and version of the error document.
 pub const ERROR_SCHEMA: &str = "kreisnetz.error/1";
 
-#[derive(Deserialize, Serialize)]
+#[derive(Deserialize, JsonSchema, Serialize)]
 struct Document {
+    #[schemars(extend("const" = ERROR_SCHEMA))]
     schema: String,
     error: Body,
 }
 
-#[derive(Deserialize, Serialize)]
+#[derive(Deserialize, JsonSchema, Serialize)]
+#[schemars(inline)]
 struct Body {
+    /// Stable error code.
+    #[schemars(transform = one_of(ErrorCode::ALL.iter().map(|code| code.as_str())))]
     slug: String,
+    /// Exit code of the corresponding command.
     exit: u8,
+    /// English message.
     message: String,
+    /// Suggested remedies.
     hints: Vec<String>,
+    /// Topic of `kreisnetz help` that explains the error.
     help: String,
+    /// Arguments of the message.
     context: BTreeMap<String, String>,
+    /// Validation problems of drafts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<Problem>,
+    /// Up to five references that may have been meant, the most likely first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     suggestions: Vec<String>,
+}
+
+impl JsonSchema for Failure {
+    fn schema_name() -> Cow<'static, str> {
+        "Error".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        Document::json_schema(generator)
+    }
 }
 
 impl Serialize for Failure {

@@ -9,13 +9,15 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Answer, DraftData, DraftImportRequest, Problem, ProblemLevel, Source};
+use kreisnetz_entries::json_schema::directive;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Ags;
 use kreisnetz_interop::publiccode::{
     BYTES_MAX, Beside, Context, Finding, Imported, Level, Mailbox, Origin, Refused, Replica,
     import as read, lint,
 };
 
-use super::{DraftsFolder, checkout, folder, images, update};
+use super::{DraftsFolder, checkout, folder, images, schema_files, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{
     FOLDER_MODE, PLAIN_MODE, create_folder, decode, io_failure, read_beginning, replace, write_new,
@@ -207,10 +209,14 @@ impl Kept {
                 .into_iter()
                 .map(|(path, bytes)| (own.join(path), bytes)),
         );
+        // The first line must remain the `# from` comment, which a later import reads.
+        let draft = imported
+            .draft
+            .replacen('\n', &format!("\n{}", directive(Kind::Asset)), 1);
         Self {
             draft: (
                 drafts.join(format!("{}.toml", imported.slug)),
-                imported.draft.clone().into_bytes(),
+                draft.into_bytes(),
             ),
             files,
         }
@@ -241,6 +247,7 @@ impl Kept {
     fn write(&self, place: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
         let write = if may_replace { replace } else { write_new };
         create_folder(&place.drafts(), FOLDER_MODE)?;
+        schema_files::refresh(&place.drafts());
         for (path, bytes) in &self.files {
             if let Some(folder) = path.parent() {
                 create_folder(folder, FOLDER_MODE)?;

@@ -20,6 +20,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Answer, MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData, Problem, Source,
 };
+use kreisnetz_entries::json_schema::directive;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::mirror::{KEY, SOURCE_CHARS_MAX};
 use kreisnetz_entries::text;
 
@@ -296,9 +298,10 @@ fn take(
         Some(existing) => renew(drafts, existing, &text, stamp)?,
         None => {
             let slug = drafts.reserve_slug(&candidate);
-            drafts
-                .changes
-                .insert(slug.clone(), Some(stamp.on(candidate.draft)));
+            drafts.changes.insert(
+                slug.clone(),
+                Some(directive(Kind::Asset) + &stamp.on(candidate.draft)),
+            );
             MirrorItem {
                 slug,
                 outcome: MirrorOutcome::New,

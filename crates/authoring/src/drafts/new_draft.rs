@@ -8,10 +8,10 @@ use kreisnetz_api::{Answer, DraftData, DraftNewRequest, ProblemLevel, Source, ch
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::template::Template;
-use kreisnetz_entries::text::shortened;
+use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::TOPIC;
 
-use super::{DraftsFolder, lint};
+use super::{DraftsFolder, lint, schema_files};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, write_new};
 
@@ -65,6 +65,7 @@ pub fn create(
     if !request.dry_run {
         create_folder(&place.drafts(), FOLDER_MODE)?;
         write_new(&path, PLAIN_MODE, text.as_bytes())?;
+        schema_files::refresh(&place.drafts());
     }
     let problems = lint::problems(place, &[(&shown, &text)]);
     let open = problems
@@ -115,7 +116,7 @@ fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template
         return Ok(template);
     }
     let words = words.join(" ");
-    let title = shortened(&words, TITLE_MAX);
+    let title = shorten(&words, TITLE_MAX);
     template = template.with_text("title", &title);
     if kind != Kind::SupportRequest {
         return Ok(template);

@@ -7,8 +7,9 @@ use kreisnetz_api::{Problem, ProblemLevel, ShowRequest};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 use kreisnetz_entries::template::Template;
-use kreisnetz_entries::text::{shortened, slug_of};
+use kreisnetz_entries::text::{shorten, slug_of};
 use kreisnetz_web::{Proposal, Proposals, Source};
 
 use super::DraftsFolder;
@@ -94,9 +95,7 @@ impl Intake<'_> {
             lang: None,
         };
         slug.as_str() != FOLDER
-            && Kind::ALL
-                .iter()
-                .all(|kind| kind.fixed_slug() != Some(slug.as_str()))
+            && !schema::named(slug.as_str()).is_some_and(|schema| schema.singleton)
             && !self.place.proposals().path(slug).exists()
             && !self.place.drafts().join(format!("{slug}.toml")).exists()
             && self
@@ -118,7 +117,7 @@ fn template(proposal: &Proposal) -> Result<Template, Failure> {
 
 /// Iterates over `name`, `name-2`, `name-3` and so on.
 fn slugs(name: &str) -> impl Iterator<Item = Slug> {
-    let mut stem = slug_of(&shortened(&slug_of(name).replace('-', " "), STEM_MAX));
+    let mut stem = slug_of(&shorten(&slug_of(name).replace('-', " "), STEM_MAX));
     if stem.is_empty() || stem.split('-').next() == Some(Kind::Vouch.name()) {
         stem = format!("{NAMELESS} {stem}");
     }

@@ -6,7 +6,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::Draft;
 use serde_json::{Map, Value};
 
-use super::{DraftsFolder, lint};
+use super::{DraftsFolder, lint, schema_files};
 use kreisnetz_home::proposals::Stored;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{PLAIN_MODE, write_new};
@@ -43,6 +43,7 @@ pub fn take(
     answer.data.path = Some(shown);
     if !dry_run {
         write_new(&path, PLAIN_MODE, stored.text.as_bytes())?;
+        schema_files::refresh(&place.drafts());
         place.proposals().remove(&slug)?;
     }
     Ok(answer)

@@ -467,3 +467,67 @@ fn import_reports_position_of_invalid_yaml() {
     );
     assert!(failure.context().contains_key("line") && failure.context().contains_key("column"));
 }
+
+fn new_service(county: &County) -> DraftData {
+    let request = DraftNewRequest {
+        kind: "service".to_owned(),
+        slug: "rufbus".to_owned(),
+        title: None,
+        topics: Vec::new(),
+        dry_run: false,
+    };
+    create(&county.place(), &request).unwrap().data
+}
+
+#[test]
+fn new_drafts_name_an_existing_schema() {
+    let county = uelzen();
+    let drafts = county.home().join("drafts");
+    let assert_schema = |slug: &str, title: &str| {
+        let draft = fs::read_to_string(drafts.join(format!("{slug}.toml"))).unwrap();
+        let mut comments = draft.lines().take_while(|line| line.starts_with('#'));
+        let path = comments
+            .find_map(|line| line.strip_prefix("#:schema "))
+            .expect(slug);
+        let schema: serde_json::Value =
+            serde_json::from_slice(&fs::read(drafts.join(path)).unwrap()).unwrap();
+        assert_eq!(schema["title"], title);
+    };
+    assert_schema("county", "Kreisprofil / county profile");
+    assert_schema("node", "Knoten / node");
+
+    fs::write(drafts.join(".schemas/service.json"), "outdated").unwrap();
+    assert_schema(&new_service(&county).slug, "Dienst / service");
+
+    fs::remove_dir_all(drafts.join(".schemas")).unwrap();
+    let request = DraftImportRequest {
+        name: "-".to_owned(),
+        bytes: PUBLICCODE.into(),
+        with_images: false,
+        dry_run: false,
+    };
+    let imported = import(&county.place(), &request).unwrap().data;
+    assert_schema(&imported.slug, "Baustein / asset");
+    assert_eq!(folder::all_of(&drafts).unwrap().len(), 4);
+}
+
+#[test]
+fn schemas_are_not_written_through_symlinks() {
+    let county = uelzen();
+    let (drafts, outside) = (
+        county.home().join("drafts"),
+        county.folder.path().join("outside"),
+    );
+    let (schemas, target) = (drafts.join(".schemas"), outside.join("asset.json"));
+    fs::create_dir(&outside).unwrap();
+    fs::write(&target, "precious").unwrap();
+
+    fs::remove_file(schemas.join("asset.json")).unwrap();
+    std::os::unix::fs::symlink(&target, schemas.join("asset.json")).unwrap();
+    schema_files::refresh(&drafts);
+    fs::remove_dir_all(&schemas).unwrap();
+    std::os::unix::fs::symlink(&outside, &schemas).unwrap();
+    new_service(&county);
+
+    assert_eq!(fs::read_to_string(&target).unwrap(), "precious");
+}

@@ -6,8 +6,6 @@ use kreisnetz_interop::publiccode::Imported;
 use serde_json::{Map, Value};
 use toml_edit::DocumentMut;
 
-use kreisnetz_query::between;
-
 /// Result of merging an import into a draft.
 pub(super) struct Updated {
     pub(super) text: String,
@@ -103,11 +101,11 @@ pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result
     } else {
         text
     };
-    let changes = between(&Value::Object(said), &Value::Object(values(&text)?));
+    let changes = Difference::between(&said, &values(&text)?);
     Ok(Updated {
         text,
         changes,
-        kept: between(&Value::Object(ours), &Value::Object(theirs)),
+        kept: Difference::between(&ours, &theirs),
     })
 }
 

@@ -1,8 +1,8 @@
 //! Tests for forks caused by a cloned machine, a restored snapshot or a stolen key.
 
 use kreisnetz_api::{AcknowledgeRequest, PublishData};
-use kreisnetz_catalog::{Head, parse_head, verify_head};
-use kreisnetz_identity::{SecretKey, Signer, cose};
+use kreisnetz_catalog::Head;
+use kreisnetz_testkit::{key, sign_head, signer};
 
 use super::*;
 
@@ -149,8 +149,8 @@ async fn recovered(place: Place, sheet: &std::path::Path) -> (Place, u64) {
     let sheet =
         kreisnetz_admin::sheet::Sheet::parse("sheet", &fs::read_to_string(sheet).unwrap()).unwrap();
     let (identity, root) = (Arc::new(own_identity(&home).unwrap()), sheet.key.root_key());
-    let (key, epoch) = (SecretKey::from_seed(&[9; 32]), clock().now().as_seconds());
-    let signer = Signer::delegate(identity, &[&root], key, epoch).unwrap();
+    let epoch = clock().now().as_seconds();
+    let signer = signer(&identity, &root, key(9), epoch);
     let mut store = kreisnetz_home::store::open(&home).unwrap();
     let leaves = store.reader().leaves(&signer.publisher()).unwrap();
     kreisnetz_store::recover(&mut store, &signer, &leaves, Vec::new(), clock().now()).unwrap();
@@ -212,14 +212,13 @@ async fn exhausted_seq_points_to_recover() {
     let mut head = Head::clone(held);
     (head.seq, head.prev) = (u64::MAX, Some(held.digest()));
     head.issued = Timestamp::from_seconds(u64::MAX);
-    let head = parse_head(&cose::sign1(&head, signer.key())).unwrap();
     let serving = here
         .store_view
         .reader
         .delta_of(&own.identity, Since::Nothing);
     let serving = serving.unwrap().unwrap();
     let delta = Delta {
-        head: verify_head(head, &own.identity).unwrap(),
+        head: sign_head(&head, &signer),
         since: Since::Nothing,
         leaves: serving.leaves().to_vec(),
         entries: serving.map(Result::unwrap).collect(),

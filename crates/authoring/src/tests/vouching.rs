@@ -3,11 +3,11 @@
 use kreisnetz_api::{LackWhat, PendingStanding, PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
-use kreisnetz_identity::{Class, Identity, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use super::*;
 use kreisnetz_home::system::entropy::Entropy;
-use kreisnetz_query::{QuerySettings, QueryView};
+use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{MembershipView, NamingError};
 
 async fn vouch(place: &Place, county: &str) -> Result<VouchData, Failure> {
@@ -67,21 +67,16 @@ async fn admit(place: &Place) -> Arc<MembershipView> {
 }
 
 fn catalogs(place: &Place) -> QueryView {
-    QueryView::of_node(&place.store_view, QuerySettings::default(), clock().now())
+    QueryView::of_node(&place.store_view, clock().now())
 }
 
 /// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
 async fn invent(place: &Place, ags: &str, name: &str) -> PublisherId {
-    let class = match ags.len() {
-        5 => Class::County,
-        8 => Class::Municipality,
-        _ => Class::Partner,
-    };
     let network = place.store_view.membership().charter.network();
     let key = Entropy::system().unwrap().secret_key();
-    let identity = Identity::create(network, class, ags.parse().ok(), name, &[&key], 1).unwrap();
+    let identity = kreisnetz_testkit::identity(network, ags, name, &key);
     let id = identity.publisher();
-    let stored = place.authoring.storage.put_identity(Arc::new(identity));
+    let stored = place.authoring.storage.put_identity(identity);
     stored.await.unwrap().unwrap();
     id
 }

@@ -3,11 +3,12 @@
 use std::convert::Infallible;
 
 use kreisnetz_bundle::{Bundle, Ending, FindError, Reader, Refusal, VerifyError, Writer};
-use kreisnetz_catalog::BadCatalog;
+use kreisnetz_catalog::{BadCatalog, Since};
 use kreisnetz_identity::{Digest, NetworkId};
+use kreisnetz_testkit::{County, network};
 use proptest::prelude::*;
 
-use crate::county::{County, bundle, counties, network};
+use crate::fixtures::{bundle, counties, with_entries, write};
 
 #[test]
 fn every_flipped_byte_is_refused() {
@@ -38,7 +39,7 @@ fn truncated_bundle_yields_complete_catalogs() {
         );
         most = report.catalogs.len();
         for (found, county) in report.catalogs.iter().zip(&counties) {
-            assert_eq!(found.head.digest(), county.head.as_ref().unwrap().digest());
+            assert_eq!(found.head.digest(), county.head().digest());
         }
         assert!(
             report
@@ -65,18 +66,13 @@ fn forged(honest: &[County], forge: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
     for (number, county) in honest.iter().enumerate() {
-        let mut entries = county.entries.clone();
+        let mut entries = county.delta(Since::Nothing).entries;
         if number == forge {
             change(&mut entries);
         }
         let entries = entries.into_iter().map(Ok::<_, Infallible>);
         writer
-            .catalog(
-                &county.identity,
-                county.head.as_ref().unwrap(),
-                &county.leaves,
-                entries,
-            )
+            .catalog(county.identity(), county.head(), &county.leaves, entries)
             .unwrap();
     }
     writer.finish().unwrap();
@@ -96,10 +92,7 @@ fn forged_catalog_does_not_affect_others() {
         (report.ending, report.catalogs.len(), report.refused.len()),
         (Ending::Whole, 7, 1)
     );
-    assert_eq!(
-        report.refused[0].publisher,
-        Some(honest[4].identity.publisher())
-    );
+    assert_eq!(report.refused[0].publisher, Some(honest[4].publisher()));
     assert!(
         matches!(
             report.refused[0].refusal,
@@ -137,25 +130,18 @@ fn rejects_head_of_other_identity() {
     let counties = counties(2);
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
-    let stolen = County {
-        identity: counties[0].identity.clone(),
-        ..counties[1].clone()
-    };
-    stolen.write(&mut writer);
+    write(&mut writer, counties[0].identity(), &counties[1]);
     writer.finish().unwrap();
     let report = Bundle::verify(&bytes[..], None).unwrap();
     assert_eq!((report.catalogs.len(), report.refused.len()), (0, 1));
-    assert_eq!(
-        report.refused[0].publisher,
-        Some(counties[0].identity.publisher())
-    );
+    assert_eq!(report.refused[0].publisher, Some(counties[0].publisher()));
     assert_eq!(report.refused[0].refusal, Refusal::Signature);
 }
 
 #[test]
 fn refuses_an_identity_of_another_network() {
-    let foreign = County::in_network("03360", NetworkId::derive("other", &[1; 16]));
-    let (bytes, _) = bundle(&[foreign.with_entries(1, 20)]);
+    let foreign = County::in_network(0, NetworkId::derive("other", &[1; 16]));
+    let (bytes, _) = bundle(&[with_entries(foreign, 1, 20)]);
     let report = Bundle::verify(&bytes[..], None).unwrap();
     assert_eq!(report.refused[0].refusal, Refusal::Network);
 }
@@ -165,11 +151,11 @@ fn find_distinguishes_damage_from_absence() {
     let honest = counties(3);
     let find = |bytes: &[u8], county: &County| {
         let mut reader = Reader::open(bytes).unwrap();
-        reader.find(&county.identity.publisher())
+        reader.find(&county.publisher())
     };
     let bytes = forged(&honest[..2], 0, |entries| entries[0][0] ^= 1);
     let (identity, update) = find(&bytes, &honest[1]).unwrap().unwrap();
-    assert_eq!(identity, *honest[1].identity);
+    assert_eq!(identity, **honest[1].identity());
     assert_eq!(update.leaves(), honest[1].leaves);
     assert!(matches!(
         find(&bytes, &honest[0]),
@@ -194,10 +180,7 @@ fn missing_end_record_spares_next_catalog() {
         .unwrap();
     let without = [&bytes[..place], &bytes[place + end.len()..]].concat();
     let report = Bundle::verify(&without[..], None).unwrap();
-    assert_eq!(
-        report.refused[0].publisher,
-        Some(counties[0].identity.publisher())
-    );
+    assert_eq!(report.refused[0].publisher, Some(counties[0].publisher()));
     assert_eq!(report.catalogs.len(), 1, "the second holds");
     assert_eq!(report.ending, Ending::Altered);
 }

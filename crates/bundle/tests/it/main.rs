@@ -1,6 +1,6 @@
 //! Integration tests.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
-mod county;
 mod damage;
+mod fixtures;
 mod round;

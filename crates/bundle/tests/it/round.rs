@@ -3,11 +3,11 @@
 use kreisnetz_bundle::{
     Body, Bundle, Ending, OpenError, Part, Reader, VerifyError, WriteError, Writer,
 };
-use kreisnetz_catalog::Change;
 use kreisnetz_identity::{Digest, NetworkId};
+use kreisnetz_testkit::{County, START, network, put, withdraw};
 use proptest::prelude::*;
 
-use crate::county::{County, START, bundle, counties, network, put, sort};
+use crate::fixtures::{bundle, counties, with_entries, write};
 
 #[test]
 fn round_trips_eight_catalogs() {
@@ -26,8 +26,8 @@ fn round_trips_eight_catalogs() {
     );
     assert_eq!(report.sha256, totals.sha256);
     for (county, found) in counties.iter().zip(&report.catalogs) {
-        assert_eq!(found.head.bytes(), county.head.as_ref().unwrap().bytes());
-        assert_eq!(found.identity, *county.identity);
+        assert_eq!(found.head.bytes(), county.head().bytes());
+        assert_eq!(found.identity, **county.identity());
     }
 }
 
@@ -48,7 +48,7 @@ fn trailer_matches_after_skipping_catalogs() {
         openings,
         counties
             .iter()
-            .map(|county| county.identity.publisher())
+            .map(|county| county.publisher())
             .collect::<Vec<_>>()
     );
     assert_eq!(ending, Ending::Whole);
@@ -56,14 +56,8 @@ fn trailer_matches_after_skipping_catalogs() {
 
 #[test]
 fn round_trips_large_catalog_with_tombstone() {
-    let mut large = County::of("03360").with_entries(1_200, 1_200);
-    large.publish(
-        vec![Change::Withdraw {
-            slug: "eintrag-00007".parse().unwrap(),
-            reason: "recall".into(),
-        }],
-        START.plus(60),
-    );
+    let mut large = with_entries(County::new(0), 1_200, 1_200);
+    large.publish_at(vec![withdraw("eintrag-00007", "recall")], START.plus(60));
     let (bytes, totals) = bundle(std::slice::from_ref(&large));
     assert_eq!(totals.entries, 1_199);
     assert!(
@@ -74,8 +68,8 @@ fn round_trips_large_catalog_with_tombstone() {
     let Part::Catalog(opening) = reader.next_part().unwrap() else {
         panic!("a catalog")
     };
-    assert_eq!(opening.publisher, large.identity.publisher());
-    let Body::Whole(delta) = reader.body(large.head.clone().unwrap()).unwrap() else {
+    assert_eq!(opening.publisher, large.publisher());
+    let Body::Whole(delta) = reader.body(large.head().clone()).unwrap() else {
         panic!("whole")
     };
     assert_eq!(delta.leaves, large.leaves);
@@ -110,17 +104,12 @@ fn writer_rejects_unsorted_catalogs() {
     let mut counties = counties(2);
     let mut bytes = Vec::new();
     let mut writer = Writer::begin(&mut bytes, network()).unwrap();
-    counties[1].write(&mut writer);
+    write(&mut writer, counties[1].identity(), &counties[1]);
     let county = &counties[0];
     let nothing = std::iter::empty::<Result<Vec<u8>, std::convert::Infallible>>();
-    let refused = writer.catalog(
-        &county.identity,
-        county.head.as_ref().unwrap(),
-        &county.leaves,
-        nothing,
-    );
+    let refused = writer.catalog(county.identity(), county.head(), &county.leaves, nothing);
     assert!(matches!(refused, Err(WriteError::Order)));
-    sort(&mut counties);
+    counties.sort_by_key(County::publisher);
 }
 
 proptest! {
@@ -129,20 +118,20 @@ proptest! {
     fn round_trips_arbitrary_catalogs(shape in proptest::collection::vec((0_usize..6, 0_usize..900), 1..5)) {
         let mut counties: Vec<County> = shape
             .iter()
-            .zip(crate::county::COUNTIES)
-            .map(|((count, length), ags)| {
-                let mut county = County::of(ags);
+            .enumerate()
+            .map(|(number, (count, length))| {
+                let mut county = County::new(number);
                 let changes = (0..*count).map(|number| put(&format!("e-{number}"), &"x".repeat(*length))).collect();
-                county.publish(changes, START);
+                county.publish(changes);
                 county
             })
             .collect();
-        sort(&mut counties);
+        counties.sort_by_key(County::publisher);
         let (bytes, totals) = bundle(&counties);
         let report = Bundle::verify(&bytes[..], Some(network())).unwrap();
         prop_assert!(report.holds());
         prop_assert_eq!((report.catalogs.len() as u64, report.entries(), report.bytes), (totals.catalogs, totals.entries, totals.bytes));
         let heads: Vec<_> = report.catalogs.iter().map(|catalog| catalog.head.digest()).collect();
-        prop_assert_eq!(heads, counties.iter().map(|county| county.head.as_ref().unwrap().digest()).collect::<Vec<_>>());
+        prop_assert_eq!(heads, counties.iter().map(|county| county.head().digest()).collect::<Vec<_>>());
     }
 }

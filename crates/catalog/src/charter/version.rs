@@ -192,25 +192,18 @@ impl Charter {
     ///
     /// Fails if the version is malformed, exceeds a limit or uses a later format.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
-        #[derive(Deserialize)]
-        struct Version {
-            v: u64,
-        }
         // Signatures with unknown algorithms are skipped, so only an unknown format version is an
         // error here.
-        if let Err(Unsupported::Version(v)) = cose::check_version(bytes, VERSION) {
+        if let Err(Unsupported::Version(v)) = cose::check_version(bytes, VERSION, CHARTER_BYTES_MAX)
+        {
             return Err(CharterError::UnknownVersion(v));
         }
-        // Check the version again, since `check_version` skips inputs above the statement size
-        // limit.
         let signed = cose::sign_payload(bytes, CHARTER_BYTES_MAX)?;
-        let Version { v } =
-            decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
-        if v != VERSION {
-            return Err(CharterError::UnknownVersion(v));
-        }
         let payload: Payload =
             decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
+        if payload.v != VERSION {
+            return Err(CharterError::UnknownVersion(payload.v));
+        }
         payload.check()?;
         let trustee = |field: TrusteeField| {
             Ok(Trustee {

@@ -5,19 +5,15 @@ use std::sync::Arc;
 use ciborium::Value;
 use kreisnetz_catalog::{Chain, Charter, CharterError, Terms, Trustee};
 use kreisnetz_identity::{Class, Identity, NetworkId, cose};
+use kreisnetz_testkit::{key, network};
 use proptest::prelude::*;
-
-use crate::county::{key, network};
 
 fn trustee_with(seeds: &[u8], threshold: usize) -> Trustee {
     let keys: Vec<_> = seeds.iter().map(|seed| key(*seed)).collect();
     let keys: Vec<_> = keys.iter().collect();
     let ags = format!("03{:03}", seeds[0]).parse().ok();
     let identity = Identity::create(network(), Class::County, ags, "Kreis", &keys, threshold);
-    Trustee {
-        identity: Arc::new(identity.unwrap()),
-        addresses: Vec::new(),
-    }
+    kreisnetz_testkit::trustee(&Arc::new(identity.unwrap()))
 }
 
 fn trustee(seed: u8) -> Trustee {

@@ -1,15 +1,15 @@
 //! Conflicts: two heads at the same position.
 
 use kreisnetz_catalog::{Conflict, ConflictError, HeadRefused, Ranked};
+use kreisnetz_testkit::{County, coesfeld, key, put, uelzen};
 use serde_bytes::Bytes;
 
-use crate::county::{County, coesfeld, put, uelzen};
 use crate::signed::assert_golden;
 
 /// Returns a copy of the county that has published one more head.
 fn branch(county: &County, title: &str) -> County {
     let mut copy = county.clone();
-    copy.publish(vec![put("kuubu", title)], 0);
+    copy.publish_delta(vec![put("kuubu", title)], 0);
     copy
 }
 
@@ -40,7 +40,7 @@ fn encoding_is_unique_with_winner_last() {
 fn conflict_needs_same_position_different_payloads() {
     let first = branch(&uelzen(), "a");
     let mut recovered = first.clone();
-    recovered.recover(2, 8);
+    recovered.recover(2, key(8));
     for other in [
         first.clone(),
         branch(&first, "b"),
@@ -55,7 +55,7 @@ fn conflict_needs_same_position_different_payloads() {
 fn two_delegations_of_one_epoch_conflict() {
     let [a, b] = [8, 9].map(|seed| {
         let mut county = uelzen();
-        county.recover(2, seed);
+        county.recover(2, key(seed));
         county
     });
     assert!(Conflict::of(a.head(), b.head()).is_some());
@@ -85,7 +85,7 @@ fn prefers_highest_position_then_lowest_id() {
     let [lower_id, higher_id] = ties;
     let mut county = branch(&branch(&uelzen(), "a"), "b");
     let higher_seq = conflict(&county, ["a", "c"]);
-    county.recover(2, 8);
+    county.recover(2, key(8));
     let ascending = [
         higher_id,
         lower_id,

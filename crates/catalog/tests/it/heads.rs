@@ -10,10 +10,10 @@ use kreisnetz_catalog::{
 use kreisnetz_identity::{
     Class, DelegationError, Identity, NetworkId, ROOT_KEYS_MAX, SecretKey, Signer, Timestamp, cose,
 };
+use kreisnetz_testkit::{County, START, coesfeld, key, network, put, uelzen, withdraw};
 use serde::Serialize;
 use serde_json::json;
 
-use crate::county::{CREATED, County, coesfeld, key, network, put, uelzen, withdraw};
 use crate::signed::assert_golden_text;
 
 #[derive(Debug, PartialEq)]
@@ -31,7 +31,7 @@ fn check(bytes: &[u8], identity: &Identity) -> Result<(), Invalid> {
 
 fn published() -> County {
     let mut county = uelzen();
-    county.publish(
+    county.publish_delta(
         vec![put("kuubu", "kuubu"), put("landraeume", "LandRäume")],
         0,
     );
@@ -42,7 +42,7 @@ fn published() -> County {
 fn valid() -> Vec<(&'static str, Vec<u8>)> {
     let mut county = published();
     let first = county.head().bytes().to_vec();
-    county.publish(vec![withdraw("kuubu", "recall")], 0);
+    county.publish_delta(vec![withdraw("kuubu", "recall")], 0);
     let mut siblings = [0, u64::MAX].map(|seconds| {
         county.forge(|head| (head.seq, head.issued) = (3, Timestamp::from_seconds(seconds)))
     });
@@ -58,7 +58,7 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
             county.forge(|head| head.seq = u64::MAX),
         ),
     ];
-    county.recover(CREATED.as_seconds(), 8);
+    county.recover(START.as_seconds(), key(8));
     heads.push((
         "the first head of a later epoch",
         county.head().bytes().to_vec(),
@@ -95,7 +95,7 @@ fn later_version() -> Vec<u8> {
 
 fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
     let (county, mut other) = (published(), coesfeld());
-    other.publish(Vec::new(), 0);
+    other.publish_delta(Vec::new(), 0);
     let bounds = |name, field, edit: &dyn Fn(&mut Head)| {
         (
             name,
@@ -231,12 +231,12 @@ fn largest_head_fits_limit() {
 #[test]
 fn exhausted_seq_requires_new_epoch() {
     let mut county = published();
-    county.publish(vec![put("radweg", "Radweg")], 0);
+    county.publish_delta(vec![put("radweg", "Radweg")], 0);
     let last = county.verify(&county.forge(|head| head.seq = u64::MAX));
     let held = LeafTree::new(&county.leaves);
     let next = Revision::after(Some(&last), &held, Vec::<Change>::new(), 0);
     assert_eq!(next.err(), Some(RevisionError::SeqExhausted));
-    county.recover(2, 8);
+    county.recover(2, key(8));
     assert!(county.head().rank() > last.rank());
     assert_eq!((county.head().seq, county.head().count), (1, 3));
     assert!(county.leaves.iter().all(|leaf| leaf.rev() == 1));

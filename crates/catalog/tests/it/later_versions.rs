@@ -4,9 +4,8 @@ use ciborium::Value;
 use kreisnetz_catalog::{Conflict, Head, HeadError, parse_head, verify_head};
 use kreisnetz_identity::cose::{self, Payload, Unsupported};
 use kreisnetz_identity::{Delegation, Identity, IdentityError, Inception};
+use kreisnetz_testkit::{County, key, network, put, uelzen};
 use serde::{Deserialize, Serialize};
-
-use crate::county::{County, key, network, put, uelzen};
 
 /// Size of an ML-DSA-65 signature.
 const SIGNATURE_BYTES: usize = 3_309;
@@ -67,7 +66,7 @@ fn cosigned(statement: &[u8]) -> Vec<u8> {
 
 fn published() -> County {
     let mut county = uelzen();
-    county.publish(vec![put("kuubu", "kuubu")], 0);
+    county.publish_delta(vec![put("kuubu", "kuubu")], 0);
     county
 }
 

@@ -4,7 +4,6 @@
 mod admission;
 mod charter;
 mod conflict;
-mod county;
 mod heads;
 mod later_versions;
 mod merge;

@@ -1,9 +1,8 @@
 //! Fork detection, merging, and deltas across forks.
 
 use kreisnetz_catalog::{BadCatalog, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
+use kreisnetz_testkit::{County, START, key, put, uelzen, withdraw};
 use proptest::prelude::*;
-
-use crate::county::{CREATED, County, put, uelzen, withdraw};
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
@@ -43,14 +42,14 @@ fn after(county: &County, steps: &[Step]) -> County {
             Step::Withdraw(..) => (Vec::new(), floor),
             Step::Purge => (Vec::new(), seq),
         };
-        county.publish(changes, floor);
+        county.publish_delta(changes, floor);
     }
     county
 }
 
 fn start() -> County {
     let mut county = uelzen();
-    county.publish(vec![put("a", "x"), put("b", "x")], 0);
+    county.publish_delta(vec![put("a", "x"), put("b", "x")], 0);
     county
 }
 
@@ -81,7 +80,7 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     if merged.leaves != next.leaves {
         let entries = own.entries.values().chain(foreign.entries.values());
         let revision = Revision::merged(next.head(), &merged, entries.cloned().collect());
-        next.sign(revision.unwrap(), CREATED.plus(clock), seen_root(&[]));
+        next.sign(revision.unwrap(), START.plus(clock), seen_root(&[]));
     }
     next
 }
@@ -136,7 +135,7 @@ fn purged_withdrawal_is_not_resurrected() {
 fn higher_epoch_is_not_fork() {
     let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
     let mut winner = start();
-    winner.recover(2, 8);
+    winner.recover(2, key(8));
     assert!(!detects_fork(&loser, &winner));
 }
 
@@ -213,7 +212,7 @@ proptest! {
     ) {
         let [held, mut sender] = forked(&common, &a, &b);
         if let Some(steps) = recovered {
-            sender.recover(2, 8);
+            sender.recover(2, key(8));
             sender = after(&sender, &steps);
         }
         match sender.delta(Since::Held(held.head().seq)).verify(&held.leaves, |_| None) {

@@ -5,51 +5,44 @@ use kreisnetz_catalog::{
     PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim, Sight, VerifiedWitness,
     Witness, seen_root,
 };
-use kreisnetz_entries::Slug;
 use kreisnetz_identity::{DelegationError, Identity, NetworkId, Verified};
+use kreisnetz_testkit::{County, DAY, START, coesfeld, key, network, slug, uelzen, withdraw};
 use proptest::prelude::*;
 
-use crate::county::{CREATED, County, coesfeld, uelzen};
 use crate::signed::assert_golden;
 
-const DAY: u64 = 86_400;
-
 fn loerrach() -> County {
-    County::new(30, 31, "08336", "Landkreis Lörrach")
-}
-
-fn slug(text: &str) -> Slug {
-    text.parse().unwrap()
+    County::with_keys(network(), "08336", "Landkreis Lörrach", key(30), key(31))
 }
 
 fn entry(slug: &str) -> Vec<u8> {
-    crate::county::entry(slug, "Angebot")
+    kreisnetz_testkit::entry(slug, "Angebot")
 }
 
 fn put(slug: &str) -> Change {
-    crate::county::put(slug, "Angebot")
+    kreisnetz_testkit::put(slug, "Angebot")
 }
 
-impl County {
+type Witnesses = Vec<(VerifiedWitness, Identity)>;
+
+trait Proofs {
+    fn publish_seeing(&mut self, changes: Vec<Change>, seen: &[&Self], day: u64) -> Verified<Head>;
+    fn item(&self) -> FrontierItem;
+    fn proof(&self, name: &str, witnesses: Witnesses) -> Result<Proof, ProofError>;
+    fn report(&self, name: &str, witnesses: Witnesses) -> ProofReport;
+}
+
+impl Proofs for County {
     fn publish_seeing(&mut self, changes: Vec<Change>, seen: &[&Self], day: u64) -> Verified<Head> {
         let revision = self.revise(changes, 0);
-        self.sign(
-            revision,
-            CREATED.plus(day * DAY),
-            seen_root(&frontier(seen)),
-        );
-        self.head().clone()
+        self.sign(revision, START.plus(day * DAY), seen_root(&frontier(seen)))
     }
 
     fn item(&self) -> FrontierItem {
         FrontierItem::of(self.head())
     }
 
-    fn proof(
-        &self,
-        name: &str,
-        witnesses: Vec<(VerifiedWitness, Identity)>,
-    ) -> Result<Proof, ProofError> {
+    fn proof(&self, name: &str, witnesses: Witnesses) -> Result<Proof, ProofError> {
         let name = slug(name);
         let bytes = entry(name.as_str());
         let live = self
@@ -66,7 +59,7 @@ impl County {
         })
     }
 
-    fn report(&self, name: &str, witnesses: Vec<(VerifiedWitness, Identity)>) -> ProofReport {
+    fn report(&self, name: &str, witnesses: Witnesses) -> ProofReport {
         Proof::verify(&self.proof(name, witnesses).unwrap().into_bytes(), None).unwrap()
     }
 }
@@ -82,7 +75,7 @@ fn word(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identi
     let head = by.publish_seeing(Vec::new(), seen, day);
     (
         VerifiedWitness::of(head, &frontier(seen), &seen[0].identity().publisher()).unwrap(),
-        by.identity().clone(),
+        Identity::clone(by.identity()),
     )
 }
 
@@ -116,7 +109,7 @@ fn proves_entry_with_witnesses() {
             .iter()
             .all(|witness| witness.sight == Sight::This)
     );
-    assert_eq!(report.witnessed_since(), Some(CREATED.plus(3 * DAY)));
+    assert_eq!(report.witnessed_since(), Some(START.plus(3 * DAY)));
     assert_eq!(report.contradictions, []);
 }
 
@@ -142,14 +135,7 @@ fn proves_absence_at_any_position() {
 #[test]
 fn proves_withdrawal() {
     let mut uelzen = published();
-    uelzen.publish_seeing(
-        vec![Change::Withdraw {
-            slug: slug("kuubu"),
-            reason: "recall".into(),
-        }],
-        &[],
-        1,
-    );
+    uelzen.publish_seeing(vec![withdraw("kuubu", "recall")], &[], 1);
     assert!(
         matches!(uelzen.report("kuubu", Vec::new()).claim, ProvenClaim::Withdrawn { leaf } if leaf.rev() == 2)
     );
@@ -313,7 +299,13 @@ fn keeps_earliest_witnesses() {
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
     let words = seeds.iter().zip(1..).map(|(seed, day)| {
         word(
-            &mut County::new(*seed, seed + 1, "05558", &format!("Kreis {seed}")),
+            &mut County::with_keys(
+                network(),
+                "05558",
+                &format!("Kreis {seed}"),
+                key(*seed),
+                key(seed + 1),
+            ),
             &[&uelzen],
             day,
         )
@@ -321,7 +313,7 @@ fn keeps_earliest_witnesses() {
     let report = uelzen.report("kuubu", words.collect());
     assert_eq!(report.witnesses.len(), PROOF_WITNESSES_MAX);
     let last = report.witnesses.iter().map(|witness| witness.issued).max();
-    assert_eq!(last, Some(CREATED.plus(PROOF_WITNESSES_MAX as u64 * DAY)));
+    assert_eq!(last, Some(START.plus(PROOF_WITNESSES_MAX as u64 * DAY)));
 }
 
 #[test]
@@ -369,7 +361,7 @@ fn reports_contradicting_witness() {
 fn old_epoch_keeps_its_witnesses() {
     let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let mut recovered = old.clone();
-    recovered.recover(2, 8);
+    recovered.recover(2, key(8));
     let words = vec![
         word(&mut coesfeld, &[&old], 1),
         word(&mut loerrach, &[&recovered], 2),

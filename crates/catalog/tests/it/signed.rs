@@ -1,9 +1,8 @@
 //! Golden encodings of leaves and heads, and delta verification.
 
 use kreisnetz_catalog::{BadCatalog, Change, Delta, Leaf, LeafTree, Since, merkle_root};
+use kreisnetz_testkit::{entry, put, uelzen, withdraw};
 use proptest::prelude::*;
-
-use crate::county::{entry, put, uelzen, withdraw};
 
 pub(crate) fn assert_golden(name: &str, bytes: &[u8]) {
     assert_golden_text(name, &(hex::encode(bytes) + "\n"));
@@ -20,13 +19,13 @@ pub(crate) fn assert_golden_text(name: &str, text: &str) {
 #[test]
 fn matches_golden_bytes() {
     let mut author = uelzen();
-    let first = author.publish(
+    let first = author.publish_delta(
         vec![put("kuubu", "kuubu"), put("landraeume", "LandRäume")],
         0,
     );
     assert_golden("leaf.hex", &first.leaves[0].encode());
     assert_golden("head-1.hex", first.head.bytes());
-    let second = author.publish(vec![withdraw("kuubu", "recall")], 0);
+    let second = author.publish_delta(vec![withdraw("kuubu", "recall")], 0);
     assert_golden("tombstone.hex", &second.leaves[0].encode());
     assert_golden("head-2.hex", second.head.bytes());
 }
@@ -35,17 +34,17 @@ fn matches_golden_bytes() {
 fn follower_converges_with_author() {
     let mut author = uelzen();
     let first = author
-        .publish(vec![put("kuubu", "kuubu"), put("a", "a"), put("z", "z")], 0)
+        .publish_delta(vec![put("kuubu", "kuubu"), put("a", "a"), put("z", "z")], 0)
         .verify(&[], |_| None)
         .unwrap();
     let second = author
-        .publish(vec![withdraw("a", "mistake"), put("b", "b")], 0)
+        .publish_delta(vec![withdraw("a", "mistake"), put("b", "b")], 0)
         .verify(first.leaves(), |_| None)
         .unwrap();
     assert_eq!(second.leaves(), author.leaves);
     assert_eq!(second.changed().len(), 2);
     let third = author
-        .publish(vec![put("c", "c")], 2)
+        .publish_delta(vec![put("c", "c")], 2)
         .verify(second.leaves(), |_| None)
         .unwrap();
     assert_eq!(
@@ -72,10 +71,10 @@ fn follower_converges_with_author() {
 fn rejects_tampered_deltas() {
     let mut author = uelzen();
     let first = author
-        .publish(vec![put("kuubu", "kuubu")], 0)
+        .publish_delta(vec![put("kuubu", "kuubu")], 0)
         .verify(&[], |_| None)
         .unwrap();
-    let good = author.publish(vec![put("a", "a"), put("b", "b")], 0);
+    let good = author.publish_delta(vec![put("a", "a"), put("b", "b")], 0);
     let refused = |change: &dyn Fn(&mut Delta)| {
         let mut delta = good.clone();
         change(&mut delta);
@@ -108,7 +107,7 @@ fn rejects_tampered_deltas() {
 
 #[test]
 fn blocked_entry_is_optional_and_dropped() {
-    let sent = uelzen().publish(vec![put("a", "a"), put("b", "b")], 0);
+    let sent = uelzen().publish_delta(vec![put("a", "a"), put("b", "b")], 0);
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
     let blocked = stripped.absent();
@@ -130,7 +129,7 @@ fn blocked_entry_is_optional_and_dropped() {
 /// Returns a validly signed catalog whose leaf `kuubu` references `bytes`.
 fn catalog_naming(bytes: &[u8]) -> Delta {
     let mut author = uelzen();
-    author.publish(Vec::new(), 0);
+    author.publish_delta(Vec::new(), 0);
     let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 1, bytes);
     let head = author.forge(|head| {
         (head.root, head.count) = (merkle_root([leaf.encode()]), 1);
@@ -169,12 +168,12 @@ proptest! {
         let changes: Vec<Change> = slugs.iter().map(|slug| put(slug, slug)).collect();
         let cut = cut.min(changes.len());
         let mut two = uelzen();
-        two.publish(changes[cut..].to_vec(), 0);
-        two.publish(changes[..cut].to_vec(), 0);
+        two.publish_delta(changes[cut..].to_vec(), 0);
+        two.publish_delta(changes[..cut].to_vec(), 0);
         let mut shuffled = changes.clone();
         shuffled.reverse();
         let (mut one, mut other) = (uelzen(), uelzen());
-        prop_assert_eq!(one.publish(changes, 0).head, other.publish(shuffled, 0).head);
+        prop_assert_eq!(one.publish_delta(changes, 0).head, other.publish_delta(shuffled, 0).head);
         let of = |leaves: &[Leaf]| leaves.iter().map(|leaf| (leaf.slug().clone(), leaf.entry())).collect::<Vec<_>>();
         prop_assert_eq!(of(&one.leaves), of(&two.leaves));
     }

@@ -1,56 +1,65 @@
 //! `acknowledge`: clears the alarm about heads of this publisher that were signed elsewhere.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, Answer};
+use kreisnetz_api::i18n::Args;
+use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResult, ForeignHeads};
 use kreisnetz_authoring::acknowledge_stopped;
 use kreisnetz_home::Home;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::system::clock::Clock;
 
-use crate::args::Global;
-use crate::node_backend::place;
-use crate::process::Process;
-use crate::runtime::runtime;
-use crate::session::{Session, client};
-use crate::{prompts, render, style};
+use super::status::foreign_heads;
+use crate::render::layout::{marked, said};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "acknowledge", alias = "bestaetigen")]
+pub(super) struct AcknowledgeArgs {}
 
 /// Shows the heads, asks for confirmation, and acknowledges only the heads shown.
-pub(crate) fn perform(
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    language: Language,
-) -> Result<Answer<AcknowledgeData>, Failure> {
-    let (runtime, client) = (runtime()?, client(loaded, global));
-    let send = |count, dry_run| {
-        let request = AcknowledgeRequest { count, dry_run };
-        if runtime.block_on(client.is_running()) {
-            runtime.block_on(client.acknowledge(&request))
-        } else {
-            let now = place(loaded)?.clock.now();
-            acknowledge_stopped(&Home::new(loaded.home()), request, now)
+pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result<u8, Failure> {
+    let mut count = None;
+    if session.needs_confirmation() {
+        let heads = send(session, None, true).await?.data.foreign_heads;
+        if heads.count > 0 {
+            session.confirm_plan(&plan(&heads, session.screen), "acknowledge-go-on")?;
         }
-    };
-    if global.yes || global.dry_run {
-        return send(None, global.dry_run);
+        count = Some(heads.count);
     }
-    let heads = send(None, true)?.data.foreign_heads;
-    if heads.count > 0 {
-        let screen = style::screen(process, global, &loaded.config);
-        let shown = render::acknowledge::plan(&heads, &screen);
-        prompts::confirm_shown(process, global, language, &shown, "acknowledge-go-on")?;
-    }
-    send(Some(heads.count), false)
+    let answer = send(session, count, session.global.dry_run).await?;
+    session.start("acknowledge")?;
+    session.print(&answer, |answer, screen| text(&answer.data, screen))?;
+    Ok(0)
 }
 
-pub(crate) fn print<B>(
-    session: &mut Session<'_, B>,
-    answer: &Answer<AcknowledgeData>,
-) -> Result<u8, Failure> {
-    session.start("acknowledge")?;
-    let screen = session.screen;
-    session.output.answer(answer, &session.global.fields, || {
-        render::acknowledge::text(&answer.data, screen)
-    })?;
-    Ok(0)
+async fn send(
+    session: &Session<'_>,
+    count: Option<u64>,
+    dry_run: bool,
+) -> ApiResult<AcknowledgeData> {
+    let (request, client) = (AcknowledgeRequest { count, dry_run }, session.client());
+    if client.is_running().await {
+        return client.call(&request).await;
+    }
+    let now = Clock::of_environment()?.now();
+    acknowledge_stopped(&Home::new(session.home()), request, now)
+}
+
+/// Renders the foreign heads, with a warning about the effect of acknowledging them.
+fn plan(heads: &ForeignHeads, screen: &Screen) -> String {
+    let warning = marked(screen, Mark::Warning, "acknowledge-plan", &Args::default());
+    foreign_heads(heads, screen) + &warning
+}
+
+/// Renders the result, or the plan for a dry run.
+fn text(data: &AcknowledgeData, screen: &Screen) -> String {
+    let heads = &data.foreign_heads;
+    if heads.count == 0 {
+        said(screen, "acknowledge-nothing", &Args::default())
+    } else if data.dry_run {
+        plan(heads, screen)
+    } else {
+        let done = marked(screen, Mark::Good, "acknowledge-done", &Args::default());
+        foreign_heads(heads, screen) + &done
+    }
 }

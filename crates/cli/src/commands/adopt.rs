@@ -1,125 +1,275 @@
 //! `adopt`: declares that this county uses an entry, and fetches its files.
 
-use kreisnetz_api::AdoptRequest;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_home::config::Loaded;
+use std::path::{Path, PathBuf};
 
-use crate::args::{AdoptArgs, Global};
-use crate::backend::Backend;
-use crate::commands::adopt_files;
-use crate::connect::{node, node_of};
-use crate::process::Process;
-use crate::runtime::runtime;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{
+    AdoptData, AdoptRequest, Answer, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
+};
+use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
+use kreisnetz_present::wording::labels;
+
+use crate::args::{Choice, number};
+use crate::asset_files::{export, fetch};
+use crate::client::Client;
+use crate::connect::node;
+use crate::render::layout::{Fact, facts, marked, next, said, undo};
+use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::{prompts, render, row_numbers, style};
 
-/// Shows what the adoption would make public and asks for confirmation, unless `--yes` is set.
-///
-/// # Errors
-///
-/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
-pub(crate) fn confirm<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: AdoptArgs,
-    language: Language,
-) -> Result<AdoptArgs, Failure> {
-    if global.yes || global.dry_run {
-        return Ok(given);
-    }
-    let runtime = runtime()?;
-    let screen = style::screen(process, global, &loaded.config);
-    let client = || runtime.block_on(node_of(backend, loaded, global));
-    let meant = row_numbers::resolve(
-        loaded.home(),
-        process.now,
-        process.terminals.stdout,
-        &given.reference,
-    )?;
-    if let Some(list) = &meant.list {
-        let told = args!["row" => &given.reference, "list" => list, "ref" => &meant.reference];
-        let _ = writeln!(process.stderr, "{}", language.text("note-row", &told));
-    }
-    let given = AdoptArgs {
-        reference: meant.reference,
-        ..given
-    };
-    let asked = request(
-        &given,
-        global,
-        Some(language.tag().to_owned()),
-        given.reference.clone(),
-    );
-    let plan = runtime.block_on(client()?.adopt(&AdoptRequest {
-        dry_run: true,
-        no_files: true,
-        ..asked.clone()
-    }))?;
-    let shown = render::adopt::plan(&plan.data, &screen) + &render::adopt::stated(&asked, &screen);
-    prompts::confirm_shown(process, global, language, &shown, "adopt-go-on")?;
-    Ok(AdoptArgs {
-        shown: Some(plan.data.entry),
-        ..given
-    })
+#[derive(clap::Parser, Debug)]
+#[command(name = "adopt", alias = "nachnutzen")]
+pub(super) struct AdoptArgs {
+    #[arg(value_name = "REF")]
+    reference: String,
+    #[arg(long, value_parser = Choice(&STAGE))]
+    stage: Option<String>,
+    #[arg(long, value_name = "M", value_parser = Choice(&OPERATING_MODEL))]
+    operating_model: Option<String>,
+    #[arg(long, value_name = "CODE", value_parser = Choice(&ENDED_REASON))]
+    ended_reason: Option<String>,
+    #[arg(long, value_name = "T")]
+    note: Option<String>,
+    #[arg(long, value_name = "EUR")]
+    cost_once: Option<String>,
+    #[arg(long, value_name = "EUR")]
+    cost_year: Option<String>,
+    #[arg(long, value_name = "N", value_parser = number)]
+    effort_days: Option<u64>,
+    #[arg(long, value_name = "DIR")]
+    to: Option<PathBuf>,
+    #[arg(long, conflicts_with = "to")]
+    no_files: bool,
+    #[arg(long)]
+    update: bool,
+    #[arg(long)]
+    despite_recall: bool,
 }
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: AdoptArgs,
-) -> Result<u8, Failure> {
+pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
     session.start("adopt")?;
-    let request = request(
-        &given,
-        session.global,
-        session.lang(),
-        session.reference(&given.reference)?,
-    );
+    let mut request = AdoptRequest {
+        reference: session.reference(&args.reference)?,
+        stage: args.stage,
+        operating_model: args.operating_model,
+        ended_reason: args.ended_reason,
+        note: args.note,
+        cost_once: args.cost_once,
+        cost_year: args.cost_year,
+        effort_days: args.effort_days,
+        update: args.update,
+        despite_recall: args.despite_recall,
+        no_files: args.no_files,
+        shown: None,
+        lang: session.lang(),
+        dry_run: session.global.dry_run,
+    };
+    if session.needs_confirmation() {
+        request.shown = Some(confirm(session, &request).await?);
+    }
     let client = node(session).await?;
-    let brought = adopt_files::bring(session, &client, &request, given.to.as_deref()).await?;
-    let entry = brought.as_ref().map(|(entry, _)| entry.clone());
+    let fetched = fetch_files(session, &client, &request, args.to.as_deref()).await?;
+    let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
     let mut answer = client
-        .adopt(&AdoptRequest {
+        .call(&AdoptRequest {
             shown: request.shown.clone().or(entry),
             ..request
         })
         .await?;
-    if let Some((_, brought)) = brought {
-        answer.data.to = given
+    if let Some((_, fetched)) = fetched {
+        answer.data.to = args
             .to
-            .filter(|_| brought.manifest.is_some())
+            .filter(|_| fetched.manifest.is_some())
             .map(|to| to.display().to_string());
-        answer.data.brought(brought);
+        answer.data.brought(fetched);
     }
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::adopt::text(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
 }
 
-fn request(
-    given: &AdoptArgs,
-    global: &Global,
-    lang: Option<String>,
-    reference: String,
-) -> AdoptRequest {
-    AdoptRequest {
-        reference,
-        stage: given.stage.clone(),
-        operating_model: given.operating_model.clone(),
-        ended_reason: given.ended_reason.clone(),
-        note: given.note.clone(),
-        cost_once: given.cost_once.clone(),
-        cost_year: given.cost_year.clone(),
-        effort_days: given.effort_days,
-        update: given.update,
-        despite_recall: given.despite_recall,
-        no_files: given.no_files,
-        shown: given.shown.clone(),
-        lang,
-        dry_run: global.dry_run,
+/// Shows what the adoption would make public and asks for confirmation. Returns the plan's digest.
+async fn confirm(session: &mut Session<'_>, request: &AdoptRequest) -> Result<String, Failure> {
+    let preview = AdoptRequest {
+        dry_run: true,
+        no_files: true,
+        ..request.clone()
+    };
+    let planned = node(session).await?.call(&preview).await?.data;
+    let shown = plan(&planned, session.screen) + &stated(request, session.screen);
+    session.confirm_plan(&shown, "adopt-go-on")?;
+    Ok(planned.entry)
+}
+
+/// Fetches an entry's files before the adoption is signed, and writes them to `to` if given.
+///
+/// The node would also fetch them by itself, but without reporting progress. Returns the digest of
+/// the planned adoption and the fetch result, or `None` if no files are needed.
+async fn fetch_files(
+    session: &mut Session<'_>,
+    client: &Client,
+    adoption: &AdoptRequest,
+    to: Option<&Path>,
+) -> Result<Option<(String, FetchData)>, Failure> {
+    let plan = client
+        .call(&AdoptRequest {
+            dry_run: true,
+            ..adoption.clone()
+        })
+        .await?
+        .data;
+    if let (Some(offered), Some(to)) = (&plan.offered, to) {
+        let failure = Failure::new(ErrorCode::Usage)
+            .detail("offered")
+            .with("offered", offered.as_untrusted())
+            .with("path", to.display());
+        return Err(failure.with(
+            "version",
+            plan.version
+                .as_ref()
+                .map(|version| version.as_untrusted())
+                .unwrap_or_default(),
+        ));
     }
+    if to.is_some() && plan.total_bytes == 0 {
+        reject_withdrawn(client, &plan.reference).await?;
+    }
+    if adoption.no_files || plan.total_bytes == 0 {
+        return Ok(None);
+    }
+    let asked = FetchRequest {
+        reference: plan.reference,
+        entry: Some(plan.digest),
+        path: None,
+        dry_run: adoption.dry_run,
+    };
+    let fetched = fetch(session, client, &asked).await?;
+    if let Some(to) = to.filter(|_| !adoption.dry_run && fetched.manifest.is_some()) {
+        export(session, client, &fetched, to).await?;
+    }
+    Ok(Some((plan.entry, fetched)))
+}
+
+/// Fails if the entry was withdrawn, since `--to` would then silently write nothing.
+async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failure> {
+    let request = ShowRequest {
+        reference: reference.to_owned(),
+        diff: false,
+        lang: None,
+    };
+    match client.call(&request).await?.data.entry.freshness {
+        Freshness::Withdrawn => Err(Failure::new(ErrorCode::Withdrawn).with("ref", reference)),
+        _ => Ok(()),
+    }
+}
+
+/// Renders the signed adoption, the undo command and the next step.
+pub(super) fn text(answer: &Answer<AdoptData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    if data.head.is_none() {
+        return plan(data, screen) + &said(screen, "nothing-written", &Args::default());
+    }
+    let mut text = String::new();
+    if !data.files.is_empty() {
+        let told =
+            args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
+        text.push_str(&marked(screen, Mark::Good, "adopt-files", &told));
+    }
+    let told = args!["seq" => data.seq.to_string()];
+    text.push_str(&marked(screen, Mark::Good, "adopt-signed", &told));
+    text.push_str(&undo(screen, data.undo.as_deref()));
+    text + &next(screen, "adopt-next", &Args::default())
+}
+
+/// Renders the optional details that the adoption will make public, such as note and costs.
+fn stated(request: &AdoptRequest, screen: &Screen) -> String {
+    let days = request.effort_days.map(|days| days.to_string());
+    let given = [
+        ("adopt-note", request.note.clone()),
+        ("adopt-cost-once", request.cost_once.clone()),
+        ("adopt-cost-year", request.cost_year.clone()),
+        ("adopt-effort", days),
+        (
+            "adopt-model",
+            request
+                .operating_model
+                .as_deref()
+                .map(|model| labels::term(&OPERATING_MODEL, screen.language, model)),
+        ),
+    ];
+    let given = given
+        .into_iter()
+        .filter_map(|(key, value)| Some(Fact::new(screen, key, terminal::line(&value?))));
+    facts(screen, &given.collect::<Vec<_>>())
+}
+
+/// Renders the adoption that would be signed.
+fn plan(data: &AdoptData, screen: &Screen) -> String {
+    let mut told = args![
+        "ref" => &data.reference,
+        "stage" => labels::stage(screen.language, &data.stage),
+        "seq" => data.seq.to_string(),
+    ];
+    let key = match &data.version {
+        Some(version) => {
+            told.set("version", version);
+            "adopt-would-version"
+        }
+        None => "adopt-would",
+    };
+    let mut text = said(screen, key, &told);
+    let is_fetched = !data.files.is_empty();
+    if is_fetched {
+        text.push_str(&planned_files(data, screen));
+    }
+    let mut plan = Vec::new();
+    if let Some(offered) = &data.offered {
+        plan.push(Fact::new(
+            screen,
+            "adopt-offered",
+            screen
+                .language
+                .text("adopt-offered-what", &args!["version" => offered]),
+        ));
+    }
+    if let Some(licence) = &data.licence {
+        plan.push(Fact::new(screen, "adopt-licence", licence.as_untrusted()));
+    }
+    if let Some(needs) = &data.needs {
+        plan.push(Fact::new(screen, "adopt-needs", needs.as_untrusted()));
+    }
+    if data.total_bytes > 0 && !is_fetched {
+        plan.push(Fact::new(
+            screen,
+            "show-files",
+            size(screen.language, data.total_bytes),
+        ));
+    }
+    plan.push(Fact::new(
+        screen,
+        "adopt-public",
+        screen
+            .language
+            .text("adopt-public-what", &args!["ref" => &data.adoption_ref]),
+    ));
+    if let Some(undo) = &data.undo {
+        plan.push(Fact::new(screen, "adopt-undo", undo));
+    }
+    text + &facts(screen, &plan)
+}
+
+fn planned_files(data: &AdoptData, screen: &Screen) -> String {
+    let mut told =
+        args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
+    if data.fetched_bytes == 0 {
+        return said(screen, "adopt-would-held", &told);
+    }
+    let holders: Vec<&str> = data
+        .holders
+        .iter()
+        .map(|holder| holder.slug.as_str())
+        .collect();
+    told.set("missing", size(screen.language, data.fetched_bytes));
+    told.set("holders", holders.join(", "));
+    said(screen, "adopt-would-fetch", &told)
 }

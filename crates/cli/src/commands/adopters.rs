@@ -1,35 +1,111 @@
 //! `adopters`: lists the counties that use an entry.
 
-use kreisnetz_api::AdoptersRequest;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_node::service::Reading;
-use kreisnetz_present::sheet;
+use std::path::PathBuf;
 
-use crate::args::AdoptersArgs;
-use crate::backend::Backend;
-use crate::commands::output_file;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::{AdopterItem, AdoptersData, AdoptersRequest, Answer, Day};
+use kreisnetz_present::sheet;
+use kreisnetz_present::wording::{adopters, costs, labels};
+
 use crate::connect::open;
-use crate::render;
+use crate::output_file;
+use crate::render::layout::{Fact, facts, next_commands};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: &AdoptersArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "adopters", alias = "nachnutzer")]
+pub(super) struct AdoptersArgs {
+    #[arg(value_name = "REF")]
+    reference: String,
+    #[arg(long)]
+    all: bool,
+    #[arg(short = 'o', value_name = "FILE")]
+    file: Option<PathBuf>,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: AdoptersArgs) -> Result<u8, Failure> {
     session.start("adopters")?;
     let request = AdoptersRequest {
-        reference: session.reference(&given.reference)?,
-        all: given.all,
+        reference: session.reference(&args.reference)?,
+        all: args.all,
         lang: session.lang(),
     };
-    let answer = open(session).await?.ask(request).await?;
-    if given.file.is_some() {
+    let answer = open(session).await?.call(&request).await?;
+    if args.file.is_some() {
         let table = sheet::adopters::sheet(&answer.data, session.output.language);
-        return output_file::write_table(session, given.file.clone(), answer.source, &table);
+        return output_file::write_table(session, args.file.clone(), answer.source, &table);
     }
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::adopters::text(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
+}
+
+/// Renders one row per county, followed by a summary.
+#[must_use]
+pub fn text(answer: &Answer<AdoptersData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let columns = vec![
+        Column::reference(screen, "column-county"),
+        Column::text(screen, "column-stage"),
+        Column::text(screen, "column-since"),
+        Column::text(screen, "column-version"),
+        Column::text(screen, "column-confirmed"),
+        Column::text(screen, "column-detail").aloud(),
+    ];
+    let mut table = Table::new(screen, columns);
+    for item in &data.items {
+        table.row_over(
+            row(item, screen),
+            "",
+            &adopters::report(screen.language, &item.experience),
+        );
+    }
+    let mut text = table.text();
+    if screen.form() == Layout::Pipe {
+        return text;
+    }
+    if screen.form() == Layout::Accessible && !text.is_empty() {
+        text.push('\n');
+    }
+    let mut summary = vec![Fact::new(
+        screen,
+        "heading-use",
+        adopters::in_use(screen.language, data.counts, &[]),
+    )];
+    let costs = costs::summary(screen.language, &data.costs).join("; ");
+    summary.extend((!costs.is_empty()).then(|| Fact::new(screen, "heading-costs", costs)));
+    text.push_str(&facts(screen, &summary));
+    if data.counts.ended > 0 && data.items.iter().all(|item| item.stage != "ended") {
+        text.push_str(&next_commands(
+            screen,
+            &["next-ended"],
+            &args!["ref" => &data.reference],
+        ));
+    }
+    text
+}
+
+fn row(item: &AdopterItem, screen: &Screen) -> Vec<Cell> {
+    vec![
+        Cell::same(&item.publisher.slug),
+        Cell::of(labels::stage(screen.language, &item.stage), &item.stage),
+        date(screen.language, item.since),
+        Cell::same(
+            item.version
+                .as_ref()
+                .map_or("", |version| version.as_untrusted()),
+        ),
+        date(screen.language, item.confirmed),
+        Cell::same(adopters::report(screen.language, &item.experience).join("; ")),
+    ]
+}
+
+/// Formats an optional date as a cell.
+pub(super) fn date(language: Language, date: Option<Day>) -> Cell {
+    Cell::of(
+        date.map(|date| day(language, date)).unwrap_or_default(),
+        date.map(|date| date.to_string()).unwrap_or_default(),
+    )
 }

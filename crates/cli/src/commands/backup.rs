@@ -4,40 +4,70 @@ use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use kreisnetz_admin::backup::{BackupRequest, file_name, is_of, list};
+use kreisnetz_admin::backup::{self, BackupRequest, file_name, is_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args, day_of, size};
 use kreisnetz_api::{
     Answer, BackupData, BackupListData, ExportRequest, PublisherRequest, Source, StatusRequest,
+    terminal,
 };
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
-use kreisnetz_node::service::Reading;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
-use crate::args::{BackupAction, BackupArgs};
-use crate::backend::Backend;
 use crate::connect::open_after_start;
-use crate::render;
+use crate::render::layout::{Fact, facts, marked, next, said};
+use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Alias for the local publisher.
 const OWN: &str = "self";
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: BackupArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "backup", alias = "sicherung")]
+pub(super) struct BackupArgs {
+    #[command(subcommand)]
+    action: Option<BackupAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum BackupAction {
+    #[command(alias = "liste")]
+    List {
+        #[arg(value_name = "DIR")]
+        dir: Option<PathBuf>,
+    },
+    #[command(alias = "anlegen")]
+    Create {
+        #[arg(value_name = "DIR")]
+        dir: Option<PathBuf>,
+    },
+    #[command(alias = "pruefen")]
+    Verify {
+        #[arg(value_name = "FILE")]
+        file: Option<PathBuf>,
+    },
+    #[command(alias = "zurueckspielen")]
+    Restore {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[arg(long)]
+        replace: bool,
+        #[arg(long)]
+        unsigned: bool,
+    },
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure> {
     session.start("backup")?;
-    match given.action {
-        None => listed(session, None),
-        Some(BackupAction::List { dir }) => listed(session, dir),
+    match args.action {
+        None => print_list(session, None),
+        Some(BackupAction::List { dir }) => print_list(session, dir),
         Some(BackupAction::Create { dir }) => create(session, dir).await,
         Some(BackupAction::Verify { file }) => {
             let file = file.map_or_else(|| last_written(session), Ok)?;
-            let data = session
-                .backend
-                .backup(session.loaded, BackupRequest::Verify { file })?;
-            answered(session, data, render::backup::verified)
+            let data = backup::perform(session.loaded, BackupRequest::Verify { file })?;
+            print(session, data, verified)
         }
         Some(BackupAction::Restore {
             file,
@@ -52,21 +82,18 @@ pub(crate) async fn run<B: Backend>(
                 dry_run,
                 now: session.output.now,
             };
-            let data = session.backend.backup(session.loaded, request)?;
-            answered(session, data, render::backup::restored)
+            let data = backup::perform(session.loaded, request)?;
+            print(session, data, restored)
         }
     }
 }
 
-async fn create<B: Backend>(
-    session: &mut Session<'_, B>,
-    dir: Option<PathBuf>,
-) -> Result<u8, Failure> {
+async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
     let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
     let access = open_after_start(session).await?;
     let own = access
-        .ask(PublisherRequest {
+        .call(&PublisherRequest {
             county: OWN.to_owned(),
         })
         .await?
@@ -84,10 +111,10 @@ async fn create<B: Backend>(
             slug: own.stable_slug().to_owned(),
             ..BackupData::default()
         };
-        return answered(session, data, render::backup::created);
+        return print(session, data, created);
     }
     let export: Export = access
-        .export(ExportRequest {
+        .export(&ExportRequest {
             publisher: vec![own.id.clone()],
             before_erasure: None,
         })
@@ -120,17 +147,17 @@ async fn create<B: Backend>(
         target,
         now: session.output.now,
     };
-    let mut data = session.backend.backup(session.loaded, request)?;
+    let mut data = backup::perform(session.loaded, request)?;
     drop(spool);
     // Query the status last, to catch an alarm raised during the export.
-    let status = access.ask(StatusRequest::default()).await?.data;
+    let status = access.call(&StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
         let answer = Answer::new(data, session.output.now, Source::Node);
         let answer = answer.warn("backup_during_alarm", None);
-        return print(session, &answer, render::backup::created);
+        return session.print(&answer, created).map(|()| 0);
     }
-    data.removed = thin_out(session, &folder, &data)?;
-    answered(session, data, render::backup::created)
+    data.removed = prune(session, &folder, &data)?;
+    print(session, data, created)
 }
 
 fn receive(mut pieces: ChunkReader, mut file: File) -> Result<(), Failure> {
@@ -141,10 +168,10 @@ fn receive(mut pieces: ChunkReader, mut file: File) -> Result<(), Failure> {
 
 /// Deletes this county's oldest backups beyond `backup.keep`. Does nothing unless `folder` is the
 /// configured backup folder.
-fn thin_out<B>(
-    session: &Session<'_, B>,
+fn prune(
+    session: &Session<'_>,
     folder: &Path,
-    made: &BackupData,
+    created: &BackupData,
 ) -> Result<Vec<String>, Failure> {
     let settings = &session.config().backup;
     if settings.dir.as_os_str().is_empty() || session.home().join(&settings.dir) != folder {
@@ -153,13 +180,13 @@ fn thin_out<B>(
     let is_own = |path: &Path| {
         path.file_name()
             .and_then(|name| name.to_str())
-            .is_some_and(|name| is_of(name, &made.slug))
+            .is_some_and(|name| is_of(name, &created.slug))
     };
     // Always keep the new backup, even if older backups have later timestamps because the clock was
     // wrong.
-    let others = list(folder)?
+    let others = backup::list(folder)?
         .into_iter()
-        .filter(|note| note.file != made.file && is_own(Path::new(&note.file)));
+        .filter(|note| note.file != created.file && is_own(Path::new(&note.file)));
     let mut removed = Vec::new();
     for note in others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
     {
@@ -170,21 +197,18 @@ fn thin_out<B>(
     Ok(removed)
 }
 
-fn listed<B: Backend>(session: &mut Session<'_, B>, dir: Option<PathBuf>) -> Result<u8, Failure> {
-    let items = list(&folder(session, dir)?)?;
+fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
+    let items = backup::list(&folder(session, dir)?)?;
     let answer = Answer::new(BackupListData { items }, session.output.now, Source::Node);
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::backup::list(&answer, screen)
-    })?;
+    session.print(&answer, list)?;
     Ok(0)
 }
 
 /// Returns the most recently modified backup in the configured folder.
-fn last_written<B>(session: &Session<'_, B>) -> Result<PathBuf, Failure> {
+fn last_written(session: &Session<'_>) -> Result<PathBuf, Failure> {
     let folder =
         folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
-    list(&folder)?
+    backup::list(&folder)?
         .into_iter()
         .map(|note| PathBuf::from(note.file))
         .max_by_key(|file| {
@@ -202,7 +226,7 @@ fn last_written<B>(session: &Session<'_, B>) -> Result<PathBuf, Failure> {
 }
 
 /// Returns `named`, falling back to the configured backup folder.
-fn folder<B>(session: &Session<'_, B>, named: Option<PathBuf>) -> Result<PathBuf, Failure> {
+fn folder(session: &Session<'_>, named: Option<PathBuf>) -> Result<PathBuf, Failure> {
     let set = named.or_else(|| session.config().backup.folder(&Home::new(session.home())));
     set.ok_or_else(|| {
         Failure::new(ErrorCode::MissingInput)
@@ -211,23 +235,130 @@ fn folder<B>(session: &Session<'_, B>, named: Option<PathBuf>) -> Result<PathBuf
     })
 }
 
-fn answered<B: Backend>(
-    session: &mut Session<'_, B>,
+fn print(
+    session: &mut Session<'_>,
     data: BackupData,
-    text: fn(&Answer<BackupData>, &render::screen::Screen) -> String,
+    text: fn(&Answer<BackupData>, &Screen) -> String,
 ) -> Result<u8, Failure> {
     let answer = Answer::new(data, session.output.now, Source::Node);
-    print(session, &answer, text)
+    session.print(&answer, text).map(|()| 0)
 }
 
-fn print<B: Backend>(
-    session: &mut Session<'_, B>,
-    answer: &Answer<BackupData>,
-    text: fn(&Answer<BackupData>, &render::screen::Screen) -> String,
-) -> Result<u8, Failure> {
-    let screen = session.screen;
-    session
-        .output
-        .answer(answer, &session.global.fields, || text(answer, screen))?;
-    Ok(0)
+/// Renders a new backup, what it excludes, and any old backups that were deleted.
+fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    if data.dry_run {
+        return said(screen, "backup-would", &args!["file" => &data.file])
+            + &said(screen, "nothing-written", &Args::default());
+    }
+    let mut text = marked(
+        screen,
+        Mark::Good,
+        "backup-done",
+        &message_args(data, screen),
+    );
+    text.push_str(&said(screen, "backup-without", &Args::default()));
+    if !data.signed {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "backup-unsigned",
+            &Args::default(),
+        ));
+    }
+    if !data.outside.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "backup-outside",
+            &args!["paths" => data.outside.join(", ")],
+        ));
+    }
+    for file in &data.removed {
+        text.push_str(&said(
+            screen,
+            "backup-removed",
+            &args!["file" => terminal::line(file)],
+        ));
+    }
+    text + &next(screen, "backup-next", &args!["file" => &data.file])
+}
+
+/// Renders a verified backup's contents and its owner's check digits.
+fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
+    let digits = Fact::new(screen, "backup-digits", &answer.data.check_digits);
+    marked(
+        screen,
+        Mark::Good,
+        "backup-holds",
+        &message_args(&answer.data, screen),
+    ) + &marked(screen, Mark::Good, "backup-rehearsed", &Args::default())
+        + &facts(screen, &[digits])
+}
+
+/// Renders a restored backup, the location of the replaced data, and the steps required before the
+/// node can sign.
+fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
+    let mut args = message_args(&answer.data, screen);
+    args.set("home", answer.data.home.as_deref().unwrap_or_default());
+    let text = came_back(&answer.data, screen, &args);
+    if answer.data.signed {
+        text
+    } else {
+        text + &marked(
+            screen,
+            Mark::Warning,
+            "backup-unsigned-restored",
+            &Args::default(),
+        )
+    }
+}
+
+fn came_back(data: &BackupData, screen: &Screen, args: &Args) -> String {
+    if data.dry_run {
+        return said(screen, "backup-would-restore", args)
+            + &said(screen, "nothing-written", &Args::default());
+    }
+    let mut text = marked(screen, Mark::Good, "backup-restored", args);
+    let mut more = Vec::new();
+    if !data.check_digits.is_empty() {
+        more.push(Fact::new(screen, "backup-digits", &data.check_digits));
+    }
+    if let Some(replaced) = &data.replaced {
+        more.push(Fact::new(screen, "backup-replaced", replaced));
+    }
+    text.push_str(&facts(screen, &more));
+    text + &next(screen, "backup-restored-next", &Args::default())
+}
+
+/// Renders one line per backup, newest first.
+fn list(answer: &Answer<BackupListData>, screen: &Screen) -> String {
+    if answer.data.items.is_empty() {
+        return said(screen, "backup-none", &Args::default());
+    }
+    let lines = answer.data.items.iter().map(|note| {
+        let bytes = if screen.is_terminal {
+            size(screen.language, note.bytes)
+        } else {
+            note.bytes.to_string()
+        };
+        format!("{}\t{bytes}\n", terminal::line(&note.file))
+    });
+    lines.collect()
+}
+
+fn message_args(data: &BackupData, screen: &Screen) -> Args {
+    let day = data
+        .created
+        .map(|created| day_of(screen.language, created))
+        .unwrap_or_default();
+    args![
+        "file" => &data.file,
+        "size" => size(screen.language, data.bytes),
+        "county" => &data.slug,
+        "day" => day,
+        "seq" => data.seq.to_string(),
+        "entries" => data.entries,
+        "members" => data.members,
+    ]
 }

@@ -1,26 +1,76 @@
 //! `compare`: shows entries side by side, as text, JSON or a table.
 
-use kreisnetz_api::CompareRequest;
+use std::iter::once;
+use std::path::PathBuf;
+
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Answer, CompareData, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_node::service::Reading;
-use kreisnetz_present::sheet::comparison;
+use kreisnetz_present::sheet;
+use kreisnetz_present::sheet::comparison::plain;
+use kreisnetz_present::wording::comparison::Row;
+use kreisnetz_present::wording::entry::age_notes;
+use kreisnetz_present::wording::text::joined;
+use kreisnetz_present::wording::{comparison, costs};
 
-use crate::args::CompareArgs;
-use crate::backend::Backend;
-use crate::commands::output_file::{self, Format};
 use crate::connect::open;
-use crate::render;
+use crate::output_file::{self, Format};
+use crate::render::layout::{hanging, next_commands, said, sources};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: CompareArgs,
-) -> Result<u8, Failure> {
-    let format = Format::of(given.file.as_deref())?;
+/// Rows that are too wide for a terminal. They remain available in `show` and in spreadsheets.
+const TOO_WIDE: [&str; 3] = ["publisher", "used_by", "contact"];
+
+/// Maximum number of entries in a council paper.
+const PAPER_MAX: usize = 4;
+
+/// Rows to keep when comparing solutions in a short terminal, most important first.
+const IMPORTANT: [&str; 13] = [
+    "mirrored_from",
+    "title",
+    "in_use",
+    "year_range",
+    "once_range",
+    "unit_prices",
+    "five_years_range",
+    "state",
+    "effort_days_range",
+    "licence",
+    "maintenance",
+    "privacy",
+    "accessibility",
+];
+
+/// Rows with the publisher's own costs. They are dropped first, because the cost range rows already
+/// include them.
+const OF_PUBLISHER: [&str; 3] = ["five_years", "once", "year"];
+
+/// Minimum number of rows, regardless of terminal height.
+const ROWS_MIN: usize = 4;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "compare", aliases = ["vergleiche", "vergleichen", "vergleich"])]
+pub(super) struct CompareArgs {
+    #[arg(value_name = "REF", required = true)]
+    references: Vec<String>,
+    #[arg(long)]
+    only_diff: bool,
+    #[arg(long)]
+    all: bool,
+    #[arg(long, conflicts_with_all = ["json", "jsonl"])]
+    csv: bool,
+    #[arg(short = 'o', value_name = "FILE", conflicts_with = "csv")]
+    file: Option<PathBuf>,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
+    let format = Format::of(args.file.as_deref())?;
     session.start("compare")?;
-    let references = session.references(&given.references)?;
+    let references = session.references(&args.references)?;
     let are_counties = references
         .iter()
         .all(|name| !name.contains('/') && county::find(name).is_ok());
@@ -34,26 +84,126 @@ pub(crate) async fn run<B: Backend>(
     let references = references.into_iter().map(entry).collect();
     let request = CompareRequest {
         references,
-        only_diff: given.only_diff,
+        only_diff: args.only_diff,
         lang: session.lang(),
     };
-    let answer = open(session).await?.ask(request).await?;
+    let answer = open(session).await?.call(&request).await?;
     if format != Format::Plain {
-        let table = comparison::sheet(&answer.data, session.output.language);
-        return output_file::write_table(session, given.file, answer.source, &table);
+        let table = sheet::comparison::sheet(&answer.data, session.output.language);
+        return output_file::write_table(session, args.file, answer.source, &table);
     }
-    if given.file.is_some() {
-        let bytes = comparison::csv(&answer.data).into_bytes();
-        return output_file::write(session, given.file, bytes, "csv", (answer.source, None));
+    if args.file.is_some() {
+        let bytes = sheet::comparison::csv(&answer.data).into_bytes();
+        return output_file::write(session, args.file, bytes, "csv", (answer.source, None));
     }
     let mut screen = *session.screen;
-    screen.height = screen.height.filter(|_| !given.all);
+    screen.height = screen.height.filter(|_| !args.all);
     session.output.answer(&answer, &session.global.fields, || {
-        if given.csv {
-            comparison::csv(&answer.data)
+        if args.csv {
+            sheet::comparison::csv(&answer.data)
         } else {
-            render::compare::text(&answer, &screen)
+            text(&answer, &screen)
         }
     })?;
     Ok(0)
+}
+
+/// Renders the comparison and the number of equal rows. On a terminal, drops rows until the output
+/// fits, so that the headings stay visible.
+#[must_use]
+pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    if screen.form() == Layout::Pipe {
+        let mut table = empty_table(data, screen);
+        for row in &data.rows {
+            let values = row.cells.iter().map(|cell| plain(cell.as_ref()));
+            table.row(
+                once(row.key.clone())
+                    .chain(values)
+                    .map(Cell::same)
+                    .collect(),
+            );
+        }
+        return table.text();
+    }
+    let mut rows = comparison::rows(screen.language, data);
+    if screen.form() == Layout::Terminal && data.items.iter().all(Entry::is_solution) {
+        rows.retain(|row| !TOO_WIDE.contains(&row.key));
+    }
+    let mut text = page(data, &rows, false, screen);
+    while screen.form() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&text) {
+        let least = (0..rows.len()).max_by_key(|index| rank(rows[*index].key));
+        rows.remove(least.unwrap_or_default());
+        text = page(data, &rows, true, screen);
+    }
+    text
+}
+
+/// Rows with a higher rank are dropped first.
+fn rank(key: &str) -> (bool, usize) {
+    let place = IMPORTANT.iter().position(|important| *important == key);
+    (OF_PUBLISHER.contains(&key), place.unwrap_or(usize::MAX))
+}
+
+fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
+    let mut columns = vec![Column::text(screen, "column-compared")];
+    columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
+    Table::new(screen, columns)
+}
+
+fn page(data: &CompareData, rows: &[Row<'_>], is_shortened: bool, screen: &Screen) -> String {
+    let language = screen.language;
+    let mut table = empty_table(data, screen);
+    for row in rows.iter().filter(|row| row.common.is_none()) {
+        table.row(once(&row.label).chain(&row.texts).map(Cell::same).collect());
+    }
+    let common: Vec<_> = rows.iter().filter_map(|it| it.common.as_deref()).collect();
+    let mut text = table.across();
+    for note in age_notes(language, &data.items) {
+        text.push_str(&hanging(screen, "", 0, &note, None));
+    }
+    if !common.is_empty() {
+        text.push_str(&said(
+            screen,
+            "compared-common",
+            &args!["facts" => common.join("; ")],
+        ));
+    }
+    if data.equal > 0 {
+        text.push_str(&said(
+            screen,
+            "compare_equal",
+            &args!["count" => data.equal],
+        ));
+    }
+    if data.rows.iter().any(|row| row.key == "five_years_range") {
+        text.push_str(&said(
+            screen,
+            "cost-compared",
+            &args!["basis" => costs::basis(language, data.population)],
+        ));
+    }
+    if data
+        .items
+        .iter()
+        .any(|item| item.kind == Kind::County.name())
+    {
+        text.push_str(&sources(screen));
+    }
+    if is_shortened {
+        text.push_str(&said(screen, "compared-shortened", &Args::default()));
+    }
+    if data.items.iter().all(Entry::is_solution) {
+        let references = data
+            .items
+            .iter()
+            .take(PAPER_MAX)
+            .map(|item| item.reference.clone());
+        text.push_str(&next_commands(
+            screen,
+            &["next-paper"],
+            &args!["ref" => joined(references, " ")],
+        ));
+    }
+    text
 }

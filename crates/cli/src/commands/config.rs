@@ -4,35 +4,70 @@ use std::io::ErrorKind;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, ConfigData, Source};
+use kreisnetz_api::{Answer, ConfigData, ConfigKey, Source};
 use kreisnetz_home::config::{Loaded, find, schema};
-use kreisnetz_home::{Home, io_failure, open_file};
+use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
+use kreisnetz_identity::KeyRole;
+use kreisnetz_node::daemon;
+use serde_json::Value;
 
-use crate::args::{ConfigAction, ConfigArgs};
-use crate::backend::Backend;
-use crate::render;
+use crate::invocation::Invocation;
+use crate::render::screen::Screen;
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_word;
 
-/// Runs `config` and returns its exit code.
-pub(crate) fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: ConfigArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "config", alias = "einstellungen")]
+pub(super) struct ConfigArgs {
+    #[command(subcommand)]
+    action: Option<ConfigAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum ConfigAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
+    Show {
+        #[arg(long)]
+        origin: bool,
+    },
+    Get {
+        #[arg(value_name = "KEY")]
+        key: String,
+    },
+    #[command(alias = "setzen")]
+    Set {
+        #[arg(value_name = "KEY")]
+        key: String,
+        #[arg(value_name = "VALUE", allow_hyphen_values = true)]
+        value: String,
+        #[arg(long)]
+        system: bool,
+    },
+    #[command(alias = "pruefen")]
+    Check,
+    Schema,
+    Path,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConfigArgs) -> Result<u8, Failure> {
+    // The system-wide settings are owned by root.
+    if !matches!(args.action, Some(ConfigAction::Set { system: true, .. })) {
+        invocation.drop_root()?;
+    }
+    invocation.with_session(|session| run(session, args))
+}
+
+fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
     session.start("config")?;
     let loaded = session.loaded;
     let home = Home::new(loaded.home());
     // Only `set --system` gets here as root, and root must not open anything in the home.
     let is_root = home.is_used_by_root();
-    if !is_root
-        && !matches!(
-            given.action,
-            Some(ConfigAction::Schema | ConfigAction::Path)
-        )
-    {
+    if !is_root && !matches!(args.action, Some(ConfigAction::Schema | ConfigAction::Path)) {
         require_readable(&home)?;
     }
-    match given.action {
+    match args.action {
         None => show(session, false)?,
         Some(ConfigAction::Show { origin }) => show(session, origin)?,
         Some(ConfigAction::Get { key }) => {
@@ -74,7 +109,7 @@ pub(crate) fn run<B: Backend>(
             answer(session, changed.describe(Some(key)), |_| text)?;
             if !session.global.dry_run
                 && !is_root
-                && let Err(fault) = session.backend.check_settings(&changed)
+                && let Err(fault) = check_settings(&changed)
             {
                 session.output.say(
                     &language.text("config-set-but", &args!["why" => fault.message(language)]),
@@ -82,7 +117,7 @@ pub(crate) fn run<B: Backend>(
             }
         }
         Some(ConfigAction::Check) => {
-            session.backend.check_settings(loaded)?;
+            check_settings(loaded)?;
             let language = session.output.language;
             answer(session, loaded.describe(None), |_| {
                 language.say("config-ok")
@@ -98,25 +133,36 @@ pub(crate) fn run<B: Backend>(
     Ok(0)
 }
 
-fn show<B>(session: &mut Session<'_, B>, origin: bool) -> Result<(), Failure> {
-    let (loaded, screen): (&Loaded, _) = (session.loaded, session.screen);
-    let data = loaded.describe(None);
-    let envelope = Answer::new(data.clone(), session.output.now, Source::Store);
-    answer(session, data, |_| {
-        render::config::text(&envelope, screen, origin)
-    })
+/// Validates the settings and the files they refer to, as the node does at startup.
+fn check_settings(loaded: &Loaded) -> Result<(), Failure> {
+    loaded.proxy()?;
+    let home = Home::new(loaded.home());
+    if home.is_initialised() {
+        charter_file::of_home(&home)?;
+        policy::read(&policy::path(&home, &loaded.config))?;
+        read_key(&home.transport_key(), KeyRole::Transport)?;
+        daemon::metrics_token(&loaded.config, &home)?;
+    }
+    loaded.require_separate()
 }
 
-fn answer<B>(
-    session: &mut Session<'_, B>,
+fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
+    let answer = Answer::new(
+        session.loaded.describe(None),
+        session.output.now,
+        Source::Node,
+    );
+    session.print(&answer, |answer, screen| text(answer, screen, origin))
+}
+
+fn answer(
+    session: &mut Session<'_>,
     data: ConfigData,
     text: impl FnOnce(&ConfigData) -> String,
 ) -> Result<(), Failure> {
     // Settings are never stale, so report the node as their source even if it is not running.
     let answer = Answer::new(data, session.output.now, Source::Node);
-    session
-        .output
-        .answer(&answer, &session.global.fields, || text(&answer.data))
+    session.print(&answer, |_, _| text(&answer.data))
 }
 
 fn plain(value: &serde_json::Value) -> String {
@@ -134,5 +180,46 @@ fn require_readable(home: &Home) -> Result<(), Failure> {
             Err(io_failure(&home.config(), &error))
         }
         _ => Ok(()),
+    }
+}
+
+/// Renders the effective settings, including their sources if `origin` is set.
+fn text(answer: &Answer<ConfigData>, screen: &Screen, origin: bool) -> String {
+    let mut columns = vec![
+        Column::reference(screen, "column-key"),
+        Column::reference(screen, "column-value"),
+    ];
+    if origin {
+        columns.push(Column::reference(screen, "column-origin"));
+    }
+    let mut table = Table::new(screen, columns);
+    for item in &answer.data.items {
+        let mut cells = vec![Cell::same(&item.key), Cell::same(value(&item.value))];
+        if origin {
+            cells.push(Cell::of(place(item, screen), place_value(item)));
+        }
+        table.row(cells);
+    }
+    table.text()
+}
+
+fn value(value: &Value) -> String {
+    // Use the syntax of the settings file, so that the value can be pasted into it.
+    value.to_string()
+}
+
+fn place(item: &ConfigKey, screen: &Screen) -> String {
+    match &item.origin.file {
+        Some(_) => place_value(item),
+        None if item.origin.layer == "default" => screen.language.say("origin-default"),
+        None => item.origin.layer.clone(),
+    }
+}
+
+fn place_value(item: &ConfigKey) -> String {
+    match (&item.origin.file, item.origin.line) {
+        (Some(file), Some(line)) => format!("{file}:{line}"),
+        (Some(file), None) => file.clone(),
+        (None, _) => item.origin.layer.clone(),
     }
 }

@@ -1,50 +1,68 @@
 //! `doctor`: tests all outbound connection methods and runs the `status` checks, then reports the
 //! problems and who can fix them.
 
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    Answer, Check, DoctorData, Level, PeerState, PeersRequest, Source, StatusRequest,
+    Answer, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest, Source, StatusRequest,
 };
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
 use kreisnetz_node::doctor::{Target, examine, reached, report};
-use kreisnetz_node::service::Reading;
 
-use crate::args::DoctorArgs;
-use crate::backend::Backend;
+use super::status::line;
+use crate::client::Client;
 use crate::connect::{Access, open};
-use crate::render;
+use crate::invocation::Invocation;
+use crate::render::layout::said;
+use crate::render::screen::Screen;
 use crate::session::Session;
 
 /// Timeout for the reachability check by other nodes.
 const REACH_WITHIN: Duration = Duration::from_secs(45);
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: DoctorArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "doctor", alias = "diagnose")]
+pub(super) struct DoctorArgs {
+    #[arg(value_name = "ADDRESS|FILE")]
+    targets: Vec<String>,
+    #[arg(long)]
+    pre: bool,
+    #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "kreisnetz-report.txt")]
+    report: Option<PathBuf>,
+}
+
+pub(super) fn main(invocation: Invocation<'_, '_>, args: DoctorArgs) -> Result<u8, Failure> {
+    if args.report.is_some() {
+        invocation.global.reject_dry_run("--report")?;
+    }
+    invocation.run(run, args)
+}
+
+async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure> {
     session.start("doctor")?;
-    if let Some(path) = &given.report {
+    if let Some(path) = &args.report {
         require_absent(path)?;
     }
     let mut targets = Vec::new();
-    for text in &given.targets {
+    for text in &args.targets {
         targets.extend(Target::named(text)?);
     }
-    if given.targets.is_empty() {
+    if args.targets.is_empty() {
         targets = Target::known(session.loaded)?;
     }
     let (mut node, mut faults) = (None, Vec::new());
-    if !given.pre {
+    if !args.pre {
         let access = open(session).await?;
-        faults = faults_of(&access, session.lang()).await?;
+        faults = failing_checks(&access, session.lang()).await?;
         if let Access::Node(client) = access {
-            if given.targets.is_empty() {
+            if args.targets.is_empty() {
                 // Put the peers' addresses first, because only a few targets are tried and the
                 // addresses in the charter may be outdated.
-                targets.splice(..0, told_by_peers(&client).await?);
+                targets.splice(..0, peer_addresses(&client).await?);
             }
             node = Some(client.with_timeout(REACH_WITHIN));
         }
@@ -53,7 +71,7 @@ pub(crate) async fn run<B: Backend>(
     session.output.say(&language.say("doctor-begins"));
     let now = Clock::of_environment()?.now();
     let (checks, reach) = tokio::join!(examine(&targets, session.loaded, now, language), async {
-        Some(node.as_ref()?.reach().await)
+        Some(node.as_ref()?.call(&ReachRequest {}).await)
     });
     let mut checks = checks?;
     if let Some(reach) = reach.transpose()? {
@@ -65,13 +83,12 @@ pub(crate) async fn run<B: Backend>(
         checks,
     };
     let answer = Answer::new(data, session.output.now, Source::Node);
-    if let Some(path) = &given.report {
+    if let Some(path) = &args.report {
         let text = report(session.loaded, &answer.data, language);
         write_new(path, SECRET_MODE, text.as_bytes())?;
     }
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::doctor::text(&answer, given.report.as_deref(), screen)
+    session.print(&answer, |_, screen| {
+        text(&answer, args.report.as_deref(), screen)
     })?;
     Ok(exit_of(&answer.data.checks))
 }
@@ -86,16 +103,16 @@ fn exit_of(checks: &[Check]) -> u8 {
 }
 
 /// Returns the failing `status` checks.
-async fn faults_of(node: &impl Reading, lang: Option<String>) -> Result<Vec<Check>, Failure> {
-    let mut checks = node.ask(StatusRequest { lang }).await?.data.checks;
+async fn failing_checks(node: &Access, lang: Option<String>) -> Result<Vec<Check>, Failure> {
+    let mut checks = node.call(&StatusRequest { lang }).await?.data.checks;
     checks.retain(|check| check.level != Level::Ok);
     Ok(checks)
 }
 
 /// Returns the addresses of known peers, connected ones first. The source address of an inbound
 /// connection is left out, because nothing listens there.
-async fn told_by_peers(node: &impl Reading) -> Result<Vec<Target>, Failure> {
-    let mut peers = node.ask(PeersRequest::default()).await?.data.items;
+async fn peer_addresses(node: &Client) -> Result<Vec<Target>, Failure> {
+    let mut peers = node.call(&PeersRequest::default()).await?.data.items;
     peers.sort_by_key(|peer| peer.state != PeerState::Connected);
     let addresses = peers.into_iter().filter_map(|peer| {
         let address = peer.address?;
@@ -106,4 +123,14 @@ async fn told_by_peers(node: &impl Reading) -> Result<Vec<Target>, Failure> {
         .map(|address| Target::named(&address))
         .collect::<Result<Vec<_>, _>>()
         .map(|targets| targets.concat())
+}
+
+/// Renders all checks, and the path of the report if one was written.
+fn text(answer: &Answer<DoctorData>, report: Option<&Path>, screen: &Screen) -> String {
+    let checks = answer.data.checks.iter().map(|check| line(check, screen));
+    let report = report.map(|path| {
+        let file = path.display().to_string();
+        said(screen, "doctor-report", &args!["file" => file])
+    });
+    checks.chain(report).collect()
 }

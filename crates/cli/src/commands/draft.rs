@@ -1,246 +1,169 @@
 //! `draft`: creates, validates, imports and lists drafts. The CLI reads them itself, so the node
 //! needs no access to them.
 
+mod mirror;
+mod proposal;
+
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, DraftData, DraftImportRequest, DraftListData, DraftNewRequest, DraftState, DraftText,
-    LintRequest, MirrorOutcome, MirrorsData, MirrorsRequest, Operation, ProblemLevel, PublishData,
+    Answer, Difference, DraftData, DraftImportRequest, DraftItem, DraftListData, DraftNewRequest,
+    DraftState, DraftText, LintData, LintRequest, Operation, ProblemLevel, PublishData,
     PublishRequest, Source, terminal,
 };
 use kreisnetz_authoring::drafts::import::images_of;
-use kreisnetz_authoring::drafts::mirror::{self, MirrorImport};
 use kreisnetz_authoring::drafts::published::read_drafts;
 use kreisnetz_authoring::{drafts, skipped_drafts};
-use kreisnetz_home::config::Loaded;
-use kreisnetz_node::service::Reading;
+use kreisnetz_present::wording::{difference, labels};
 
-use crate::args::{DraftAction, DraftArgs, Global};
-use crate::backend::Backend;
-use crate::connect::open;
 use crate::draft_paths::DraftPaths;
-use crate::node_backend::place;
-use crate::process::Process;
-use crate::prompts::{confirm, confirm_deliberately};
-use crate::render::screen::Screen;
-use crate::runtime::runtime;
+use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::problem;
+use crate::render::screen::{Layout, Mark, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
-use crate::{render, style};
+use crate::shell::shell_word;
 
 /// Maximum size of an imported `publiccode.yml`.
 const IMPORT_BYTES_MAX: u64 = 256 * 1024;
 
-/// A `draft` subcommand with its input already read.
-pub(crate) enum DraftInput {
-    List,
-    New(DraftNewRequest),
-    Lint(LintRequest),
-    Import(DraftImportRequest),
-    Mirror { path: PathBuf, source: String },
-    Take { slug: String, name: Option<String> },
-    Discard { slug: String },
+#[derive(clap::Parser, Debug)]
+#[command(name = "draft", aliases = ["entwurf", "entwuerfe"])]
+pub(super) struct DraftArgs {
+    #[command(subcommand)]
+    action: Option<DraftAction>,
 }
 
-/// Reads input files and prompts the user while stdin is still available.
-pub(crate) fn read_input<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    draft: DraftArgs,
-) -> Result<DraftInput, Failure> {
-    Ok(match draft.action {
-        None | Some(DraftAction::List) => DraftInput::List,
-        Some(DraftAction::New {
+#[derive(Debug, clap::Subcommand)]
+enum DraftAction {
+    #[command(alias = "liste")]
+    List,
+    #[command(aliases = ["neu", "anlegen"])]
+    New {
+        #[arg(value_name = "KIND")]
+        kind: String,
+        #[arg(value_name = "SLUG")]
+        slug: String,
+        #[arg(long, alias = "titel", value_name = "WORDS")]
+        title: Option<String>,
+        #[arg(long, value_delimiter = ',')]
+        topic: Vec<String>,
+    },
+    #[command(alias = "pruefen")]
+    Lint {
+        #[arg(value_name = "PATH")]
+        paths: Vec<PathBuf>,
+    },
+    Import {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[arg(long, value_name = "NAME")]
+        source: Option<String>,
+    },
+    #[command(alias = "uebernehmen")]
+    Take {
+        #[arg(value_name = "SLUG")]
+        slug: String,
+        #[arg(long = "as", alias = "als", value_name = "NAME")]
+        name: Option<String>,
+    },
+    #[command(alias = "verwerfen")]
+    Discard {
+        #[arg(value_name = "SLUG")]
+        slug: String,
+    },
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8, Failure> {
+    session.start("draft")?;
+    let dry_run = session.global.dry_run;
+    let paths = DraftPaths::new(session.loaded, session.global);
+    match args.action.unwrap_or(DraftAction::List) {
+        DraftAction::List => {
+            let mut answer = drafts::list(&session.drafts()?)?;
+            compare_with_published(session, &mut answer).await?;
+            session.print(&answer, list)?;
+        }
+        DraftAction::New {
             kind,
             slug,
             title,
             topic,
-        }) => DraftInput::New(DraftNewRequest {
-            kind,
-            slug,
-            title,
-            topics: topic,
-            dry_run: global.dry_run,
-        }),
-        Some(DraftAction::Take { slug, name }) => DraftInput::Take { slug, name },
-        Some(DraftAction::Discard { slug }) => {
-            if !global.yes && !global.dry_run {
-                // Dry run first, so that a missing proposal fails before the prompt.
-                drafts::discard(&place(loaded)?, &slug, true)?;
-                let language = style::language(process, global.lang, Some(&loaded.config));
-                confirm_deliberately(process, global, language, "proposal-discard-question")?;
-            }
-            DraftInput::Discard { slug }
+        } => {
+            let request = DraftNewRequest {
+                kind,
+                slug,
+                title,
+                topics: topic,
+                dry_run,
+            };
+            let answer = drafts::create(&session.drafts()?, &request)?;
+            print_draft(session, answer)?;
         }
-        Some(DraftAction::Lint { paths }) => DraftInput::Lint(LintRequest { paths }),
-        Some(DraftAction::Import {
+        DraftAction::Import {
             file,
             source: Some(source),
-        }) => {
-            if !global.yes && !global.dry_run {
-                confirm_delisting(process, global, loaded, &file, &source)?;
-            }
-            DraftInput::Mirror { path: file, source }
-        }
-        Some(DraftAction::Import { file, source: None }) => {
-            if mirror::is_collection(&file) {
-                return Err(Failure::new(ErrorCode::MissingInput)
-                    .detail("mirror_source")
-                    .with("file", file.display()));
-            }
-            let bytes = process.read(&file, IMPORT_BYTES_MAX)?;
-            let name = file.display().to_string();
-            let request = DraftImportRequest {
-                name,
-                bytes,
-                with_images: true,
-                dry_run: global.dry_run,
-            };
-            DraftInput::Import(choose_images(backend, process, global, loaded, request)?)
-        }
-    })
-}
-
-pub(crate) fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    input: DraftInput,
-) -> Result<u8, Failure> {
-    session.start("draft")?;
-    let (screen, fields, dry_run) = (
-        session.screen,
-        &session.global.fields,
-        session.global.dry_run,
-    );
-    let paths = DraftPaths::new(session.loaded, session.global);
-    match input {
-        DraftInput::List => {
-            let mut answer = session.backend.draft_list(session.loaded)?;
-            runtime()?.block_on(compare_with_published(session, &mut answer))?;
-            session
-                .output
-                .answer(&answer, fields, || render::draft::list(&answer, screen))?;
-        }
-        DraftInput::New(request) => {
-            let mut answer = session.backend.draft_new(session.loaded, &request)?;
-            paths.complete_draft(&mut answer.data);
-            session
-                .output
-                .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
-        }
-        DraftInput::Import(request) => {
-            let mut answer = session.backend.draft_import(session.loaded, &request)?;
-            paths.complete_draft(&mut answer.data);
-            session
-                .output
-                .answer(&answer, fields, || text_of(&answer, screen, dry_run))?;
-        }
-        DraftInput::Mirror { path, source } => import_mirror(session, &path, &source)?,
-        DraftInput::Take { slug, name } => {
-            let mut answer =
-                drafts::take(&place(session.loaded)?, &slug, name.as_deref(), dry_run)?;
+        } => mirror::run(session, &file, &source).await?,
+        DraftAction::Import { file, source: None } => import(session, &file)?,
+        DraftAction::Take { slug, name } => {
+            let mut answer = drafts::take(&session.drafts()?, &slug, name.as_deref(), dry_run)?;
             paths.complete_proposal(&mut answer.data);
-            session.output.answer(&answer, fields, || {
-                render::proposal::decided(&answer.data, screen, dry_run)
+            session.print(&answer, |answer, screen| {
+                proposal::decided(&answer.data, screen, dry_run)
             })?;
         }
-        DraftInput::Discard { slug } => {
-            let answer = drafts::discard(&place(session.loaded)?, &slug, dry_run)?;
-            session.output.answer(&answer, fields, || {
-                render::proposal::decided(&answer.data, screen, dry_run)
+        DraftAction::Discard { slug } => {
+            if session.needs_confirmation() {
+                // Dry run first, so that a missing proposal fails before the prompt.
+                drafts::discard(&session.drafts()?, &slug, true)?;
+                session.confirm("proposal-discard-question")?;
+            }
+            let answer = drafts::discard(&session.drafts()?, &slug, dry_run)?;
+            session.print(&answer, |answer, screen| {
+                proposal::decided(&answer.data, screen, dry_run)
             })?;
         }
-        DraftInput::Lint(request) => {
-            let mut answer = session.backend.draft_lint(session.loaded, &request)?;
+        DraftAction::Lint { paths: files } => {
+            let mut answer = drafts::lint(&session.drafts()?, &LintRequest { paths: files })?;
             paths.complete_problems(&mut answer.data.problems);
-            session
-                .output
-                .answer(&answer, fields, || render::draft::lint(&answer, screen))?;
-            return Ok(if answer.data.errors > 0 {
-                ErrorCode::DraftInvalid.exit()
-            } else {
-                0
-            });
+            session.print(&answer, lint)?;
+            if answer.data.errors > 0 {
+                return Ok(ErrorCode::DraftInvalid.exit());
+            }
         }
     }
     Ok(0)
 }
 
-/// Asks for confirmation if an import would delist more than one entry and more than a tenth of the
-/// mirror. That usually means that the download was incomplete.
-fn confirm_delisting(
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    path: &Path,
-    source: &str,
-) -> Result<(), Failure> {
-    let request = MirrorImport {
-        path,
-        source,
-        published: &MirrorsData::default(),
-        dry_run: true,
-    };
-    let plan = mirror::import(&place(loaded)?, &request)?.data;
-    let count = |outcome| {
-        plan.items
-            .iter()
-            .filter(|item| item.outcome == outcome)
-            .count()
-    };
-    let delisted = count(MirrorOutcome::Delisted);
-    let listed = plan.items.len() - count(MirrorOutcome::New);
-    if delisted <= 1 || delisted * 10 <= listed {
-        return Ok(());
+/// Converts a `publiccode.yml` into a draft.
+fn import(session: &mut Session<'_>, file: &Path) -> Result<(), Failure> {
+    if drafts::mirror::is_collection(file) {
+        return Err(Failure::new(ErrorCode::MissingInput)
+            .detail("mirror_source")
+            .with("file", file.display()));
     }
-    let language = style::language(process, global.lang, Some(&loaded.config));
-    let figures = args!["delisted" => delisted, "listed" => listed, "source" => &plan.source];
-    let _ = writeln!(
-        process.stderr,
-        "{}",
-        language.text("mirror-shrinks", &figures)
-    );
-    confirm_deliberately(process, global, language, "mirror-shrinks-go-on")
-}
-
-fn import_mirror(
-    session: &mut Session<'_, impl Backend>,
-    path: &Path,
-    source: &str,
-) -> Result<(), Failure> {
-    let asked = runtime()?.block_on(async { open(session).await?.ask(MirrorsRequest {}).await });
-    let published = match asked {
-        Err(failure) if failure.slug() == ErrorCode::NotInitialised => MirrorsData::default(),
-        asked => asked?.data,
-    };
-    let request = MirrorImport {
-        path,
-        source,
-        published: &published,
+    let mut request = DraftImportRequest {
+        name: file.display().to_string(),
+        bytes: session.read(file, IMPORT_BYTES_MAX)?,
+        with_images: true,
         dry_run: session.global.dry_run,
     };
-    let answer = mirror::import(&place(session.loaded)?, &request)?;
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::mirror::report(&answer.data, screen)
-    })
+    request.with_images = confirm_images(session, &request)?;
+    let answer = drafts::import(&session.drafts()?, &request)?;
+    print_draft(session, answer)
 }
 
-/// Renders a dry run differently, so that it is not mistaken for a real change.
-fn text_of(answer: &Answer<DraftData>, screen: &Screen, dry_run: bool) -> String {
-    if dry_run {
-        render::draft::plan(answer, screen)
-    } else {
-        render::draft::text(answer, screen)
-    }
+fn print_draft(session: &mut Session<'_>, mut answer: Answer<DraftData>) -> Result<(), Failure> {
+    DraftPaths::new(session.loaded, session.global).complete_draft(&mut answer.data);
+    session.print(&answer, if session.global.dry_run { plan } else { text })
 }
 
 /// Finds the drafts that differ from the published entries, using a dry-run publish. Does nothing
 /// if no node is running.
 async fn compare_with_published(
-    session: &Session<'_, impl Backend>,
+    session: &Session<'_>,
     answer: &mut Answer<DraftListData>,
 ) -> Result<(), Failure> {
     let client = session.client();
@@ -262,7 +185,7 @@ async fn compare_with_published(
             ..PublishRequest::default()
         }
     };
-    let planned = match client.publish(&sound(answer)).await {
+    let planned = match client.call(&sound(answer)).await {
         // Only the node can detect some errors, such as dangling references and invalid lifecycle
         // transitions.
         Err(failure) if failure.slug() == ErrorCode::DraftInvalid => {
@@ -277,7 +200,7 @@ async fn compare_with_published(
                     item.state
                 };
             }
-            client.publish(&sound(answer)).await?
+            client.call(&sound(answer)).await?
         }
         planned => planned?,
     };
@@ -313,41 +236,194 @@ fn state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
 
 /// Asks whether to import the images referenced by a `publiccode.yml`, since the next `publish`
 /// makes them public. In non-interactive use they are imported and listed in the response.
-fn choose_images(
-    backend: &impl Backend,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    request: DraftImportRequest,
-) -> Result<DraftImportRequest, Failure> {
-    if !process.terminals.stdin || global.no_input || global.yes || global.dry_run {
-        return Ok(request);
+fn confirm_images(
+    session: &mut Session<'_>,
+    request: &DraftImportRequest,
+) -> Result<bool, Failure> {
+    if !session.is_interactive() || !session.needs_confirmation() {
+        return Ok(true);
     }
+    let preview = DraftImportRequest {
+        dry_run: true,
+        ..request.clone()
+    };
     // Errors in the file are reported by the actual import.
-    let Ok(planned) = backend.draft_import(
-        loaded,
-        &DraftImportRequest {
-            dry_run: true,
-            ..request.clone()
-        },
-    ) else {
-        return Ok(request);
+    let Ok(planned) = drafts::import(&session.drafts()?, &preview) else {
+        return Ok(true);
     };
     let images: Vec<String> = images_of(&planned.data).map(terminal::line).collect();
     if images.is_empty() {
-        return Ok(request);
+        return Ok(true);
     }
-    let language = style::language(process, global.lang, Some(&loaded.config));
-    let _ = writeln!(
-        process.stderr,
-        "{}",
-        language.text("draft-images", &args!["images" => images.join(", ")])
+    session.explain("draft-images", &args!["images" => images.join(", ")]);
+    match session.confirm_by_default("draft-images-go-on") {
+        Err(failure) if failure.slug() == ErrorCode::Declined => Ok(false),
+        result => result.map(|()| true),
+    }
+}
+
+/// Renders one row per draft, followed by the pending proposals.
+fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
+    let DraftListData { items, proposals } = &answer.data;
+    let waiting = proposal::waiting(proposals, screen);
+    if items.is_empty() && screen.form() != Layout::Pipe {
+        return said(screen, "drafts-none", &Args::default())
+            + &next(screen, "drafts-next-none", &Args::default())
+            + &waiting;
+    }
+    let columns = vec![
+        Column::reference(screen, "column-draft"),
+        Column::text(screen, "column-kind"),
+        Column::text(screen, "column-state"),
+        Column::number(screen, "column-errors"),
+        Column::number(screen, "column-warnings"),
+        Column::text(screen, "column-title"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for item in items {
+        table.row(row(item, screen));
+    }
+    if screen.form() == Layout::Pipe {
+        // Give proposals the same columns as drafts, for scripts. The problem counts stay empty,
+        // because proposals are only validated by `draft take`.
+        for item in proposals {
+            let kind = item.kind.as_deref().unwrap_or_default();
+            let title = item.title.as_ref().map_or("", |title| title.as_untrusted());
+            table.row(
+                [item.slug.as_str(), kind, "proposed", "", "", title]
+                    .map(Cell::same)
+                    .into(),
+            );
+        }
+    }
+    let is_ready = items
+        .iter()
+        .any(|item| matches!(item.state, DraftState::New | DraftState::Changed));
+    let key = if items.iter().any(|item| item.state == DraftState::Invalid) {
+        "drafts-next-lint"
+    } else {
+        "drafts-next"
+    };
+    let next = if is_ready || key == "drafts-next-lint" {
+        next(screen, key, &Args::default())
+    } else {
+        String::new()
+    };
+    let gap = if screen.form() == Layout::Accessible && !next.is_empty() {
+        "\n"
+    } else {
+        ""
+    };
+    format!("{}{gap}{next}{waiting}", table.text())
+}
+
+/// Renders a new draft's path and the fields still to be filled in.
+pub(super) fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let told = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
+    let key = match (&data.origin, &data.changes) {
+        (_, Some(_)) => "draft-updated",
+        (Some(_), None) => "draft-imported",
+        (None, None) => "draft-made",
+    };
+    let mut text = marked(screen, Mark::Good, key, &told) + &details(data, screen);
+    if data.origin.is_none() {
+        text += &next(
+            screen,
+            "draft-discard",
+            &args!["path" => shell_word(&data.path)],
+        );
+    }
+    if data.origin.is_none() && data.open.is_empty() {
+        return text + &next(screen, "draft-next-complete", &args!["slug" => &data.slug]);
+    }
+    text + &next(screen, "draft-next", &told)
+}
+
+/// Renders a new draft for a dry run.
+pub(super) fn plan(answer: &Answer<DraftData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let told = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
+    let key = if data.changes.is_some() {
+        "draft-would-update"
+    } else {
+        "draft-would"
+    };
+    let text = said(screen, key, &told) + &details(data, screen);
+    text + &said(screen, "nothing-written", &Args::default())
+}
+
+fn details(data: &DraftData, screen: &Screen) -> String {
+    let mut more = Vec::new();
+    if let Some(origin) = &data.origin {
+        more.push(Fact::new(screen, "draft-origin", origin));
+    }
+    if !data.files.is_empty() {
+        more.push(Fact::new(screen, "draft-files", data.files.join(", ")));
+    }
+    if !data.open.is_empty() {
+        more.push(Fact::new(screen, "draft-open", data.open.join(", ")));
+    }
+    let mut text = facts(screen, &more);
+    let lines = |differences: &[Difference]| -> String {
+        let told = differences
+            .iter()
+            .filter_map(|change| difference::change_text(&data.kind, change, screen.language));
+        told.map(|line| hanging(screen, "  ", 4, &line, None))
+            .collect()
+    };
+    match data.changes.as_deref() {
+        Some([]) => text.push_str(&said(screen, "draft-unchanged", &Args::default())),
+        Some(changes) => {
+            text.push_str(&(said(screen, "draft-changes", &Args::default()) + &lines(changes)))
+        }
+        None => {}
+    }
+    if !data.kept.is_empty() {
+        text.push_str(&(said(screen, "draft-kept", &Args::default()) + &lines(&data.kept)));
+    }
+    text.extend(
+        data.problems
+            .iter()
+            .map(|fault| problem::line(fault, screen)),
     );
-    match confirm(process, global, language, "draft-images-go-on") {
-        Err(failure) if failure.slug() == ErrorCode::Declined => Ok(DraftImportRequest {
-            with_images: false,
-            ..request
-        }),
-        asked => asked.map(|()| request),
-    }
+    text
+}
+
+/// Renders all problems, followed by the totals.
+fn lint(answer: &Answer<LintData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let mut text: String = data
+        .problems
+        .iter()
+        .map(|fault| problem::line(fault, screen))
+        .collect();
+    let told = args!["drafts" => data.drafts, "errors" => data.errors, "warnings" => data.warnings];
+    let mark = match (data.errors, data.warnings) {
+        (0, 0) => Mark::Good,
+        (0, _) => Mark::Warning,
+        _ => Mark::Error,
+    };
+    text.push_str(&marked(screen, mark, "lint-counts", &told));
+    text
+}
+
+fn row(item: &DraftItem, screen: &Screen) -> Vec<Cell> {
+    let (key, state) = match item.state {
+        DraftState::New => ("draft-state-new", "new"),
+        DraftState::Changed => ("draft-state-changed", "changed"),
+        DraftState::Published => ("draft-state-published", "published"),
+        DraftState::Invalid => ("draft-state-invalid", "invalid"),
+        DraftState::Withdrawn => ("draft-state-withdrawn", "withdrawn"),
+        DraftState::Overtaken => ("draft-state-overtaken", "overtaken"),
+    };
+    let kind = item.kind.as_deref().unwrap_or_default();
+    vec![
+        Cell::same(terminal::line(&item.slug)),
+        Cell::of(labels::kind(screen.language, kind), kind),
+        Cell::of(screen.language.say(key), state),
+        Cell::same(item.errors.to_string()),
+        Cell::same(item.warnings.to_string()),
+        Cell::same(item.title.as_ref().map_or("", |title| title.as_untrusted())),
+    ]
 }

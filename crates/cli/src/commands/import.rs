@@ -1,38 +1,44 @@
 //! `import`: sends a bundle to the node, which verifies and stores it. The CLI reads or downloads
 //! the file itself, so the node needs no access to it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ImportData, ImportRequest, Unit};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Answer, ImportData, ImportEnd, ImportRefused, ImportRequest, Unit, terminal};
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_home::Scratch;
 use kreisnetz_home::config::Loaded;
 use kreisnetz_node::download;
 use tempfile::NamedTempFile;
 
-use crate::args::ImportArgs;
-use crate::backend::Backend;
+use crate::bundle_file;
 use crate::client::outcome;
-use crate::commands::bundle_file;
 use crate::connect::node;
 use crate::progress::Progress;
-use crate::render;
+use crate::render::layout::{hanging, marked, next, said};
+use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: ImportArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "import", alias = "importieren")]
+pub(super) struct ImportArgs {
+    #[arg(value_name = "FILE")]
+    file: PathBuf,
+    #[arg(long)]
+    check: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u8, Failure> {
     session.start("import")?;
-    let fetched = fetch(session.loaded, &given.file).await?;
+    let fetched = fetch(session.loaded, &args.file).await?;
     let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
-    let path = fetched.as_ref().map_or(&*given.file, NamedTempFile::path);
+    let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);
     let (file, bytes) = bundle_file::open(path)?;
     let request = ImportRequest {
-        check: given.check || session.global.dry_run,
+        check: args.check || session.global.dry_run,
     };
     let client = node(session).await?;
     let sent = Arc::new(AtomicU64::new(0));
@@ -43,16 +49,13 @@ pub(crate) async fn run<B: Backend>(
     );
     let importing = async {
         let answer = client.import(&request, file, Arc::clone(&sent)).await;
-        answer.map_err(|failure| named(failure, &given.file))
+        answer.map_err(|failure| named(failure, &args.file))
     };
     let answer = progress
         .follow(importing, &sent, session.timeout(), &mut session.output)
         .await;
     let answer = outcome(answer, request.check, "kreisnetz status")?;
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::bundle::import(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(exit_of(&answer.data))
 }
 
@@ -98,4 +101,68 @@ fn named(failure: Failure, file: &Path) -> Failure {
     } else {
         failure
     }
+}
+
+/// Renders the number of imported catalogs, and the reason for each rejected one.
+pub(super) fn text(answer: &Answer<ImportData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let counts = data.catalogs;
+    let told = args!["stored" => counts.stored, "held" => counts.held, "entries" => data.entries];
+    let mut text = match (data.check, counts.stored) {
+        (_, 0) if counts.held > 0 => said(screen, "import-nothing", &told),
+        (true, _) => said(screen, "import-would", &told),
+        (false, 0) => String::new(),
+        (false, _) => marked(screen, Mark::Good, "import-done", &told),
+    };
+    if !data.refused.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Error,
+            "import-refused",
+            &args!["count" => counts.refused],
+        ));
+        text.extend(data.refused.iter().map(|refused| refusal(refused, screen)));
+    }
+    let end = match data.end {
+        ImportEnd::Whole => "",
+        ImportEnd::CutOff => "import-cut_off",
+        ImportEnd::Altered => "import-altered",
+    };
+    if !end.is_empty() {
+        text.push_str(&marked(screen, Mark::Warning, end, &Args::default()));
+    }
+    if data.check && data.end == ImportEnd::Whole {
+        text + &next(screen, "import-next", &Args::default())
+    } else {
+        text
+    }
+}
+
+fn refusal(refused: &ImportRefused, screen: &Screen) -> String {
+    let unknown = || {
+        refused
+            .id
+            .clone()
+            .unwrap_or_else(|| screen.language.say("import-nobody"))
+    };
+    let whose = refused
+        .publisher
+        .as_ref()
+        .map_or_else(unknown, |publisher| terminal::line(&publisher.slug));
+    let why = screen
+        .language
+        .try_text(&format!("refused-{}", refused.reason), &Args::default());
+    let why = why.unwrap_or_else(|| terminal::line(&refused.message));
+    let indent = if screen.form() == Layout::Accessible {
+        0
+    } else {
+        2
+    };
+    hanging(
+        screen,
+        &" ".repeat(indent),
+        indent,
+        &format!("{whose}: {why} [{}]", terminal::line(&refused.reason)),
+        None,
+    )
 }

@@ -1,35 +1,70 @@
 //! `init`: creates a county's identity and its node's home.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use kreisnetz_admin::init::{self, InitRequest, RootKeys};
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Admission, Answer, InitData, Source};
+use kreisnetz_entries::county::{find_without_doubt, official_key};
 use kreisnetz_home::Home;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::load;
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_present::wording::labels;
 
-use crate::args::{Global, InitArgs};
-use crate::backend::{Backend, Made};
-use crate::process::Process;
+use crate::invocation::Invocation;
+use crate::render::command_names::in_a_row;
+use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::{prompts, render, style};
+use crate::style;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "init", alias = "einrichten")]
+pub(super) struct InitArgs {
+    #[arg(long, value_name = "X")]
+    county: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    name: Option<String>,
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["county", "name"])]
+    partner: Option<String>,
+    #[arg(long, value_name = "MAIL")]
+    contact: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    sheet: Option<PathBuf>,
+    #[arg(long, value_name = "2/3")]
+    root_keys: Option<RootKeys>,
+    #[arg(long, value_name = "FILE")]
+    network: Option<PathBuf>,
+    #[arg(long, value_name = "env|none|URL")]
+    proxy: Option<String>,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
+    let home = invocation.home();
+    home.give_to_service_user()?;
+    let mut flags = Vec::new();
+    if home.is_used_by_root() {
+        let loaded = load(invocation.sources())?;
+        let screen = style::screen(invocation.process, &invocation.global, &loaded.config);
+        flags = prepare_as_root(&mut invocation.session(&loaded, &screen), &args)?;
+    }
+    home.become_owner(&flags)?;
+    invocation.with_session(|session| run(session, &args))
+}
 
 /// Prompts for input and creates the recovery sheet's folder while still running as root, since
 /// paths such as `/media` need root access.
 ///
 /// Returns the answers as flags, to be passed on when the command is re-executed as the home's
 /// owner.
-pub(crate) fn prepare_as_root(
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: &InitArgs,
-) -> Result<Vec<String>, Failure> {
-    let language = style::language(process, global.lang, Some(&loaded.config));
-    let request = prompts::ask(process, global, given, loaded.home().into(), language)?;
-    let home = Home::new(loaded.home());
-    let folder = given.sheet.as_deref().and_then(Path::parent);
+fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
+    let request = request(session, args)?;
+    let home = Home::new(session.home());
+    let folder = args.sheet.as_deref().and_then(Path::parent);
     if let Some(folder) = folder.filter(|folder| !folder.as_os_str().is_empty())
-        && !global.dry_run
+        && !session.global.dry_run
         && !home.is_initialised()
     {
         home.create_for_owner(folder)?;
@@ -37,12 +72,12 @@ pub(crate) fn prepare_as_root(
     let answers = [
         (
             "county",
-            given.county.is_some() || given.partner.is_some(),
+            args.county.is_some() || args.partner.is_some(),
             Some(request.county),
         ),
-        ("name", given.name.is_some(), request.name),
-        ("contact", given.contact.is_some(), Some(request.contact)),
-        ("proxy", given.proxy.is_some(), Some(request.proxy)),
+        ("name", args.name.is_some(), request.name),
+        ("contact", args.contact.is_some(), Some(request.contact)),
+        ("proxy", args.proxy.is_some(), Some(request.proxy)),
     ];
     Ok(answers
         .into_iter()
@@ -51,31 +86,147 @@ pub(crate) fn prepare_as_root(
         .collect())
 }
 
-/// Prompts for values not given as flags, then creates the identity.
-pub(crate) fn perform<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: &InitArgs,
-) -> Result<Made, Failure> {
-    let screen = style::screen(process, global, &loaded.config);
-    let home = loaded.home().to_path_buf();
-    let mut request = prompts::ask(process, global, given, home, screen.language)?;
-    request.network = request.network.or_else(|| loaded.machine_charter_file());
-    backend.init(&request, &mut SecretScreen::new(process, global, &screen))
-}
-
-pub(crate) fn print<B>(session: &mut Session<'_, B>, made: &Made) -> Result<u8, Failure> {
+fn run(session: &mut Session<'_>, args: &InitArgs) -> Result<u8, Failure> {
+    let mut request = request(session, args)?;
+    request.network = request
+        .network
+        .or_else(|| session.loaded.machine_charter_file());
+    let clock = Clock::of_environment()?;
+    let result = init::init(&request, clock, &mut SecretScreen::new(session))?;
     session.start("init")?;
-    if made.unchanged {
+    if result.unchanged {
         session
             .output
             .say(&session.screen.language.say("init-unchanged"));
     }
-    let (answer, screen) = (&made.answer, session.screen);
-    session.output.answer(answer, &session.global.fields, || {
-        render::init::text(answer, screen)
-    })?;
+    session.print(
+        &Answer::new(result.data, moment_of(clock.now()), Source::Node),
+        text,
+    )?;
     Ok(0)
+}
+
+/// Builds the request from the flags, prompting for missing values. Does not write any files.
+fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Failure> {
+    let lacks_county = args.county.is_none() && args.partner.is_none();
+    let is_prompting = session.is_interactive() && (lacks_county || args.contact.is_none());
+    if is_prompting {
+        session.explain("init-begin", &Args::default());
+    }
+    let county = match &args.partner {
+        Some(_) => String::new(),
+        None => session.flag_or_prompt(args.county.clone(), "--county", "init-county")?,
+    };
+    let name = if official_key(&county).is_some_and(|ags| ags.is_municipality()) {
+        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name")?)
+    } else {
+        args.name.clone()
+    };
+    let contact = session.flag_or_prompt(args.contact.clone(), "--contact", "init-contact")?;
+    // The proxy has a default, so only prompt for it along with other values.
+    let proxy = match &args.proxy {
+        None if is_prompting => Some(session.prompt("init-proxy")?).filter(|url| !url.is_empty()),
+        proxy => proxy.clone(),
+    };
+    if is_prompting && session.needs_confirmation() {
+        if let Ok(county) = find_without_doubt(&county) {
+            let summary = args!["name" => county.full_name(), "land" => county.land(), "ags" => county.ags().to_string()];
+            session.explain("init-for", &summary);
+        }
+        session.confirm_by_default("init-plan")?;
+    }
+    Ok(InitRequest {
+        home: session.home().into(),
+        county,
+        name,
+        partner: args.partner.clone(),
+        root_keys: args.root_keys.unwrap_or_default(),
+        // Mailboxes are stored in lowercase.
+        contact: contact.trim().to_lowercase(),
+        sheet: args.sheet.clone(),
+        language: session.screen.language,
+        network: args.network.clone(),
+        proxy: proxy.unwrap_or_else(|| "env".to_owned()),
+        dry_run: session.global.dry_run,
+    })
+}
+
+/// Renders the new identity, its network and admission status, and the next steps.
+fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    // A dry run generates no keys, and therefore no check digits.
+    if data.check_digits.is_empty() {
+        return plan(data, screen);
+    }
+    let mut text = marked(
+        screen,
+        Mark::Good,
+        "init-keys",
+        &args!["digits" => &data.check_digits],
+    );
+    text.push_str(&charter(data, screen));
+    if matches!(data.publisher.admission, Admission::Pending) {
+        let told = screen.language.say("init-not-admitted");
+        text.push_str(&hanging(
+            screen,
+            &screen.mark(Mark::Warning),
+            2,
+            &told,
+            Some("kreisnetz help admission"),
+        ));
+    }
+    text.push_str(&facts(screen, &places(data, screen)));
+    if !data.sheets.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "init-print",
+            &Args::default(),
+        ));
+    }
+    text.push_str(&hanging(
+        screen,
+        "",
+        0,
+        &screen.language.say("init-signs"),
+        Some("kreisnetz help reachability"),
+    ));
+    text + &next(
+        screen,
+        "init-next",
+        &args!["commands" => in_a_row(screen.language, &data.next)],
+    )
+}
+
+fn plan(data: &InitData, screen: &Screen) -> String {
+    let mut text = said(
+        screen,
+        "init-would",
+        &args!["publisher" => labels::publisher(&data.publisher)],
+    );
+    text.push_str(&charter(data, screen));
+    for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
+        text.push_str(&format!("  + {}\n", kreisnetz_api::terminal::line(path)));
+    }
+    text + &said(screen, "nothing-written", &Args::default())
+}
+
+fn places(data: &InitData, screen: &Screen) -> Vec<Fact> {
+    let sheets = data
+        .sheets
+        .iter()
+        .map(|sheet| Fact::new(screen, "init-sheet", sheet));
+    [Fact::new(screen, "init-home", &data.home)]
+        .into_iter()
+        .chain(sheets)
+        .collect()
+}
+
+fn charter(data: &InitData, screen: &Screen) -> String {
+    let network = &data.network;
+    if network.trustees == 0 {
+        return marked(screen, Mark::Warning, "charter-unfounded", &Args::default());
+    }
+    let args = args!["name" => &network.name, "digits" => &network.check_digits];
+    marked(screen, Mark::Good, "init-network", &args)
 }

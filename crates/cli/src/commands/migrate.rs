@@ -6,19 +6,25 @@ use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Answer, Source};
 use kreisnetz_home::Home;
 
-use crate::args::MigrateArgs;
 use crate::session::Session;
 
-pub(crate) fn run<B>(session: &mut Session<'_, B>, given: &MigrateArgs) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "migrate", alias = "umstellen")]
+pub(super) struct MigrateArgs {
+    #[arg(long)]
+    undo: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: MigrateArgs) -> Result<u8, Failure> {
     session.start("migrate")?;
     let (home, dry_run) = (Home::new(session.loaded.home()), session.global.dry_run);
-    let data = if given.undo {
+    let data = if args.undo {
         migrate::undo(&home, dry_run)?
     } else {
         migrate::apply(&home, dry_run)?
     };
     let is_unchanged = data.format_before == Some(data.format_after);
-    let key = match (is_unchanged, given.undo) {
+    let key = match (is_unchanged, args.undo) {
         (true, true) => "migrate-no-copy",
         (true, false) => "migrate-current",
         _ if dry_run => "migrate-planned",
@@ -31,8 +37,6 @@ pub(crate) fn run<B>(session: &mut Session<'_, B>, given: &MigrateArgs) -> Resul
         .language
         .text(key, &args!["format" => data.format_after]);
     let answer = Answer::new(data, session.output.now, Source::Store);
-    session
-        .output
-        .answer(&answer, &session.global.fields, || format!("{text}\n"))?;
+    session.print(&answer, |_, _| format!("{text}\n"))?;
     Ok(0)
 }

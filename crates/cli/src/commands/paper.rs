@@ -1,32 +1,35 @@
 //! `paper`: writes a paper for the council.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::PaperRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::DASH;
-use kreisnetz_node::service::Reading;
 use kreisnetz_present::paper::Paper;
 
-use crate::args::PaperArgs;
-use crate::backend::Backend;
-use crate::commands::output_file;
 use crate::connect::open;
+use crate::output_file;
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: PaperArgs,
-) -> Result<u8, Failure> {
-    let file = given.file.filter(|file| file != Path::new(DASH));
+#[derive(clap::Parser, Debug)]
+#[command(name = "paper", alias = "vorlage")]
+pub(super) struct PaperArgs {
+    #[arg(value_name = "REF", required = true)]
+    references: Vec<String>,
+    #[arg(short = 'o', value_name = "FILE")]
+    file: Option<PathBuf>,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8, Failure> {
+    let file = args.file.filter(|file| file != Path::new(DASH));
     let is_html = file.as_deref().map_or(Ok(false), is_html)?;
     session.start("paper")?;
-    let references = session.references(&given.references)?;
+    let references = session.references(&args.references)?;
     let request = PaperRequest {
         references,
         lang: session.lang(),
     };
-    let answer = open(session).await?.ask(request).await?;
+    let answer = open(session).await?.call(&request).await?;
     let language = session.output.language;
     let paper = Paper::new(&answer.data, language);
     if file.is_none() {
@@ -35,9 +38,7 @@ pub(crate) async fn run<B: Backend>(
         } else {
             String::new()
         };
-        session
-            .output
-            .answer(&answer, &session.global.fields, || paper.markdown() + &hint)?;
+        session.print(&answer, |_, _| paper.markdown() + &hint)?;
         return Ok(0);
     }
     let (text, format) = if is_html {

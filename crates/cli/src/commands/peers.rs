@@ -1,28 +1,165 @@
 //! `peers`: lists known peers, or dials one.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{DialRequest, PeersRequest};
-use kreisnetz_node::service::Reading;
+use kreisnetz_api::i18n::{Args, ago};
+use kreisnetz_api::{
+    Answer, DialRequest, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
+};
 
-use crate::args::{PeersAction, PeersArgs};
-use crate::backend::Backend;
 use crate::connect::node;
-use crate::render;
+use crate::invocation::Invocation;
+use crate::render::layout::said;
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: PeersArgs,
-) -> Result<u8, Failure> {
+/// Number of characters in an abbreviated peer ID.
+const SHORT: usize = 8;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "peers", alias = "verbindungen")]
+pub(super) struct PeersArgs {
+    #[command(subcommand)]
+    action: Option<PeersAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum PeersAction {
+    #[command(alias = "liste")]
+    List,
+    Dial {
+        #[arg(value_name = "ADDR")]
+        address: String,
+    },
+}
+
+pub(super) fn main(invocation: Invocation<'_, '_>, args: PeersArgs) -> Result<u8, Failure> {
+    if let Some(PeersAction::Dial { .. }) = args.action {
+        invocation.global.reject_dry_run("peers dial")?;
+    }
+    invocation.run(run, args)
+}
+
+async fn run(session: &mut Session<'_>, args: PeersArgs) -> Result<u8, Failure> {
     session.start("peers")?;
     let client = node(session).await?;
-    let answer = match given.action {
-        None | Some(PeersAction::List) => client.ask(PeersRequest::default()).await?,
-        Some(PeersAction::Dial { address }) => client.dial(&DialRequest { address }).await?,
+    let answer = match args.action {
+        None | Some(PeersAction::List) => client.call(&PeersRequest::default()).await?,
+        Some(PeersAction::Dial { address }) => client.call(&DialRequest { address }).await?,
     };
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::peers::text(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
+}
+
+/// Renders one row per peer, with its connection state.
+fn text(answer: &Answer<PeersData>, screen: &Screen) -> String {
+    if answer.data.items.is_empty() && screen.form() != Layout::Pipe {
+        return said(screen, "peers-none", &Args::default());
+    }
+    let columns = vec![
+        Column::reference(screen, "column-county"),
+        Column::text(screen, "column-state"),
+        Column::text(screen, "column-path"),
+        Column::number(screen, "column-delay"),
+        Column::text(screen, "column-reconciled"),
+        Column::text(screen, "column-address"),
+        Column::text(screen, "column-peer").beyond_terminal(),
+        Column::text(screen, "column-reason").for_programs(),
+        Column::text(screen, "column-version"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for item in &answer.data.items {
+        table.row(row(item, screen));
+    }
+    table.text()
+}
+
+fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
+    let (state, state_value) = state(item.state);
+    let reason = item
+        .unreached
+        .as_ref()
+        .map(|unreached| unreached.reason.as_str())
+        .unwrap_or_default();
+    let why = screen
+        .language
+        .try_text(&format!("unreached-{reason}"), &Args::default());
+    let (path, path_value) = way(item.path, item.transport);
+    let name = item
+        .publisher
+        .as_ref()
+        .map_or_else(|| short(&item.peer_id), |publisher| publisher.slug.clone());
+    let at = item.reconciled_at;
+    vec![
+        Cell::of(
+            name,
+            item.publisher
+                .as_ref()
+                .map_or("", |publisher| &publisher.slug),
+        ),
+        Cell::of(
+            why.map_or_else(
+                || screen.language.say(state),
+                |why| format!("{}: {why}", screen.language.say(state)),
+            ),
+            state_value,
+        ),
+        Cell::of(
+            path.map(|key| screen.language.say(key)).unwrap_or_default()
+                + transport(item.transport),
+            path_value,
+        ),
+        Cell::of(
+            item.rtt_ms.map(|ms| format!("{ms} ms")).unwrap_or_default(),
+            item.rtt_ms.map(|ms| ms.to_string()).unwrap_or_default(),
+        ),
+        Cell::of(
+            at.map(|at| ago(screen.language, at, screen.now))
+                .unwrap_or_default(),
+            at.map(|at| at.to_string()).unwrap_or_default(),
+        ),
+        Cell::same(item.address.as_deref().unwrap_or_default()),
+        Cell::same(&item.peer_id),
+        Cell::same(reason),
+        Cell::same(item.version.as_deref().unwrap_or_default()),
+    ]
+}
+
+fn short(peer_id: &str) -> String {
+    let tail: Vec<char> = peer_id.chars().rev().take(SHORT).collect();
+    format!("…{}", tail.into_iter().rev().collect::<String>())
+}
+
+const fn state(state: PeerState) -> (&'static str, &'static str) {
+    match state {
+        PeerState::Connected => ("peer-connected", "connected"),
+        PeerState::Dialling => ("peer-dialling", "dialling"),
+        PeerState::Backoff => ("peer-backoff", "backoff"),
+        PeerState::Unreachable => ("peer-unreachable", "unreachable"),
+        PeerState::Banned => ("peer-banned", "banned"),
+    }
+}
+
+fn way(path: Option<PeerPath>, transport: Option<PeerTransport>) -> (Option<&'static str>, String) {
+    let (key, value) = match path {
+        Some(PeerPath::Direct) => (Some("path-direct"), "direct"),
+        Some(PeerPath::Proxy) => (Some("path-proxy"), "proxy"),
+        None => (None, ""),
+    };
+    let value = match transport {
+        Some(PeerTransport::Quic) => format!("{value}/quic"),
+        Some(PeerTransport::Tcp) => format!("{value}/tcp"),
+        Some(PeerTransport::Https) => format!("{value}/https"),
+        None => value.to_owned(),
+    };
+    (key, value)
+}
+
+const fn transport(transport: Option<PeerTransport>) -> &'static str {
+    match transport {
+        Some(PeerTransport::Quic) => ", QUIC",
+        Some(PeerTransport::Tcp) => ", TCP",
+        Some(PeerTransport::Https) => ", HTTPS",
+        None => "",
+    }
 }

@@ -1,43 +1,178 @@
 //! `pending`: lists publishers that are not yet members, or sets the local policy for one.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{PendingRequest, TrustRequest};
-use kreisnetz_node::service::Reading;
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    Answer, LackNote, LackWhat, PendingData, PendingNote, PendingRequest, PendingStanding,
+    SetTrustRequest,
+};
+use kreisnetz_present::wording::labels;
 
-use crate::args::{PendingAction, PendingArgs};
-use crate::backend::Backend;
-use crate::commands::trust;
+use super::trust;
 use crate::connect::{node, open};
-use crate::render;
+use crate::render::command_names::translated;
+use crate::render::layout::{Fact, command, facts, said};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: PendingArgs,
-) -> Result<u8, Failure> {
-    let decided = match given.action {
+#[derive(clap::Parser, Debug)]
+#[command(name = "pending", alias = "aufnahme")]
+pub(super) struct PendingArgs {
+    #[arg(long)]
+    all: bool,
+    #[command(subcommand)]
+    action: Option<PendingAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum PendingAction {
+    #[command(alias = "liste")]
+    List,
+    Accept {
+        #[arg(value_name = "COUNTY")]
+        county: String,
+    },
+    Ignore {
+        #[arg(value_name = "COUNTY")]
+        county: String,
+    },
+    Later {
+        #[arg(value_name = "COUNTY")]
+        county: String,
+    },
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<u8, Failure> {
+    let decided = match args.action {
         None | Some(PendingAction::List) => None,
         Some(PendingAction::Accept { county }) => Some((county, "allow")),
         Some(PendingAction::Ignore { county }) => Some((county, "ignore")),
         Some(PendingAction::Later { county }) => Some((county, "later")),
     };
     if let Some((county, rule)) = decided {
-        let request = TrustRequest {
+        let request = SetTrustRequest {
             county,
             rule: Some(rule.to_owned()),
             dry_run: session.global.dry_run,
         };
-        let answer = node(session).await?.set_trust(&request).await?;
-        return trust::print(session, &answer);
+        let answer = node(session).await?.call(&request).await?;
+        session.start("trust")?;
+        return session.print(&answer, trust::text).map(|()| 0);
     }
     session.start("pending")?;
     let answer = open(session)
         .await?
-        .ask(PendingRequest { all: given.all })
+        .call(&PendingRequest { all: args.all })
         .await?;
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::admission::pending(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
+}
+
+/// Lists non-members with their unmet admission requirements and the suggested next step.
+fn text(answer: &Answer<PendingData>, screen: &Screen) -> String {
+    let items = &answer.data.items;
+    if screen.form() == Layout::Pipe {
+        return pending_rows(items, screen);
+    }
+    let rows: String = items.iter().map(|item| pending_one(item, screen)).collect();
+    match answer.data.hidden {
+        0 if items.is_empty() => said(screen, "pending-none", &Args::default()),
+        0 => rows,
+        hidden => rows + &said(screen, "pending-hidden", &args!["count" => hidden]),
+    }
+}
+
+fn pending_rows(items: &[PendingNote], screen: &Screen) -> String {
+    let columns = vec![
+        Column::reference(screen, "publisher-id"),
+        Column::text(screen, "column-publisher"),
+        Column::text(screen, "column-state"),
+        Column::number(screen, "column-vouches"),
+        Column::text(screen, "column-digits"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for item in items {
+        let slug = item
+            .publisher
+            .as_ref()
+            .map_or("", |publisher| publisher.slug.as_str());
+        let (_, standing) = standing(item.standing);
+        table.row(vec![
+            Cell::same(&item.id),
+            Cell::same(slug),
+            Cell::same(standing),
+            Cell::same(item.vouchers.len().to_string()),
+            Cell::same(&item.check_digits),
+        ]);
+    }
+    table.text()
+}
+
+fn pending_one(item: &PendingNote, screen: &Screen) -> String {
+    let language = screen.language;
+    let name = item
+        .publisher
+        .as_ref()
+        .map_or_else(|| language.say("pending-unnamed"), labels::publisher);
+    let (key, _) = standing(item.standing);
+    let mut text = match screen.form() {
+        Layout::Accessible => format!("{name}\n"),
+        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
+    };
+    let mut rows = vec![Fact::new(screen, "pending-state", language.say(key))];
+    rows.extend((item.held_by.iter()).map(|id| Fact::new(screen, "pending-held", id)));
+    rows.extend(
+        item.lacks
+            .iter()
+            .map(|note| Fact::new(screen, "pending-lacks", lack(note, screen))),
+    );
+    rows.extend(
+        item.vouchers
+            .iter()
+            .map(|voucher| Fact::new(screen, "pending-voucher", labels::publisher(voucher))),
+    );
+    rows.push(Fact::new(screen, "publisher-digits", &item.check_digits));
+    rows.push(Fact::new(screen, "publisher-id", &item.id));
+    text.push_str(&facts(screen, &rows));
+    match &item.next {
+        Some(next) => {
+            text + &command(
+                screen,
+                "pending-next",
+                &args!["command" => translated(screen.language, next)],
+            )
+        }
+        None if item.held_by.is_some() && item.standing == PendingStanding::Pending => {
+            text + &said(screen, "pending-rival", &Args::default())
+        }
+        None => text,
+    }
+}
+
+/// Describes an unmet admission requirement.
+pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
+    let key = match note.what {
+        LackWhat::Counties => "lack-counties",
+        LackWhat::Laender => "lack-laender",
+        LackWhat::OwnCounty => "lack-own_county",
+        LackWhat::Capacity => "lack-capacity",
+    };
+    let missing = note.need.saturating_sub(note.have);
+    (screen.language).text(
+        key,
+        &args!["missing" => missing, "have" => note.have, "need" => note.need],
+    )
+}
+
+/// Returns the message key and the JSON name of a standing.
+pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'static str) {
+    match standing {
+        PendingStanding::Pending => ("standing-pending", "pending"),
+        PendingStanding::Lapsed => ("standing-lapsed", "lapsed"),
+        PendingStanding::Replaced => ("standing-replaced", "replaced"),
+        PendingStanding::BlockedByCharter => ("standing-blocked_by_charter", "blocked_by_charter"),
+        PendingStanding::Blocked => ("standing-blocked", "blocked"),
+        PendingStanding::Unknown => ("standing-unknown", "unknown"),
+    }
 }

@@ -3,130 +3,99 @@
 //! Signed entries are public and cannot be silently retracted, so the user reviews and confirms the
 //! changes first.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{DraftText, PublishRequest};
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{
+    Answer, Change, DraftText, Expected, Foreign, Operation, ProblemLevel, PublishData,
+    PublishRequest, terminal,
+};
 use kreisnetz_authoring::drafts;
 use kreisnetz_authoring::drafts::published::{Published, read_drafts};
 use kreisnetz_home::config::Loaded;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{PLAIN_MODE, replace};
+use kreisnetz_present::wording::labels;
+use unicode_width::UnicodeWidthStr;
 
-use crate::args::{Global, PublishArgs};
-use crate::backend::Backend;
-use crate::connect::{node, node_of};
+use crate::args::number;
+use crate::connect::node;
 use crate::draft_paths::DraftPaths;
-use crate::process::Process;
-use crate::runtime::runtime;
+use crate::render::layout::{command, hanging, marked, padded, said, undo};
+use crate::render::members::lapsing;
+use crate::render::problem;
+use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
-use crate::{prompts, render, style};
 
 /// Timeout for the node's response to `publish --wait`.
-const WAITED_FOR_OTHERS_MAX: Duration = Duration::from_secs(90);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(90);
+
 /// Timeout for `publish --from`, which fetches all files of a county.
-const TAKE_OVER_MAX: Duration = Duration::from_secs(6 * 60 * 60);
+const IMPORT_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
-/// Shows what would become public and asks for confirmation, unless `--yes` is set or there are no
-/// changes.
-///
-/// # Errors
-///
-/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
-pub(crate) fn confirm<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: PublishArgs,
-    language: Language,
-) -> Result<PublishArgs, Failure> {
-    if global.yes || global.dry_run {
-        return Ok(given);
-    }
-    let runtime = runtime()?;
-    let screen = style::screen(process, global, &loaded.config);
-    let client = || runtime.block_on(node_of(backend, loaded, global));
-    let plan = PublishRequest {
-        dry_run: true,
-        ..request(loaded, &given)?
-    };
-    let mut plan = runtime.block_on(client()?.publish(&plan))?;
-    DraftPaths::new(loaded, global).complete_problems(&mut plan.data.problems);
-    if !plan.data.changes.is_empty() {
-        prompts::confirm_shown(
-            process,
-            global,
-            language,
-            &(render::publish::plan(&plan.data, &screen)
-                + &render::publish::confirmation(given.confirm, &screen)),
-            "publish-go-on",
-        )?;
-    }
-    Ok(PublishArgs {
-        shown: Some(plan.data.shown),
-        ..given
-    })
+/// Maximum number of files listed per asset in a plan. The rest are only counted.
+const FILES_SHOWN_MAX: usize = 20;
+
+/// Unlisted files are grouped by folder, using this many leading path components.
+const FOLDER_PARTS: usize = 2;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
+pub(super) struct PublishArgs {
+    #[arg(value_name = "SLUG")]
+    slugs: Vec<String>,
+    #[arg(long, value_name = "SEQ", value_parser = crate::args::expected)]
+    expect: Option<Expected>,
+    #[arg(long, value_name = "N", value_parser = number)]
+    wait: Option<u64>,
+    #[arg(long, value_name = "COUNTY")]
+    from: Option<String>,
+    #[arg(long, conflicts_with_all = ["from", "slugs"])]
+    confirm: bool,
 }
 
-/// Builds the request from the drafts. With `--confirm`, updates the `county` draft in the request
-/// to today's date.
-fn request(loaded: &Loaded, given: &PublishArgs) -> Result<PublishRequest, Failure> {
-    let mut request = PublishRequest {
-        slugs: given.slugs.clone(),
-        from: given.from.clone(),
-        expect: given.expect,
-        ..PublishRequest::default()
+pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
+    let shown = if session.needs_confirmation() {
+        Some(confirm(session, &args).await?)
+    } else {
+        None
     };
-    if given.from.is_none() {
-        request.drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
-    }
-    if given.confirm {
-        let county = drafts::confirm(&mut request.drafts, Clock::of_environment()?.today())?;
-        request.slugs = vec![county.slug.clone()];
-    }
-    Ok(request)
-}
-
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: PublishArgs,
-) -> Result<u8, Failure> {
     session.start("publish")?;
     let client = node(session).await?;
-    let patience = (given.from.as_ref().map(|_| TAKE_OVER_MAX))
-        .or(given.wait.map(|_| WAITED_FOR_OTHERS_MAX))
+    let timeout = (args.from.as_ref().map(|_| IMPORT_TIMEOUT))
+        .or(args.wait.map(|_| WAIT_TIMEOUT))
         .filter(|_| session.global.timeout.is_none());
-    let client = match patience {
+    let client = match timeout {
         Some(timeout) => client.with_timeout(timeout),
         None => client,
     };
     let folder = session.home().join(&session.config().node.drafts);
     let request = PublishRequest {
         // Without `--wait`, send 0, which makes the node wait briefly for the first replica.
-        wait: match given.wait {
+        wait: match args.wait {
             None => Some(0),
             Some(0) => None,
             wait => wait,
         },
-        shown: given.shown.clone(),
+        shown,
         dry_run: session.global.dry_run,
-        ..request(session.loaded, &given)?
+        ..request(session.loaded, &args)?
     };
     if request.from.is_some() {
         // With `--from`, the node itself writes the drafts and the list of published drafts.
-        let (answer, screen) = (client.publish(&request).await?, session.screen);
-        session.output.answer(&answer, &session.global.fields, || {
+        let answer = client.call(&request).await?;
+        session.print(&answer, |_, screen| {
             if answer.data.dry_run {
-                render::publish::plan(&answer.data, screen)
+                plan(&answer.data, screen)
             } else {
-                render::publish::text(&answer, screen)
+                text(&answer, screen)
             }
         })?;
         return Ok(0);
     }
-    let is_county = |draft: &&DraftText| given.confirm && request.slugs.contains(&draft.slug);
+    let is_county = |draft: &&DraftText| args.confirm && request.slugs.contains(&draft.slug);
     if let Some(county) = request
         .drafts
         .iter()
@@ -146,7 +115,7 @@ pub(crate) async fn run<B: Backend>(
         // a full disk.
         let _ = before.forget_entries(&folder, &request.drafts, &request.slugs);
     }
-    let mut published = client.publish(&request).await;
+    let mut published = client.call(&request).await;
     // An error with `held_by` means that the head was signed and stored, but has too few replicas.
     let is_signed = published.as_ref().map_or_else(
         |failure| failure.context().contains_key("held_by"),
@@ -171,16 +140,310 @@ pub(crate) async fn run<B: Backend>(
             )
         });
     }
-    let (mut answer, screen) = (published?, session.screen);
+    let mut answer = published?;
     DraftPaths::new(session.loaded, session.global).complete_problems(&mut answer.data.problems);
-    session.output.answer(&answer, &session.global.fields, || {
-        if given.confirm && answer.data.dry_run {
-            render::publish::plan(&answer.data, screen)
-                + &render::publish::confirmation(true, screen)
+    session.print(&answer, |_, screen| {
+        if args.confirm && answer.data.dry_run {
+            plan(&answer.data, screen) + &confirmation(true, screen)
         } else {
-            render::publish::text(&answer, screen)
-                + &render::publish::confirmation(given.confirm, screen)
+            text(&answer, screen) + &confirmation(args.confirm, screen)
         }
     })?;
     Ok(0)
+}
+
+/// Shows what would become public and asks for confirmation, unless there are no changes. Returns
+/// the plan's digest.
+async fn confirm(session: &mut Session<'_>, args: &PublishArgs) -> Result<String, Failure> {
+    let preview = PublishRequest {
+        dry_run: true,
+        ..request(session.loaded, args)?
+    };
+    let mut planned = node(session).await?.call(&preview).await?.data;
+    DraftPaths::new(session.loaded, session.global).complete_problems(&mut planned.problems);
+    if !planned.changes.is_empty() {
+        let shown = plan(&planned, session.screen) + &confirmation(args.confirm, session.screen);
+        session.confirm_plan(&shown, "publish-go-on")?;
+    }
+    Ok(planned.shown)
+}
+
+/// Builds the request from the drafts. With `--confirm`, updates the `county` draft in the request
+/// to today's date.
+fn request(loaded: &Loaded, args: &PublishArgs) -> Result<PublishRequest, Failure> {
+    let mut request = PublishRequest {
+        slugs: args.slugs.clone(),
+        from: args.from.clone(),
+        expect: args.expect,
+        ..PublishRequest::default()
+    };
+    if args.from.is_none() {
+        request.drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
+    }
+    if args.confirm {
+        let county = drafts::confirm(&mut request.drafts, Clock::of_environment()?.today())?;
+        request.slugs = vec![county.slug.clone()];
+    }
+    Ok(request)
+}
+
+/// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
+/// command that applies them.
+pub(super) fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let mut text = plan(data, screen);
+    if data.changes.is_empty() {
+        return text;
+    }
+    if data.dry_run {
+        return text + &how(data, screen);
+    }
+    if data.held_by.is_empty() {
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "publish-not-held",
+            &Args::default(),
+        ));
+    } else {
+        let names: Vec<String> = data
+            .held_by
+            .iter()
+            .map(|publisher| terminal::line(&publisher.slug))
+            .collect();
+        let held = args!["count" => names.len(), "names" => names.join(", ")];
+        text.push_str(&marked(screen, Mark::Good, "publish-held", &held));
+    }
+    for change in &data.changes {
+        let slug = change.reference.rsplit('/').next().unwrap_or_default();
+        if let Some(count) = change.files_held_by {
+            let language = screen.language;
+            let held = language.text(
+                "publish-files-held",
+                &args!["count" => count, "slug" => slug],
+            );
+            let more = language.text("show-command", &args!["ref" => &change.reference]);
+            text.push_str(&hanging(screen, "", 0, &held, Some(&more)));
+        }
+    }
+    text + &undo(screen, data.undo.as_deref())
+}
+
+/// Renders the statement made by `publish --confirm`. Empty for any other publication.
+fn confirmation(is_confirmation: bool, screen: &Screen) -> String {
+    if is_confirmation {
+        said(screen, "publish-confirms", &Args::default())
+    } else {
+        String::new()
+    }
+}
+
+/// Renders the applied or planned changes, and any draft problems.
+pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
+    let told = args![
+        "name" => &data.publisher.name,
+        "before" => data.seq_before.to_string(),
+        "after" => data.seq_after.to_string(),
+    ];
+    let mut problems: String = data
+        .problems
+        .iter()
+        .map(|fault| problem::line(fault, screen))
+        .collect();
+    let faulty: BTreeSet<&str> = data
+        .problems
+        .iter()
+        .filter(|fault| fault.level == ProblemLevel::Error)
+        .map(|fault| fault.file.as_str())
+        .collect();
+    if !faulty.is_empty() {
+        problems.push_str(&marked(
+            screen,
+            Mark::Error,
+            "publish-left-out",
+            &args!["count" => faulty.len()],
+        ));
+    }
+    if data.changes.is_empty() {
+        let key = if data.seq_before == 0 {
+            "publish-nothing-ever"
+        } else {
+            "publish-nothing"
+        };
+        return said(screen, key, &told) + &problems;
+    }
+    let key = match (data.dry_run, data.seq_before) {
+        (true, 0) => "publish-would-first",
+        (true, _) => "publish-would",
+        (false, 0) => "publish-done-first",
+        (false, _) => "publish-done",
+    };
+    let heading = if data.dry_run {
+        said(screen, key, &told)
+    } else {
+        marked(screen, Mark::Good, key, &told)
+    };
+    let files: String = if data.dry_run {
+        data.changes
+            .iter()
+            .map(|change| files(change, screen))
+            .collect()
+    } else {
+        String::new()
+    };
+    format!(
+        "{heading}{}{files}{problems}{}",
+        changes(&data.changes, screen),
+        lapsing(&data.lapsing, screen)
+    )
+}
+
+/// Lists the files attached to an entry.
+fn files(change: &Change, screen: &Screen) -> String {
+    if change.files.is_empty() {
+        return String::new();
+    }
+    let slug = change.reference.rsplit('/').next().unwrap_or_default();
+    let mut text = said(
+        screen,
+        "publish-files",
+        &args!["slug" => slug, "count" => change.files.len()],
+    );
+    for file in change.files.iter().take(FILES_SHOWN_MAX) {
+        text.push_str(&format!(
+            "    {}  {}\n",
+            terminal::line(&file.path),
+            size(screen.language, file.size_bytes)
+        ));
+    }
+    let more = change.files.get(FILES_SHOWN_MAX..).unwrap_or_default();
+    if more.is_empty() {
+        return text;
+    }
+    text.push_str(&format!(
+        "    {}\n",
+        screen.language.text(
+            "publish-files-more",
+            &args!["count" => more.len(), "slug" => slug]
+        )
+    ));
+    // Summarise by folder, so that thousands of generated files cannot hide the others.
+    let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
+    for file in more {
+        let parts: Vec<&str> = file.path.split('/').collect();
+        let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_PARTS)].join("/");
+        let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
+        (*count, *bytes) = (*count + 1, *bytes + file.size_bytes);
+    }
+    for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
+        let told = args!["folder" => terminal::line(folder), "count" => *count, "size" => size(screen.language, *bytes)];
+        text.push_str(&format!(
+            "    {}\n",
+            screen.language.text("publish-files-folder", &told)
+        ));
+    }
+    text
+}
+
+fn changes(changes: &[Change], screen: &Screen) -> String {
+    let rows: Vec<[String; 3]> = changes.iter().map(|change| row(change, screen)).collect();
+    let width = |index: usize| {
+        rows.iter()
+            .map(|row| row[index].width())
+            .max()
+            .unwrap_or_default()
+    };
+    let widths = [width(0), width(1), width(2)];
+    let lines = changes.iter().zip(&rows).map(|(change, row)| {
+        let bytes = if change.op == Operation::Withdraw {
+            String::new()
+        } else {
+            size(screen.language, change.bytes)
+        };
+        match screen.form() {
+            Layout::Accessible => format!(
+                "{}: {}, {} {} {bytes}",
+                operation(change, screen),
+                row[0],
+                row[1],
+                row[2]
+            )
+            .trim_end()
+            .to_owned(),
+            Layout::Terminal | Layout::Pipe => {
+                let cells = [0, 1, 2].map(|index| padded(&row[index], widths[index]));
+                format!(
+                    "  {} {}  {bytes}",
+                    operation(change, screen),
+                    cells.join("  ")
+                )
+                .trim_end()
+                .to_owned()
+            }
+        }
+    });
+    lines.map(|line| line + "\n").collect()
+}
+
+/// Returns the value of `--expect` for a plan.
+pub(super) fn expected(data: &PublishData) -> String {
+    let (epoch, seq) = (data.epoch, data.seq_before);
+    kreisnetz_api::Expected::Position { epoch, seq }.to_string()
+}
+
+fn row(change: &Change, screen: &Screen) -> [String; 3] {
+    let slug = change.reference.rsplit('/').next().unwrap_or_default();
+    let plain = |version: &Foreign| terminal::line(version.as_untrusted());
+    let version = match (&change.version_before, &change.version_after) {
+        (Some(before), Some(after)) if before != after => screen.language.text(
+            "version-change",
+            &args!["before" => before, "after" => after],
+        ),
+        (_, Some(version)) | (Some(version), None) => plain(version),
+        (None, None) => String::new(),
+    };
+    [
+        terminal::line(slug),
+        labels::kind(screen.language, &change.kind),
+        version,
+    ]
+}
+
+fn operation(change: &Change, screen: &Screen) -> String {
+    let (sign, key) = match change.op {
+        Operation::Add => ("+", "publish-add"),
+        Operation::Change => ("~", "publish-change"),
+        Operation::Withdraw => ("-", "publish-withdraw"),
+    };
+    if screen.form() == Layout::Accessible {
+        screen.language.say(key)
+    } else {
+        sign.to_owned()
+    }
+}
+
+fn how(data: &PublishData, screen: &Screen) -> String {
+    let before = expected(data);
+    match data.changes.as_slice() {
+        [change] if change.op == Operation::Withdraw => {
+            let slug = change.reference.rsplit('/').next().unwrap_or_default();
+            command(
+                screen,
+                "publish-how-withdraw",
+                &args!["slug" => slug, "before" => before],
+            )
+        }
+        changes => {
+            // List the slugs explicitly, so that no other draft is published by accident.
+            let slugs = changes
+                .iter()
+                .filter_map(|change| change.reference.rsplit('/').next());
+            let slugs: String = slugs.map(|slug| format!("{slug} ")).collect();
+            command(
+                screen,
+                "publish-how",
+                &args!["slugs" => slugs, "before" => before],
+            )
+        }
+    }
 }

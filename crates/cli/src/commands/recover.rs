@@ -9,32 +9,66 @@ use std::path::{Path, PathBuf};
 use kreisnetz_admin::recover::{self, Operator, RecoverRequest};
 use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, RecoverData};
-use kreisnetz_home::config::Loaded;
+use kreisnetz_api::i18n::{Args, args, day_of};
+use kreisnetz_api::{Answer, CatalogSource, LeafChange, RecoverData};
 use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::{DASH, Home, decode, io_failure};
+use kreisnetz_home::{DASH, decode, io_failure, read_beginning};
 use kreisnetz_identity::RecoveryKey;
+use kreisnetz_present::wording::labels;
 use rustix::fs::{MemfdFlags, memfd_create};
 use zeroize::Zeroizing;
 
-use crate::args::{Global, RecoverArgs};
-use crate::process::Process;
-use crate::render::screen::Screen;
+use crate::invocation::Invocation;
+use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::members::lapsing;
+use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::{prompts, render, style};
+
+/// Maximum length of each list in the preview. An attacker with a stolen key can add 20,000 leaves.
+const LISTED_MAX: usize = 200;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "recover", alias = "wiederherstellen")]
+pub(super) struct RecoverArgs {
+    #[arg(long, value_name = "FILE")]
+    sheet: Vec<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    from: Option<PathBuf>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    drop: Vec<String>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    keep: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    network: Option<PathBuf>,
+    #[arg(long)]
+    offline: bool,
+    #[arg(long)]
+    retire: bool,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Result<u8, Failure> {
+    drop_root_with_sheets(&invocation, &args.sheet)?;
+    invocation.with_session(|session| run(session, args))
+}
 
 /// Re-executes as the home's owner. That user cannot read sheets owned by root, so they are passed
 /// as inherited memfds.
-pub(crate) fn continue_as_owner(
-    process: &mut Process<'_>,
-    home: &Home,
+pub(super) fn drop_root_with_sheets(
+    invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],
 ) -> Result<(), Failure> {
+    let home = invocation.home();
+    home.give_to_service_user()?;
+    if !home.is_used_by_root() {
+        return home.become_owner(&[]);
+    }
     let mut copies = Vec::new();
     let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
     for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
-        let (text, _) = read_sheet(process, path)?;
+        let bytes =
+            read_beginning(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
+        let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
         let copy = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
         let mut copy = File::from(copy);
         copy.write_all(text.as_bytes()).map_err(Failure::internal)?;
@@ -53,81 +87,205 @@ pub(crate) fn continue_as_owner(
     home.become_owner_with(words)
 }
 
-pub(super) fn read_sheet(
-    process: &mut Process<'_>,
-    path: &Path,
-) -> Result<(Zeroizing<String>, Sheet), Failure> {
-    let bytes = Zeroizing::new(process.read(path, SHEET_BYTES_MAX)?);
-    let text = decode(&bytes).map_err(|error| io_failure(path, &std::io::Error::other(error)))?;
+pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<Sheet, Failure> {
+    let bytes = Zeroizing::new(session.read(path, SHEET_BYTES_MAX)?);
+    Ok(parse_sheet(path, &bytes)?.1)
+}
+
+fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, Sheet), Failure> {
+    let text = decode(bytes).map_err(|error| io_failure(path, &std::io::Error::other(error)))?;
     let text = Zeroizing::new(text);
     let sheet = Sheet::parse(&path.display().to_string(), &text)?;
     Ok((text, sheet))
 }
 
-pub(crate) fn perform(
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: RecoverArgs,
-) -> Result<Answer<RecoverData>, Failure> {
-    let screen = style::screen(process, global, &loaded.config);
-    let sheets = given
-        .sheet
-        .iter()
-        .map(|path| Ok(read_sheet(process, path)?.1));
+fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
+    let (loaded, global, screen) = (session.loaded, session.global, session.screen);
+    let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
     let request = RecoverRequest {
         sheets: sheets.collect::<Result<_, Failure>>()?,
-        from: given.from,
-        network: given.network,
-        drop: given.drop,
-        keep: given.keep,
-        offline: given.offline,
-        retire: given.retire,
+        from: args.from,
+        network: args.network,
+        drop: args.drop,
+        keep: args.keep,
+        offline: args.offline,
+        retire: args.retire,
         dry_run: global.dry_run,
         language: screen.language,
     };
-    let mut person = Person {
-        process,
-        global,
-        screen,
-    };
-    recover::perform(loaded, request, &mut person, Clock::of_environment()?)
-}
-
-pub(crate) fn print<B>(
-    session: &mut Session<'_, B>,
-    answer: &Answer<RecoverData>,
-) -> Result<u8, Failure> {
+    let answer = recover::perform(loaded, request, session, Clock::of_environment()?)?;
     session.start("recover")?;
-    let (screen, global) = (session.screen, session.global);
-    session.output.answer(answer, &global.fields, || {
-        render::recover::text(&answer.data, global.yes, screen)
+    session.print(&answer, |answer, screen| {
+        text(&answer.data, global.yes, screen)
     })?;
     Ok(0)
 }
 
-struct Person<'p, 'a> {
-    process: &'p mut Process<'a>,
-    global: &'p Global,
-    screen: Screen,
-}
-
-impl Operator for Person<'_, '_> {
+impl Operator for Session<'_> {
     fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure> {
-        SecretScreen::new(self.process, self.global, &self.screen).read_key(number)
+        SecretScreen::new(self).read_key(number)
     }
 
     fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure> {
         if self.global.yes {
             return Ok(());
         }
-        let shown = render::recover::question(preview, &self.screen);
-        let language = self.screen.language;
+        let shown = question(preview, self.screen);
         let question = if preview.data.retire {
             "retire-go-on"
         } else {
             "recover-go-on"
         };
-        prompts::confirm_shown(self.process, self.global, language, &shown, question)
+        self.confirm_plan(&shown, question)
     }
+}
+
+/// Renders the preview and its warnings for the confirmation prompt.
+fn question(answer: &Answer<RecoverData>, screen: &Screen) -> String {
+    let warnings = answer.warnings.iter().map(|warning| {
+        let text = warning.text(screen.language);
+        hanging(screen, &screen.mark(Mark::Warning), 2, &text, None)
+    });
+    preview(&answer.data, screen) + &warnings.collect::<String>()
+}
+
+/// Renders the result. Set `with_preview` if the user has not seen the preview yet.
+fn text(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
+    let Some(peer_id) = &data.peer_id else {
+        return preview(data, screen) + &said(screen, "nothing-written", &Args::default());
+    };
+    let before = if with_preview {
+        preview(data, screen)
+    } else {
+        String::new()
+    };
+    if data.retire {
+        let command = args!["command" => data.next.join(" · ")];
+        return before
+            + &marked(screen, Mark::Good, "retire-done", &Args::default())
+            + &next(screen, "retire-next", &command);
+    }
+    before
+        + &marked(
+            screen,
+            Mark::Good,
+            "recover-done",
+            &args!["epoch" => data.epoch.to_string()],
+        )
+        + &facts(screen, &[Fact::new(screen, "recover-peer-id", peer_id)])
+        + &next(
+            screen,
+            "recover-next",
+            &args!["command" => data.next.join(" · ")],
+        )
+}
+
+fn preview(data: &RecoverData, screen: &Screen) -> String {
+    let language = screen.language;
+    let source = match data.source {
+        CatalogSource::Home => "recover-source-home",
+        CatalogSource::Trusted => "recover-source-trusted",
+        CatalogSource::File => "recover-source-file",
+        CatalogSource::Network => "recover-source-network",
+        CatalogSource::None => "recover-source-none",
+    };
+    let day = data
+        .source_issued
+        .map(|issued| day_of(language, issued))
+        .unwrap_or_default();
+    let peers = args!["asked" => data.peers_asked, "answered" => data.peers_answered];
+    let digits = args!["digits" => &data.network_check_digits];
+    let mut text = said(
+        screen,
+        "recover-title",
+        &args!["name" => data.name.as_untrusted()],
+    );
+    text += &facts(
+        screen,
+        &[
+            Fact::new(screen, "backup-digits", &data.check_digits),
+            Fact::new(
+                screen,
+                "recover-network",
+                language.text("recover-digits", &digits),
+            ),
+            Fact::new(
+                screen,
+                "recover-source",
+                language.text(source, &args!["day" => day]),
+            ),
+            Fact::new(
+                screen,
+                "recover-peers",
+                language.text("recover-answered", &peers),
+            ),
+        ],
+    );
+    let withdrawn = |reason: &str| {
+        language.text(
+            "recover-withdrawn",
+            &args!["reason" => labels::withdrawal(language, reason)],
+        )
+    };
+    let more = |total: usize| match total.saturating_sub(LISTED_MAX) {
+        0 => String::new(),
+        count => said(screen, "recover-more", &args!["count" => count]),
+    };
+    let mut entries: Vec<_> = data.entries.iter().collect();
+    entries.sort_by_key(|entry| entry.withdrawn.is_some());
+    let entries =
+        entries
+            .into_iter()
+            .take(LISTED_MAX)
+            .map(|entry| match (&entry.withdrawn, &entry.title) {
+                (Some(reason), _) => Fact::named(&entry.slug, withdrawn(reason)),
+                (None, Some(title)) => Fact::named(&entry.slug, title.as_untrusted()),
+                (None, None) => Fact::named(&entry.slug, &entry.kind),
+            });
+    text += &said(
+        screen,
+        "recover-entries",
+        &args!["count" => data.entries.len()],
+    );
+    text += &facts(screen, &entries.collect::<Vec<_>>());
+    text += &more(data.entries.len());
+    if !data.dropped.is_empty() {
+        let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
+        text += &said(
+            screen,
+            "recover-dropped",
+            &args!["slugs" => listed.join(", ")],
+        );
+        text += &more(data.dropped.len());
+    }
+    if !data.ignored.is_empty() {
+        let mut changes: Vec<_> = data.ignored.iter().collect();
+        changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
+        let changes = changes.into_iter().take(LISTED_MAX).map(|ignored| {
+            let change = match ignored.change {
+                LeafChange::Added => language.say("recover-added"),
+                LeafChange::Changed => language.say("recover-changed"),
+                LeafChange::Removed => language.say("recover-removed"),
+                LeafChange::Withdrawn => withdrawn(ignored.reason.as_deref().unwrap_or_default()),
+            };
+            Fact::named(&ignored.slug, change)
+        });
+        text += &marked(screen, Mark::Warning, "recover-ignored", &Args::default());
+        text += &facts(screen, &changes.collect::<Vec<_>>());
+        text += &more(data.ignored.len());
+    }
+    if !data.ended_vouches.is_empty() {
+        let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
+        let names = args!["names" => listed.join(", ")];
+        text += &marked(screen, Mark::Warning, "recover-vouches", &names);
+        text += &more(data.ended_vouches.len());
+        text += &data.lapsing.as_ref().map_or_else(
+            || said(screen, "lapsing-unknown", &Args::default()),
+            |publishers| lapsing(publishers, screen),
+        );
+    }
+    if !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
+        text += &said(screen, "recover-check", &Args::default());
+    }
+    text
 }

@@ -1,27 +1,117 @@
 //! `search`: searches the local catalog and those of all members.
 
-use kreisnetz_api::SearchRequest;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_node::service::Reading;
+mod facets;
+pub(super) mod table;
 
-use crate::args::{SearchArgs, word};
-use crate::backend::Backend;
+use std::path::PathBuf;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, ago, args};
+use kreisnetz_api::{
+    Answer, Foreign, Freshness, SaidBy, SameNote, SearchData, SearchHit, SearchRequest,
+    quoted_words, terminal,
+};
+use kreisnetz_entries::text::slug_of;
+use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::{adopters, labels, notices};
+
+use crate::args::{number, word};
 use crate::connect::open;
 use crate::output::OutputFormat;
-use crate::render;
+use crate::render::layout::{command, hanging, next, said};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table, cut};
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: SearchArgs,
+/// Maximum number of other entries in a suggested `compare` command.
+const SIDE_BY_SIDE_MAX: usize = 3;
+
+/// Minimum terminal height for showing facets below the hits.
+const NARROWING_ROWS_MIN: usize = 36;
+
+/// Minimum number of hits listed, regardless of terminal height.
+const HITS_MIN: usize = 3;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "search", aliases = ["suche", "suchen", "finden"])]
+pub(super) struct SearchArgs {
+    #[command(flatten)]
+    query: Query,
+}
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct Query {
+    #[arg(value_name = "WORD")]
+    words: Vec<String>,
+    #[arg(long, value_delimiter = ',')]
+    kind: Vec<String>,
+    #[arg(long, value_delimiter = ',')]
+    topic: Vec<String>,
+    #[arg(long, value_delimiter = ',')]
+    land: Vec<String>,
+    #[arg(long, value_delimiter = ',')]
+    licence: Vec<String>,
+    #[arg(long, value_delimiter = ',')]
+    publisher: Vec<String>,
+    #[arg(long)]
+    adopted_by: Option<String>,
+    #[arg(long, value_name = "N", value_parser = number)]
+    min_adopters: Option<u64>,
+    #[arg(long, value_delimiter = ',', ignore_case = true)]
+    has: Vec<Has>,
+    #[arg(long = "where", value_name = "FACET=VALUE")]
+    facet: Vec<String>,
+    #[arg(long, value_name = "1y")]
+    since: Option<String>,
+    #[arg(long)]
+    all: bool,
+    #[arg(long, ignore_case = true)]
+    sort: Option<Sort>,
+    #[arg(long, value_name = "20", value_parser = clap::value_parser!(u64).range(1..=1000))]
+    limit: Option<u64>,
+    #[arg(long, value_name = "0", value_parser = number)]
+    offset: Option<u64>,
+    #[arg(long)]
+    fail_empty: bool,
+    #[arg(short = 'o', value_name = "FILE")]
+    file: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
+enum Has {
+    #[value(alias = "dateien")]
+    Files,
+    #[value(alias = "kosten")]
+    Cost,
+    Evaluation,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
+enum Sort {
+    #[value(alias = "relevanz")]
+    Relevance,
+    #[value(alias = "neueste")]
+    Fresh,
+    #[value(alias = "nachnutzer")]
+    Adopters,
+    #[value(alias = "ähnlich")]
+    Similar,
+}
+
+pub(super) async fn run(
+    session: &mut Session<'_>,
+    SearchArgs { query: args }: SearchArgs,
 ) -> Result<u8, Failure> {
     session.start("search")?;
-    let fail_empty = given.fail_empty;
+    if args.file.is_some() {
+        return table::run(session, args).await;
+    }
+    let fail_empty = args.fail_empty;
     // An explicit `--limit` overrides the terminal height.
     let mut screen = *session.screen;
-    screen.height = screen.height.filter(|_| given.limit.is_none());
-    let request = request(session, given);
-    let answer = open(session).await?.ask(request).await?;
+    screen.height = screen.height.filter(|_| args.limit.is_none());
+    let request = request(session, args);
+    let answer = open(session).await?.call(&request).await?;
     if fail_empty && answer.data.total == 0 {
         return Err(Failure::new(ErrorCode::NoHits).with("query", &answer.data.query));
     }
@@ -35,41 +125,320 @@ pub(crate) async fn run<B: Backend>(
             .map(|hit| hit.entry.reference.clone()),
     );
 
-    session.output.answer(&answer, &session.global.fields, || {
-        render::search::text(&answer, &screen)
-    })?;
+    session
+        .output
+        .answer(&answer, &session.global.fields, || text(&answer, &screen))?;
     // `--fields` prints bare columns, also on a terminal.
     if !session.global.fields.is_empty() {
         (screen.is_terminal, screen.accessible) = (false, false);
     }
-    let advice = render::search::advice(&answer.data, &screen);
+    let advice = advice(&answer.data, &screen);
     if session.output.form == OutputFormat::Text && !advice.is_empty() {
         session.output.say(advice.trim_end());
     }
     Ok(0)
 }
 
-pub(super) fn request<B>(session: &Session<'_, B>, given: SearchArgs) -> SearchRequest {
+fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     SearchRequest {
-        q: given.words.join(" "),
-        kind: given.kind,
-        topic: given.topic,
-        land: given.land,
-        licence: given.licence,
-        publisher: given.publisher,
-        adopted_by: given.adopted_by,
-        min_adopters: given.min_adopters,
-        has: given.has.into_iter().map(word).collect(),
-        facet: given.facet,
-        since: given.since,
-        all: given.all,
-        sort: given.sort.map(word),
-        limit: Some(
-            given
-                .limit
-                .unwrap_or_else(|| u64::from(session.config().search.limit)),
-        ),
-        offset: given.offset.unwrap_or(0),
+        q: args.words.join(" "),
+        kind: args.kind,
+        topic: args.topic,
+        land: args.land,
+        licence: args.licence,
+        publisher: args.publisher,
+        adopted_by: args.adopted_by,
+        min_adopters: args.min_adopters,
+        has: args.has.into_iter().map(word).collect(),
+        facet: args.facet,
+        since: args.since,
+        all: args.all,
+        sort: args.sort.map(word),
+        limit: args.limit,
+        offset: args.offset.unwrap_or(0),
         lang: session.lang(),
     }
+}
+
+/// Renders the hits, a summary and the next steps. On a terminal, lists only as many hits as fit,
+/// so that the best one stays visible.
+#[must_use]
+pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let all = data.items.len();
+    match screen.form() {
+        Layout::Pipe => table(data, screen),
+        _ if all == 0 => nothing(data, screen),
+        Layout::Accessible => table(data, screen) + "\n" + &footer(data, all, screen),
+        Layout::Terminal => {
+            let blocks: Vec<_> = (1..)
+                .zip(&data.items)
+                .map(|(number, hit)| block(number, hit, screen))
+                .collect();
+            let page =
+                |shown: usize| blocks[..shown].concat() + "\n" + &footer(data, shown, screen);
+            (HITS_MIN..=all)
+                .rev()
+                .map(page)
+                .find(|page| screen.fits(page))
+                .unwrap_or_else(|| page(all.min(HITS_MIN)))
+        }
+    }
+}
+
+/// Returns the notes that piped output omits, to be printed on stderr.
+#[must_use]
+pub fn advice(data: &SearchData, screen: &Screen) -> String {
+    match screen.form() {
+        Layout::Pipe if data.items.is_empty() => nothing(data, screen),
+        Layout::Pipe => {
+            not_found(data, screen) + &more(data, data.items.len(), screen) + &hidden(data, screen)
+        }
+        Layout::Terminal | Layout::Accessible => String::new(),
+    }
+}
+
+/// Renders an empty result, with suggestions.
+fn nothing(data: &SearchData, screen: &Screen) -> String {
+    let mut text = summary(data, screen);
+    if data.total > 0 {
+        return text + &said(screen, "search-past-end", &Args::default());
+    }
+    if !data.filters.is_empty() || data.hidden_expired > 0 {
+        text += &said(screen, "search-next-none", &Args::default());
+    }
+    for word in &data.suggestions {
+        text += &command(
+            screen,
+            "search-next-word",
+            &args!["word" => shell_safe(word.as_untrusted())],
+        );
+    }
+    let words = shell_safe(&data.query);
+    if !words.is_empty() {
+        let topic = data.not_found.first().unwrap_or(&words);
+        let slug: String = slug_of(&format!("gesuch {topic}"))
+            .chars()
+            .take(40)
+            .collect();
+        text += &command(
+            screen,
+            "search-next-request",
+            &args!["slug" => slug.trim_end_matches('-'), "words" => &words],
+        );
+    }
+    text
+}
+
+/// Strips shell metacharacters, since the text becomes part of a suggested command.
+fn shell_safe(text: &str) -> String {
+    let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-,.".contains(sign));
+    // A word with a leading hyphen would be parsed as a flag.
+    joined(
+        words.map(|word| word.trim_start_matches('-').to_owned()),
+        " ",
+    )
+}
+
+fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
+    let (entry, language) = (&hit.entry, screen.language);
+    let mut facts = vec![
+        terminal::line(&entry.reference),
+        labels::kind(language, &entry.kind),
+    ];
+    facts.extend((entry.publisher.disputed).then(|| language.say("admission-disputed")));
+    facts.extend(notices::badges(language, hit));
+    facts.push(costs(hit, screen));
+    let room = screen.width.saturating_sub(4);
+    let lines = [
+        entry
+            .summary
+            .as_ref()
+            .map(|summary| cut(&line(summary), room))
+            .unwrap_or_default(),
+        joined(facts, " · "),
+        labels::mirror(language, entry),
+        other_publishers(&hit.same_list, screen),
+        hit.why.text(language),
+    ];
+    let mut text = format!(
+        "{number:<3} {}\n",
+        screen.strong(&cut(&line(&entry.title), room))
+    );
+    text.extend(
+        lines
+            .iter()
+            .filter(|line| !line.is_empty())
+            .map(|line| hanging(screen, "    ", 4, line, None)),
+    );
+    text
+}
+
+/// Renders the footer below the first `listed` hits.
+fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
+    let first = &data.items[0];
+    let mut text = summary(data, screen);
+    if screen
+        .height
+        .is_none_or(|height| height >= NARROWING_ROWS_MIN)
+    {
+        text.push_str(&facets::text(data, screen));
+    }
+    text.push_str(&more(data, listed, screen));
+    if let Some(hit) = data.items.iter().find(|hit| !hit.same_list.is_empty()) {
+        let refs = hit
+            .same_list
+            .iter()
+            .filter_map(|note| note.reference.as_deref())
+            .take(SIDE_BY_SIDE_MAX);
+        let refs = std::iter::once(hit.entry.reference.as_str())
+            .chain(refs)
+            .map(terminal::line)
+            .collect::<Vec<_>>()
+            .join(" ");
+        text.push_str(&next(screen, "search-next-same", &args!["refs" => refs]));
+    }
+    let entry = if screen.form() == Layout::Terminal {
+        "1"
+    } else {
+        &first.entry.reference
+    };
+    text + &next(screen, "search-next", &args!["ref" => entry])
+}
+
+/// Returns a note that there are more hits, if any follow the `listed` hits shown from this page.
+fn more(data: &SearchData, listed: usize, screen: &Screen) -> String {
+    let skipped = data
+        .items
+        .first()
+        .map_or(0, |first| first.rank.saturating_sub(1));
+    let shown = skipped + listed as u64;
+    if shown >= data.total {
+        return String::new();
+    }
+    let args = args!["shown" => listed, "total" => data.total, "offset" => shown.to_string()];
+    said(screen, "search-more", &args)
+}
+
+fn hidden(data: &SearchData, screen: &Screen) -> String {
+    match data.hidden_expired {
+        0 => String::new(),
+        count => said(screen, "search-hidden-only", &args!["count" => count]),
+    }
+}
+
+/// Renders the hits for pipes and screen readers.
+fn table(data: &SearchData, screen: &Screen) -> String {
+    let columns = vec![
+        Column::reference(screen, "column-entry"),
+        Column::text(screen, "column-kind"),
+        Column::text(screen, "heading-use"),
+        Column::text(screen, "column-updated"),
+        Column::text(screen, "column-standing"),
+        Column::text(screen, "column-title"),
+        Column::text(screen, "column-effort").aloud(),
+        Column::text(screen, "show-same").aloud(),
+        Column::text(screen, "mirror-column").aloud(),
+        Column::text(screen, "search-why").aloud(),
+    ];
+    let mut table = Table::new(screen, columns);
+    for hit in &data.items {
+        table.row(row(hit, screen));
+    }
+    table.text()
+}
+
+fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
+    let (entry, language) = (&hit.entry, screen.language);
+    let in_use = entry.adopters.confirmed;
+    let standing = match entry.freshness {
+        _ if entry.publisher.disputed && !entry.recalled => language.say("admission-disputed"),
+        Freshness::Current => labels::admission(language, entry.publisher.admission),
+        _ => labels::freshness(language, entry),
+    };
+    vec![
+        Cell::same(&entry.reference),
+        Cell::of(labels::kind(language, &entry.kind), &entry.kind),
+        Cell::of(
+            adopters::in_use(language, entry.adopters, &[]),
+            in_use.to_string(),
+        ),
+        Cell::of(
+            ago(language, entry.updated, screen.now),
+            entry.updated.to_string(),
+        ),
+        Cell::of(
+            standing,
+            match entry.freshness {
+                Freshness::Withdrawn => "recalled",
+                _ if entry.publisher.disputed => "disputed",
+                Freshness::Expired => "expired",
+                Freshness::Silent => "silent",
+                // A mirrored entry is not its publisher's work, so the publisher's membership
+                // status is not shown.
+                _ if entry.mirror.is_some() => "mirrored",
+                _ => labels::admission_value(entry.publisher.admission),
+            },
+        ),
+        Cell::same(entry.title.as_untrusted()),
+        Cell::same(costs(hit, screen)),
+        Cell::same(other_publishers(&hit.same_list, screen)),
+        Cell::same(labels::mirror(language, entry)),
+        Cell::same(hit.why.text(language)),
+    ]
+}
+
+/// Summarises the adopters' costs. Their effort in days is only shown with the full entry.
+fn costs(hit: &SearchHit, screen: &Screen) -> String {
+    kreisnetz_present::wording::costs::brief(screen.language, &hit.usage.costs)
+}
+
+fn summary(data: &SearchData, screen: &Screen) -> String {
+    let language = screen.language;
+    let words = quoted_words(language, data.words.iter().map(Foreign::as_untrusted));
+    let args = args!["hits" => data.total, "catalogs" => data.catalogs, "ms" => data.took_ms, "words" => words];
+    let found = language.text(
+        if data.words.is_empty() {
+            "search-found"
+        } else {
+            "search-found-words"
+        },
+        &args,
+    );
+    let text = match data.hidden_expired {
+        0 => hanging(screen, "", 0, &found, None),
+        count => said(
+            screen,
+            "search-hidden",
+            &args!["found" => found, "count" => count],
+        ),
+    };
+    text + &not_found(data, screen)
+}
+
+fn not_found(data: &SearchData, screen: &Screen) -> String {
+    if data.not_found.is_empty() {
+        return String::new();
+    }
+    let words = quoted_words(screen.language, data.not_found.iter().map(String::as_str));
+    said(screen, "search-not-found", &args!["words" => words])
+}
+
+/// Names the first other publisher and counts the rest. Empty if there are none.
+fn other_publishers(notes: &[SameNote], screen: &Screen) -> String {
+    let names: Vec<String> = notes
+        .iter()
+        .filter_map(|note| Some(terminal::line(note.publisher.as_ref()?.name.as_untrusted())))
+        .collect();
+    let Some(first) = names.first() else {
+        return String::new();
+    };
+    let key = if notes.iter().all(|note| note.said_by == Some(SaidBy::Both)) {
+        "search-same"
+    } else {
+        "search-same-source"
+    };
+    screen
+        .language
+        .text(key, &args!["publisher" => first, "more" => names.len() - 1])
 }

@@ -1,42 +1,77 @@
 //! `show`: displays one entry.
 
-mod details;
 mod file;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{FetchRequest, File, ShowRequest};
-use kreisnetz_node::service::Reading;
+use std::path::PathBuf;
 
-use crate::args::ShowArgs;
-use crate::backend::Backend;
-use crate::commands::adopt_files::fetch;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args, day_of, size};
+use kreisnetz_api::{Admission, Answer, FetchRequest, File, ShowData, ShowRequest, terminal};
+use kreisnetz_present::wording::text::{joined, line, shortened};
+use kreisnetz_present::wording::{self, adopters, difference, entry};
+use unicode_width::UnicodeWidthStr;
+
+use crate::asset_files::fetch;
 use crate::connect::{node, open};
-use crate::render;
+use crate::render::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};
+use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
 use crate::shell::shell_word;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: ShowArgs,
-) -> Result<u8, Failure> {
+/// Minimum terminal height assumed for the overview, including one row for the prompt.
+const ROWS_MIN: usize = 24;
+
+/// Maximum number of lines that the overview reserves for warnings.
+const NOTE_LINES_MAX: usize = 4;
+
+/// Minimum width assumed when fitting the overview. A narrower terminal shows the same content on
+/// more lines.
+const COLUMNS_MIN: usize = 80;
+
+/// Maximum number of findings, measures and matches in an overview.
+const ITEMS_MAX: usize = 6;
+
+/// Range of lengths, in characters, to which facts are truncated. The longest is tried first.
+const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen"])]
+pub(super) struct ShowArgs {
+    #[arg(value_name = "REF")]
+    reference: String,
+    #[arg(long, conflicts_with_all = ["diff", "file"])]
+    all: bool,
+    #[arg(long)]
+    files: bool,
+    #[arg(long)]
+    versions: bool,
+    #[arg(long)]
+    diff: bool,
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["files", "versions", "diff"])]
+    file: Option<String>,
+    #[arg(short = 'o', value_name = "FILE")]
+    output: Option<PathBuf>,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8, Failure> {
     session.start("show")?;
-    if let Some(path) = given.file.clone() {
-        return file::run(session, &given, &path).await;
+    if let Some(path) = args.file.clone() {
+        return file::run(session, &args, &path).await;
     }
-    if given.output.is_some() {
+    if args.output.is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("show_output")
-            .with("ref", shell_word(&given.reference)));
+            .with("ref", shell_word(&args.reference)));
     }
     let request = ShowRequest {
-        reference: session.reference(&given.reference)?,
-        diff: given.diff,
+        reference: session.reference(&args.reference)?,
+        diff: args.diff,
         lang: session.lang(),
     };
-    let mut answer = open(session).await?.ask(request).await?;
+    let mut answer = open(session).await?.call(&request).await?;
     let mut exit = 0;
     let has_files = answer.data.entry.files.is_some_and(|files| files.count > 0);
-    if given.files && has_files && answer.data.files.is_empty() {
+    if args.files && has_files && answer.data.files.is_empty() {
         match fetch_list(session, &answer.data.entry.reference).await {
             Ok(files) => answer.data.files = files,
             Err(failure) => {
@@ -46,29 +81,25 @@ pub(crate) async fn run<B: Backend>(
             }
         }
     }
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        let entry = if given.diff {
-            render::show::changes(&answer, screen)
-        } else if given.all {
-            render::show::all(&answer, screen)
-        } else if given.files {
-            render::show::files(&answer.data, screen)
-        } else if given.versions {
-            render::show::heading(&answer.data, screen)
+    session.print(&answer, |_, screen| {
+        let entry = if args.diff {
+            changes(&answer, screen)
+        } else if args.all {
+            all(&answer, screen)
+        } else if args.files {
+            files(&answer.data, screen)
+        } else if args.versions {
+            heading(&answer.data, screen)
         } else {
-            render::show::text(&answer, screen)
+            text(&answer, screen)
         };
-        entry + &details::text(&answer.data, screen, given.files, given.versions)
+        entry + &details(&answer.data, screen, args.files, args.versions)
     })?;
     Ok(exit)
 }
 
 /// Fetches the manifest, but none of the files.
-async fn fetch_list<B: Backend>(
-    session: &mut Session<'_, B>,
-    reference: &str,
-) -> Result<Vec<File>, Failure> {
+async fn fetch_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<File>, Failure> {
     let client = node(session).await?;
     let request = FetchRequest {
         reference: reference.to_owned(),
@@ -77,4 +108,297 @@ async fn fetch_list<B: Backend>(
         dry_run: true,
     };
     Ok(fetch(session, &client, &request).await?.files)
+}
+
+/// Renders the key facts and next steps, fitted to one screen.
+#[must_use]
+pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let mut fixed = Vec::from_iter(entry::files(screen.language, data));
+    fixed.extend(entry::contacts(screen.language, data));
+    let page = |overview: &[wording::Fact], screen: &Screen| {
+        [
+            heading(data, screen),
+            introduction(data, screen),
+            listed(screen, &[overview, &fixed].concat()),
+            credits(data, screen),
+            next_steps(data, screen, true),
+        ]
+        .concat()
+    };
+    let measured = Screen {
+        width: screen.width.max(COLUMNS_MIN),
+        color: false,
+        ..*screen
+    };
+    let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
+    // Warnings go to stderr, but take up space on the same screen.
+    let notes = answer.warnings.iter().map(|warning| {
+        rows(
+            &screen
+                .language
+                .text("note-line", &args!["text" => warning.text(screen.language)]),
+        )
+    });
+    let room = screen.height.unwrap_or_default().max(ROWS_MIN)
+        - 1
+        - notes.sum::<usize>().min(NOTE_LINES_MAX);
+    let fits = |overview: &[wording::Fact]| {
+        screen.form() != Layout::Terminal
+            || page(overview, &measured).lines().map(rows).sum::<usize>() <= room
+    };
+    page(&fitted(data, screen, fits), screen)
+}
+
+/// Shrinks the overview until it fits: first by listing fewer items, then by truncating texts, and
+/// finally by dropping trailing facts.
+fn fitted(
+    data: &ShowData,
+    screen: &Screen,
+    fits: impl Fn(&[wording::Fact]) -> bool,
+) -> Vec<wording::Fact> {
+    let overview = |items| entry::overview(screen.language, data, items);
+    if let Some(whole) = (1..=ITEMS_MAX)
+        .rev()
+        .map(overview)
+        .find(|facts| fits(facts))
+    {
+        return whole;
+    }
+    let mut facts = overview(1);
+    let costs = screen.language.say("heading-costs");
+    for most in FACT_CHARS.rev().step_by(10) {
+        // Don't truncate a solution's costs, which could cut off their confidence level.
+        for fact in facts
+            .iter_mut()
+            .filter(|fact| !data.entry.is_solution() || fact.name != costs)
+        {
+            fact.text = shortened(&fact.text, most);
+        }
+        if fits(&facts) {
+            break;
+        }
+    }
+    // For solutions, prefer scrolling to dropping facts.
+    while !data.entry.is_solution() && !fits(&facts) && facts.pop().is_some() {}
+    facts
+}
+
+/// Renders the full entry.
+#[must_use]
+pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
+    let (data, language) = (&answer.data, screen.language);
+    let mut text = heading(data, screen) + &introduction(data, screen);
+    if let Some(description) = &data.description {
+        text.push_str(&format!(
+            "\n{}",
+            paragraphs(screen, description.as_untrusted())
+        ));
+    }
+    text.push_str(&format!(
+        "\n{}",
+        listed(screen, &entry::everything(language, data))
+    ));
+    for adopter in data.all_adopters() {
+        let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
+        let report = adopters::report(language, &adopter.experience).join("\n");
+        text.push_str(&format!(
+            "\n{}\n{}",
+            screen.strong(&name),
+            paragraphs(screen, &report)
+        ));
+    }
+    text + &credits(data, screen) + &next_steps(data, screen, false)
+}
+
+/// Renders the header of the file list, with an explanation if the list is empty.
+#[must_use]
+pub fn files(data: &ShowData, screen: &Screen) -> String {
+    let text = heading(data, screen);
+    let Some(summary) = entry::files(screen.language, data) else {
+        return text + &said(screen, "show-no-files", &Args::default());
+    };
+    let text = text + &listed(screen, &[summary]);
+    if data.files.is_empty() {
+        return text + &said(screen, "show-files-not-listed", &Args::default());
+    }
+    text
+}
+
+/// Renders the changes since the version that this county adopted.
+#[must_use]
+pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let lines: Vec<String> = data
+        .diff
+        .iter()
+        .flatten()
+        .filter_map(|change| difference::change_text(&data.entry.kind, change, screen.language))
+        .map(|change| hanging(screen, "  ~ ", 4, &change, None))
+        .collect();
+    let summary = match lines.len() {
+        0 => said(screen, "show-diff-none", &Args::default()),
+        count => said(screen, "show-diff", &args!["count" => count]),
+    };
+    heading(data, screen) + &summary + &lines.concat()
+}
+
+/// Renders the entry's name and the warnings that every view must include.
+#[must_use]
+pub fn heading(data: &ShowData, screen: &Screen) -> String {
+    let shown = &data.entry;
+    let name = joined(
+        [
+            Some(terminal::line(&shown.reference)),
+            shown.version.as_ref().map(line),
+        ],
+        " ",
+    );
+    let mut title = line(&shown.title);
+    if shown.lang != screen.language.tag() {
+        title.push_str(&format!(" ({})", terminal::line(&shown.lang)));
+    }
+    let mut text = if screen.form() == Layout::Accessible {
+        format!("{name}\n{title}\n")
+    } else if name.width() + 3 + title.width() <= screen.columns() {
+        format!("{}   {title}\n", screen.strong(&name))
+    } else {
+        format!("{}\n{}", screen.strong(&name), paragraphs(screen, &title))
+    };
+    for warning in entry::warnings(screen.language, data) {
+        text.push_str(&hanging(
+            screen,
+            &screen.mark(Mark::Warning),
+            2,
+            &warning,
+            None,
+        ));
+    }
+    text
+}
+
+fn introduction(data: &ShowData, screen: &Screen) -> String {
+    let lines = [
+        data.entry.summary.as_ref().map(line),
+        Some(entry::origin(screen.language, data)),
+    ];
+    paragraphs(screen, &joined(lines, "\n"))
+}
+
+/// Renders a list of facts. Repeated labels are shown only once, except for screen readers.
+fn listed(screen: &Screen, worded: &[wording::Fact]) -> String {
+    let mut lines = Vec::new();
+    for group in worded.chunk_by(|a, b| a.name == b.name && screen.form() != Layout::Accessible) {
+        for (place, fact) in group.iter().enumerate() {
+            let line = Fact::named(if place == 0 { &fact.name } else { "" }, &fact.text);
+            lines.push(match &fact.see {
+                Some(reference) => line.see(
+                    screen
+                        .language
+                        .text("show-command", &args!["ref" => reference]),
+                ),
+                None => line,
+            });
+        }
+    }
+    facts(screen, &lines)
+}
+
+fn credits(data: &ShowData, screen: &Screen) -> String {
+    if data.similar_list.is_empty() {
+        String::new()
+    } else {
+        sources(screen)
+    }
+}
+
+fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
+    let shown = &data.entry;
+    let is_own = shown.publisher.admission == Admission::Own;
+    let is_offered = shown.is_offered();
+    let ours = data
+        .adopters_list
+        .iter()
+        .find(|adopter| adopter.publisher.admission == Admission::Own);
+    // The costs and files of a service or report are found in the entry that it refers to.
+    let subject = ["successor", "uses", "about"].iter().find_map(|field| {
+        let value = data.body.get(*field)?;
+        value.get(0).unwrap_or(value).get("ref")?.as_str()
+    });
+    let steps = [
+        ("next-all", is_overview),
+        (
+            "next-files",
+            !is_overview && shown.files.is_some_and(|files| files.count > 0),
+        ),
+        ("next-subject", subject.is_some()),
+        (
+            "next-adopters",
+            is_own && data.all_adopters().next().is_some(),
+        ),
+        (
+            "next-compare",
+            subject.is_none() && data.alternative.is_some(),
+        ),
+        ("next-paper", is_offered),
+        ("next-adopt", is_offered && ours.is_none()),
+        (
+            "next-diff",
+            ours.is_some_and(|ours| ours.version != shown.version),
+        ),
+    ];
+    let args = args!["ref" => &shown.reference, "other" => subject.or(data.alternative.as_deref()).unwrap_or_default()];
+    let keys: Vec<&str> = steps
+        .into_iter()
+        .filter_map(|(key, applies)| applies.then_some(key))
+        .collect();
+    next_commands(screen, &keys, &args)
+}
+
+/// Renders one line per file or version.
+fn details(data: &ShowData, screen: &Screen, files: bool, versions: bool) -> String {
+    let mut text = String::new();
+    if files {
+        for file in &data.files {
+            let bytes = if screen.is_terminal {
+                size(screen.language, file.size_bytes)
+            } else {
+                file.size_bytes.to_string()
+            };
+            text.push_str(&detail_line(
+                screen,
+                &[
+                    &file.sha256,
+                    &bytes,
+                    &terminal::line(file.path.as_untrusted()),
+                ],
+            ));
+        }
+    }
+    if versions {
+        for version in &data.versions {
+            let name = version
+                .version
+                .as_ref()
+                .map(|version| terminal::line(version.as_untrusted()))
+                .unwrap_or_default();
+            let at = match version.at {
+                Some(at) if screen.is_terminal => day_of(screen.language, at),
+                at => at.map(|at| at.to_string()).unwrap_or_default(),
+            };
+            text.push_str(&detail_line(
+                screen,
+                &[&name, &version.seq.to_string(), &at],
+            ));
+        }
+    }
+    text
+}
+
+fn detail_line(screen: &Screen, cells: &[&str]) -> String {
+    if screen.is_terminal {
+        format!("  {}\n", cells.join("  "))
+    } else {
+        format!("{}\n", cells.join("\t"))
+    }
 }

@@ -1,125 +1,160 @@
 //! `trust`: shows the check digits of a publisher, and changes the local policy for it.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Answer, TrustData, TrustRequest};
-use kreisnetz_home::config::Loaded;
-use kreisnetz_node::service::Reading;
+use kreisnetz_api::i18n::{Args, args, day};
+use kreisnetz_api::{
+    Admission, Answer, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
+};
+use kreisnetz_present::wording::labels;
 
-use crate::args::{Global, TrustArgs};
-use crate::backend::Backend;
-use crate::connect::{node, node_of, open};
-use crate::process::Process;
-use crate::runtime::runtime;
+use crate::connect::{node, open};
+use crate::render::layout::{Fact, facts, said, undo};
+use crate::render::members::lapsing;
+use crate::render::screen::{Layout, Screen};
 use crate::session::Session;
-use crate::{prompts, render, style};
 
-/// Records that the check digits were compared, after the user confirms it.
-pub(crate) fn confirm<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    county: &str,
-    language: Language,
-) -> Result<Answer<TrustData>, Failure> {
-    let runtime = runtime()?;
-    let client = runtime.block_on(node_of(backend, loaded, global))?;
-    let shown = runtime.block_on(client.ask(TrustRequest {
-        county: county.to_owned(),
-        ..TrustRequest::default()
-    }))?;
-    if !global.yes && !global.dry_run {
-        let screen = style::screen(process, global, &loaded.config);
-        let _ = write!(
-            process.stderr,
-            "{}",
-            render::admission::trust(&shown, &screen)
-        );
-        prompts::confirm_deliberately(process, global, language, "trust-go-on")?;
-    }
-    // Use the ID, since the name could resolve to another publisher after the prompt.
-    let request = TrustRequest {
-        county: shown.data.publisher.id,
-        rule: Some("confirm".to_owned()),
-        dry_run: global.dry_run,
-    };
-    runtime.block_on(client.set_trust(&request))
+#[derive(clap::Parser, Debug)]
+#[command(name = "trust", alias = "vertrauen")]
+pub(super) struct TrustArgs {
+    #[arg(value_name = "COUNTY")]
+    county: String,
+    #[arg(long, conflicts_with_all = ["allow", "block", "forget"])]
+    confirm: bool,
+    #[arg(long, conflicts_with_all = ["block", "forget"])]
+    allow: bool,
+    #[arg(long, conflicts_with = "forget")]
+    block: bool,
+    #[arg(long)]
+    forget: bool,
 }
 
-/// Asks for confirmation if the rule would cause other publishers to lose membership.
-pub(crate) fn confirm_rule<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: TrustArgs,
-    language: Language,
-) -> Result<TrustArgs, Failure> {
-    let Some(rule) = given.rule().filter(|_| !global.yes && !global.dry_run) else {
-        return Ok(given);
+pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8, Failure> {
+    session.start("trust")?;
+    let answer = match args.rule() {
+        Some(rule) => set_rule(session, args.county, rule).await?,
+        None => {
+            open(session)
+                .await?
+                .call(&TrustRequest {
+                    county: args.county,
+                })
+                .await?
+        }
     };
-    let runtime = runtime()?;
-    let client = runtime.block_on(node_of(backend, loaded, global))?;
-    let request = TrustRequest {
-        county: given.county.clone(),
+    session.print(&answer, text)?;
+    Ok(0)
+}
+
+/// Sets the local policy for a publisher. Asks for confirmation before recording that the check
+/// digits were compared, or if other publishers would lose membership.
+async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
+    let client = node(session).await?;
+    let mut request = SetTrustRequest {
+        county,
         rule: Some(rule.to_owned()),
         dry_run: true,
     };
-    let plan = runtime.block_on(client.set_trust(&request))?.data;
-    if !plan.lapsing.is_empty() {
-        let screen = style::screen(process, global, &loaded.config);
-        let shown = render::admission::lapsing(&plan.lapsing, &screen);
-        prompts::confirm_shown(process, global, language, &shown, "trust-lapse-go-on")?;
+    if session.needs_confirmation() {
+        let publisher = if rule == "confirm" {
+            let current = client
+                .call(&TrustRequest {
+                    county: request.county,
+                })
+                .await?;
+            session.confirm_statement(&text(&current, session.screen), "trust-go-on")?;
+            current.data.publisher
+        } else {
+            let plan = client.call(&request).await?.data;
+            if !plan.lapsing.is_empty() {
+                session
+                    .confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
+            }
+            plan.publisher
+        };
+        // Use the ID, since the name could resolve to another publisher after the prompt.
+        request.county = publisher.id;
     }
-    Ok(TrustArgs {
-        county: plan.publisher.id,
-        ..given
-    })
-}
-
-pub(crate) fn print<B>(
-    session: &mut Session<'_, B>,
-    answer: &Answer<TrustData>,
-) -> Result<u8, Failure> {
-    session.start("trust")?;
-    let screen = session.screen;
-    session.output.answer(answer, &session.global.fields, || {
-        render::admission::trust(answer, screen)
-    })?;
-    Ok(0)
-}
-
-/// Shows a publisher's check digits, or sets the local policy for it.
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: TrustArgs,
-) -> Result<u8, Failure> {
-    session.start("trust")?;
-    let rule = given.rule();
-    let request = TrustRequest {
-        county: given.county,
-        rule: rule.map(str::to_owned),
-        dry_run: session.global.dry_run,
-    };
-    let answer: Answer<TrustData> = match rule {
-        Some(_) => node(session).await?.set_trust(&request).await?,
-        None => open(session).await?.ask(request).await?,
-    };
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::admission::trust(&answer, screen)
-    })?;
-    Ok(0)
+    request.dry_run = session.global.dry_run;
+    client.call(&request).await
 }
 
 impl TrustArgs {
     const fn rule(&self) -> Option<&'static str> {
-        match (self.allow, self.block, self.forget) {
-            (true, ..) => Some("allow"),
-            (_, true, _) => Some("block"),
+        match (self.confirm, self.allow, self.block, self.forget) {
+            (true, ..) => Some("confirm"),
+            (_, true, ..) => Some("allow"),
+            (.., true, _) => Some("block"),
             (.., true) => Some("forget"),
             _ => None,
         }
     }
+}
+
+/// Renders a publisher's check digits and the local policy for it.
+pub(super) fn text(answer: &Answer<TrustData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let local = match data.local {
+        LocalRule::None => "trust-local-none",
+        LocalRule::Allowed => "trust-local-allowed",
+        LocalRule::Blocked => "trust-local-blocked",
+    };
+    let name = labels::publisher(&data.publisher);
+    let mut text = match screen.form() {
+        Layout::Accessible => format!("{name}\n"),
+        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
+    };
+    if data.publisher.admission == Admission::Own {
+        let rows = [
+            Fact::new(screen, "vouch-ours", &data.own_check_digits),
+            Fact::new(screen, "publisher-id", &data.publisher.id),
+        ];
+        return text + &facts(screen, &rows);
+    }
+    let mut rows = vec![
+        Fact::new(screen, "vouch-theirs", &data.check_digits),
+        Fact::new(screen, "vouch-ours", &data.own_check_digits),
+        Fact::new(screen, "publisher-id", &data.publisher.id),
+        Fact::new(
+            screen,
+            "trust-regard",
+            labels::admission(screen.language, data.publisher.admission),
+        ),
+        Fact::new(screen, "trust-local", screen.language.say(local)),
+        Fact::new(
+            screen,
+            "trust-digits",
+            screen.language.say(if data.compared {
+                "trust-compared"
+            } else {
+                "trust-not_compared"
+            }),
+        ),
+    ];
+    if data.ignored {
+        rows.push(Fact::new(
+            screen,
+            "trust-request",
+            screen.language.say("trust-ignored"),
+        ));
+    } else if let Some(until) = data.put_off_until {
+        rows.push(Fact::new(
+            screen,
+            "trust-request",
+            screen
+                .language
+                .text("trust-later", &args!["day" => day(screen.language, until)]),
+        ));
+    }
+    text.push_str(&facts(screen, &rows));
+    if data.decided.is_none() {
+        return text + &said(screen, "trust-how", &Args::default());
+    }
+    text.push_str(&lapsing(&data.lapsing, screen));
+    let key = if data.dry_run {
+        "trust-would"
+    } else {
+        "trust-written"
+    };
+    text.push_str(&said(screen, key, &args!["file" => &data.file]));
+    text + &undo(screen, data.undo.as_deref())
 }

@@ -11,15 +11,17 @@ use kreisnetz_home::config::Web;
 use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 
-use crate::args::WebArgs;
-use crate::backend::Backend;
 use crate::connect::node;
 use crate::session::Session;
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: &WebArgs,
-) -> Result<u8, Failure> {
+#[derive(clap::Parser, Debug)]
+#[command(name = "web", alias = "seite")]
+pub(super) struct WebArgs {
+    #[arg(long)]
+    open: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     session.start("web")?;
     node(session).await?;
     let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
@@ -47,7 +49,7 @@ pub(crate) async fn run<B: Backend>(
     };
     let answer = Answer::new(data, session.output.now, Source::Node);
     let (WebData { url, socket }, language) = (&answer.data, session.output.language);
-    session.output.answer(&answer, &session.global.fields, || {
+    session.print(&answer, |_, _| {
         url.as_ref()
             .map(|url| format!("{url}\n"))
             .unwrap_or_default()
@@ -62,8 +64,7 @@ pub(crate) async fn run<B: Backend>(
         .variables()
         .get("BROWSER")
         .map_or("xdg-open", String::as_str);
-    if given.open && !session.global.dry_run && !url.as_ref().is_some_and(|url| open(browser, url))
-    {
+    if args.open && !session.global.dry_run && !url.as_ref().is_some_and(|url| open(browser, url)) {
         session.output.say(&language.say("note-web-no-browser"));
     }
     Ok(0)

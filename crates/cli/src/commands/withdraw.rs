@@ -1,76 +1,55 @@
 //! `withdraw`: removes an entry from the local catalog after confirmation.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{MirrorsRequest, PublishData, WithdrawRequest, choice};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Expected, MirrorsRequest, PublishData, WithdrawRequest, choice};
 use kreisnetz_authoring::drafts::mirror;
 use kreisnetz_authoring::drafts::published::Published;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
-use kreisnetz_home::config::Loaded;
-use kreisnetz_node::service::Reading;
 
-use crate::args::{Global, WithdrawArgs};
-use crate::backend::Backend;
-use crate::connect::{node, node_of};
-use crate::node_backend::place;
-use crate::process::Process;
-use crate::runtime::runtime;
+use super::publish;
+use crate::args::expected;
+use crate::connect::node;
+use crate::render::layout::{command, marked};
+use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::{prompts, render, style};
 
-/// Shows what the withdrawal would make public and asks for confirmation, unless `--yes` is set.
-///
-/// # Errors
-///
-/// Any error from planning, `missing_input` if the session is not interactive, or `declined`.
-pub(crate) fn confirm<B: Backend>(
-    backend: &B,
-    process: &mut Process<'_>,
-    global: &Global,
-    loaded: &Loaded,
-    given: WithdrawArgs,
-    language: Language,
-) -> Result<WithdrawArgs, Failure> {
-    if global.yes || global.dry_run {
-        return Ok(given);
-    }
-    let runtime = runtime()?;
-    let screen = style::screen(process, global, &loaded.config);
-    let client = || runtime.block_on(node_of(backend, loaded, global));
-    let request = request(&given, true)?;
-    let plan = runtime.block_on(client()?.withdraw(&request))?;
-    let mut shown = render::publish::plan(&plan.data, &screen);
-    if plan
-        .warnings
-        .iter()
-        .any(|warning| warning.slug == "erasure_limits")
-    {
-        shown += &render::publish::erasure_limits(&screen);
-    }
-    prompts::confirm_shown(process, global, language, &shown, "withdraw-go-on")?;
-    Ok(WithdrawArgs {
-        shown: Some(plan.data.shown),
-        ..given
-    })
+#[derive(clap::Parser, Debug)]
+#[command(name = "withdraw", alias = "zurueckziehen")]
+pub(super) struct WithdrawArgs {
+    #[arg(value_name = "SLUG", required_unless_present = "source")]
+    slug: Option<String>,
+    #[arg(long, value_name = "NAME", conflicts_with = "slug")]
+    source: Option<String>,
+    #[arg(long, value_name = "CODE")]
+    reason: Option<String>,
+    #[arg(long, value_name = "SEQ", value_parser = expected)]
+    expect: Option<Expected>,
 }
 
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: WithdrawArgs,
-) -> Result<u8, Failure> {
+pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result<u8, Failure> {
+    let shown = if session.needs_confirmation() {
+        Some(confirm(session, &args).await?)
+    } else {
+        None
+    };
     session.start("withdraw")?;
-    let request = request(&given, session.global.dry_run)?;
+    let request = WithdrawRequest {
+        shown,
+        ..request(&args, session.global.dry_run)?
+    };
     let client = node(session).await?;
     // Query before withdrawing. Afterwards, the entries withdrawn now could not be told apart from
     // those withdrawn earlier.
     let mirror = match request.source.as_deref().filter(|_| !request.dry_run) {
-        Some(source) => Some((source, client.ask(MirrorsRequest {}).await?.data)),
+        Some(source) => Some((source, client.call(&MirrorsRequest {}).await?.data)),
         None => None,
     };
-    let mut answer = client.withdraw(&request).await?;
+    let mut answer = client.call(&request).await?;
     if let Some((source, before)) = mirror
-        && let Err(failure) =
-            place(session.loaded).and_then(|place| mirror::delete_drafts(&place, source, &before))
+        && let Err(failure) = session
+            .drafts()
+            .and_then(|place| mirror::delete_drafts(&place, source, &before))
     {
         let why = failure.message(session.output.language);
         answer = answer.warn("mirror_drafts_kept", Some(why));
@@ -78,18 +57,34 @@ pub(crate) async fn run<B: Backend>(
     if !has_published_drafts(session, &answer.data) {
         answer.data.undo = None;
     }
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
+    session.print(&answer, |_, screen| {
         match request.source.as_deref().filter(|_| request.dry_run) {
-            Some(source) => render::publish::mirror_end_plan(&answer.data, source, screen),
-            None => render::publish::text(&answer, screen),
+            Some(source) => mirror_end_plan(&answer.data, source, screen),
+            None => publish::text(&answer, screen),
         }
     })?;
     Ok(0)
 }
 
+/// Shows what the withdrawal would make public and asks for confirmation. Returns the plan's
+/// digest.
+async fn confirm(session: &mut Session<'_>, args: &WithdrawArgs) -> Result<String, Failure> {
+    let preview = request(args, true)?;
+    let planned = node(session).await?.call(&preview).await?;
+    let mut shown = publish::plan(&planned.data, session.screen);
+    if planned
+        .warnings
+        .iter()
+        .any(|warning| warning.slug == "erasure_limits")
+    {
+        shown += &erasure_limits(session.screen);
+    }
+    session.confirm_plan(&shown, "withdraw-go-on")?;
+    Ok(planned.data.shown)
+}
+
 /// Whether `publish` would restore the withdrawn entries: their drafts exist and were not edited.
-fn has_published_drafts<B>(session: &Session<'_, B>, withdrawn: &PublishData) -> bool {
+fn has_published_drafts(session: &Session<'_>, withdrawn: &PublishData) -> bool {
     let folder = session.home().join(&session.config().node.drafts);
     let published = Published::of(&folder);
     withdrawn.changes.iter().all(|change| {
@@ -103,17 +98,30 @@ fn has_published_drafts<B>(session: &Session<'_, B>, withdrawn: &PublishData) ->
 /// # Errors
 ///
 /// `missing_input` if `--reason` is missing.
-fn request(given: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failure> {
-    let reason = given
+fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failure> {
+    let reason = args
         .reason
         .clone()
         .ok_or_else(|| choice::missing("--reason", &WITHDRAW_REASON))?;
     Ok(WithdrawRequest {
-        slug: given.slug.clone().unwrap_or_default(),
-        source: given.source.clone(),
-        shown: given.shown.clone(),
+        slug: args.slug.clone().unwrap_or_default(),
+        source: args.source.clone(),
+        shown: None,
         reason,
-        expect: given.expect,
+        expect: args.expect,
         dry_run,
     })
+}
+
+/// Renders a warning about the limits of erasure, shown before the confirmation prompt.
+fn erasure_limits(screen: &Screen) -> String {
+    let key = "warning-erasure_limits";
+    marked(screen, Mark::Warning, key, &Args::default())
+}
+
+/// Renders a dry run of `withdraw --source`, with the command that applies it.
+fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
+    let target = format!("--source {}", crate::shell::shell_word(source));
+    let arguments = args!["slug" => target, "before" => publish::expected(data)];
+    publish::plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
 }

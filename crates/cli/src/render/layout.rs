@@ -5,8 +5,9 @@ use kreisnetz_api::terminal;
 use kreisnetz_entries::county;
 use unicode_width::UnicodeWidthStr;
 
+use super::command_names::translated;
 use super::screen::{Layout, Mark, Screen};
-use crate::command_names::translated;
+use crate::fit;
 
 /// Indentation of fact labels, in columns.
 const INDENT: usize = 2;
@@ -14,7 +15,7 @@ const INDENT: usize = 2;
 const VALUE_MIN: usize = 20;
 
 /// A labelled value, with an optional command for further details.
-pub(super) struct Fact {
+pub(crate) struct Fact {
     name: String,
     value: String,
     see: Option<String>,
@@ -22,7 +23,7 @@ pub(super) struct Fact {
 
 impl Fact {
     /// Creates a fact labelled with the message `key`.
-    pub(super) fn new(screen: &Screen, key: &str, value: impl AsRef<str>) -> Self {
+    pub(crate) fn new(screen: &Screen, key: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: screen.language.say(key),
             value: terminal::line(value.as_ref()),
@@ -31,7 +32,7 @@ impl Fact {
     }
 
     /// Creates a fact with a literal label.
-    pub(super) fn named(name: &str, value: impl AsRef<str>) -> Self {
+    pub(crate) fn named(name: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: name.to_owned(),
             value: terminal::line(value.as_ref()),
@@ -40,14 +41,14 @@ impl Fact {
     }
 
     /// Attaches a command that shows further details.
-    pub(super) fn see(mut self, command: impl Into<String>) -> Self {
+    pub(crate) fn see(mut self, command: impl Into<String>) -> Self {
         self.see = Some(command.into());
         self
     }
 }
 
 /// Renders one fact per line, with aligned values.
-pub(super) fn facts(screen: &Screen, facts: &[Fact]) -> String {
+pub(crate) fn facts(screen: &Screen, facts: &[Fact]) -> String {
     let least = screen
         .language
         .say("layout-names")
@@ -90,7 +91,7 @@ fn line(screen: &Screen, fact: &Fact, names: usize) -> String {
 /// Wraps `text` after the prefix `begin` with a hanging indent, and appends the command `see`.
 ///
 /// `indent` is the display width of `begin`, which may contain colour codes.
-pub(super) fn hanging(
+pub(crate) fn hanging(
     screen: &Screen,
     begin: &str,
     indent: usize,
@@ -116,33 +117,14 @@ pub(super) fn hanging(
     format!("{begin}{}\n", lines.join(&below))
 }
 
-/// Wraps `text` at spaces to `room` columns. Longer words, such as references, are not split.
-pub(super) fn wrapped(text: &str, room: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    // Track the width incrementally: lines are unbounded in a pipe, so remeasuring would be
-    // quadratic.
-    let mut used = 0;
-    for word in text.split(' ') {
-        let Some(line) = lines.last_mut() else {
-            continue;
-        };
-        if line.is_empty() {
-            line.push_str(word);
-            used = word.width();
-        } else if used + 1 + word.width() <= room {
-            line.push(' ');
-            line.push_str(word);
-            used += 1 + word.width();
-        } else {
-            lines.push(word.to_owned());
-            used = word.width();
-        }
-    }
-    lines
+/// Wraps `text` at spaces to `width` columns. Longer words, such as references, are not split.
+pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
+    let lines = textwrap::wrap(text.trim_start_matches(' '), fit::options(width));
+    lines.into_iter().map(String::from).collect()
 }
 
 /// Sanitises untrusted paragraphs, then wraps and indents them.
-pub(super) fn paragraphs(screen: &Screen, text: &str) -> String {
+pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
     let begin = " ".repeat(INDENT);
     let clean = terminal::block(text);
     clean
@@ -159,7 +141,7 @@ pub(super) fn paragraphs(screen: &Screen, text: &str) -> String {
 }
 
 /// Renders the message `key` as a next-step hint. Empty when piped.
-pub(super) fn next(screen: &Screen, key: &str, args: &Args) -> String {
+pub(crate) fn next(screen: &Screen, key: &str, args: &Args) -> String {
     match screen.form() {
         Layout::Pipe => String::new(),
         Layout::Terminal | Layout::Accessible => command(screen, key, args),
@@ -167,7 +149,7 @@ pub(super) fn next(screen: &Screen, key: &str, args: &Args) -> String {
 }
 
 /// Renders several next-step hints, one per line. Empty when piped.
-pub(super) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> String {
+pub(crate) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> String {
     if screen.form() == Layout::Pipe || keys.is_empty() {
         return String::new();
     }
@@ -177,12 +159,12 @@ pub(super) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> Stri
 }
 
 /// Renders the message `key` without wrapping, so that the command in it can be copied.
-pub(super) fn command(screen: &Screen, key: &str, args: &Args) -> String {
+pub(crate) fn command(screen: &Screen, key: &str, args: &Args) -> String {
     screen.language.text(key, args) + "\n"
 }
 
 /// Renders the message `key`, prefixed with a status mark.
-pub(super) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
+pub(crate) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
     hanging(
         screen,
         &screen.mark(mark),
@@ -193,25 +175,25 @@ pub(super) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> Str
 }
 
 /// Renders the message `key`, wrapped.
-pub(super) fn said(screen: &Screen, key: &str, args: &Args) -> String {
+pub(crate) fn said(screen: &Screen, key: &str, args: &Args) -> String {
     hanging(screen, "", 0, &screen.language.text(key, args), None)
 }
 
 /// Renders the source attributions that must accompany county statistics.
-pub(super) fn sources(screen: &Screen) -> String {
+pub(crate) fn sources(screen: &Screen) -> String {
     [county::SOURCE_BKG, county::SOURCE_DESTATIS]
         .map(|source| hanging(screen, "", 0, source, None))
         .concat()
 }
 
 /// Renders the undo command, if any.
-pub(super) fn undo(screen: &Screen, undo: Option<&str>) -> String {
+pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
     undo.map(|undo| translated(screen.language, undo))
         .map(|undo| command(screen, "undo", &args!["command" => undo]))
         .unwrap_or_default()
 }
 
 /// Pads `text` with spaces to `width` columns.
-pub(super) fn padded(text: &str, width: usize) -> String {
+pub(crate) fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }

@@ -7,7 +7,7 @@ use super::screen::{Mark, Screen};
 
 /// Formats a problem as `! file:line: field: sentence`. The field is omitted if the sentence
 /// already names it.
-pub(super) fn line(problem: &Problem, screen: &Screen) -> String {
+pub(crate) fn line(problem: &Problem, screen: &Screen) -> String {
     let mark = screen.mark(match problem.level {
         ProblemLevel::Error => Mark::Error,
         ProblemLevel::Warning => Mark::Warning,

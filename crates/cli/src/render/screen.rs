@@ -36,7 +36,7 @@ pub enum Layout {
 
 /// Status symbol at the start of a line.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(super) enum Mark {
+pub(crate) enum Mark {
     Good,
     Warning,
     Error,
@@ -56,7 +56,7 @@ impl Screen {
 
     /// Returns the line prefix for `mark`: a symbol, or a word in accessible mode. Includes a
     /// trailing space.
-    pub(super) fn mark(&self, mark: Mark) -> String {
+    pub(crate) fn mark(&self, mark: Mark) -> String {
         let (sign, key, code) = match mark {
             Mark::Good => ("✓", "sign-good", "32"),
             Mark::Warning => ("!", "sign-warning", "33"),
@@ -70,12 +70,12 @@ impl Screen {
     }
 
     /// Makes `text` bold if colour is enabled.
-    pub(super) fn strong(&self, text: &str) -> String {
+    pub(crate) fn strong(&self, text: &str) -> String {
         self.painted(text, "1")
     }
 
     /// Returns the width at which to wrap text.
-    pub(super) const fn columns(&self) -> usize {
+    pub(crate) const fn columns(&self) -> usize {
         match self.form() {
             Layout::Terminal => self.width,
             // Don't wrap for programs and screen readers.
@@ -84,7 +84,7 @@ impl Screen {
     }
 
     /// Returns whether `text` and the following shell prompt fit in the terminal.
-    pub(super) fn fits(&self, text: &str) -> bool {
+    pub(crate) fn fits(&self, text: &str) -> bool {
         self.height
             .is_none_or(|height| crate::fit::rows(text, self.width) < height)
     }

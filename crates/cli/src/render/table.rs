@@ -25,19 +25,19 @@ enum Holds {
     Number,
 }
 
-pub(super) struct Column {
+pub(crate) struct Column {
     heading: String,
     holds: Holds,
     forms: &'static [Layout],
 }
 
 /// A table cell, with a display text and a machine-readable value.
-pub(super) struct Cell {
+pub(crate) struct Cell {
     text: String,
     plain: String,
 }
 
-pub(super) struct Table<'a> {
+pub(crate) struct Table<'a> {
     screen: &'a Screen,
     columns: Vec<Column>,
     rows: Vec<Vec<Cell>>,
@@ -47,17 +47,17 @@ pub(super) struct Table<'a> {
 
 impl Column {
     /// Creates a column that is never truncated. `key` is the message key of its heading.
-    pub(super) fn reference(screen: &Screen, key: &str) -> Self {
+    pub(crate) fn reference(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Reference)
     }
 
     /// Creates a text column.
-    pub(super) fn text(screen: &Screen, key: &str) -> Self {
+    pub(crate) fn text(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Text)
     }
 
     /// Creates a text column with `reference` as its heading.
-    pub(super) fn named(reference: &str) -> Self {
+    pub(crate) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),
             holds: Holds::Text,
@@ -66,12 +66,12 @@ impl Column {
     }
 
     /// Creates a right-aligned numeric column.
-    pub(super) fn number(screen: &Screen, key: &str) -> Self {
+    pub(crate) fn number(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, Holds::Number)
     }
 
     /// Creates a row number column, which is shown only on a terminal.
-    pub(super) fn row_number() -> Self {
+    pub(crate) fn row_number() -> Self {
         Self {
             heading: "#".to_owned(),
             holds: Holds::Text,
@@ -80,20 +80,20 @@ impl Column {
     }
 
     /// Hides the column on a terminal, to save space.
-    pub(super) const fn beyond_terminal(mut self) -> Self {
+    pub(crate) const fn beyond_terminal(mut self) -> Self {
         self.forms = &[Layout::Pipe, Layout::Accessible];
         self
     }
 
     /// Shows the column only to screen readers. Terminals show the content below the row, and
     /// programs can get it from JSON.
-    pub(super) const fn aloud(mut self) -> Self {
+    pub(crate) const fn aloud(mut self) -> Self {
         self.forms = &[Layout::Accessible];
         self
     }
 
     /// Shows the column only in piped output.
-    pub(super) const fn for_programs(mut self) -> Self {
+    pub(crate) const fn for_programs(mut self) -> Self {
         self.forms = &[Layout::Pipe];
         self
     }
@@ -109,12 +109,12 @@ impl Column {
 
 impl Cell {
     /// Creates a cell whose display text and machine-readable value are the same.
-    pub(super) fn same(text: impl AsRef<str>) -> Self {
+    pub(crate) fn same(text: impl AsRef<str>) -> Self {
         Self::of(text.as_ref(), text.as_ref())
     }
 
     /// Creates a cell with display text `text` and machine-readable value `plain`.
-    pub(super) fn of(text: impl AsRef<str>, plain: impl AsRef<str>) -> Self {
+    pub(crate) fn of(text: impl AsRef<str>, plain: impl AsRef<str>) -> Self {
         Self {
             text: terminal::line(text.as_ref()),
             plain: terminal::line(plain.as_ref()),
@@ -123,7 +123,7 @@ impl Cell {
 }
 
 impl<'a> Table<'a> {
-    pub(super) const fn new(screen: &'a Screen, columns: Vec<Column>) -> Self {
+    pub(crate) const fn new(screen: &'a Screen, columns: Vec<Column>) -> Self {
         Self {
             screen,
             columns,
@@ -133,13 +133,13 @@ impl<'a> Table<'a> {
     }
 
     /// Adds a row with one cell per column.
-    pub(super) fn row(&mut self, cells: Vec<Cell>) {
+    pub(crate) fn row(&mut self, cells: Vec<Cell>) {
         self.rows.push(cells);
     }
 
     /// Adds a row with extra text, which a terminal shows below it, aligned with the second column.
     /// `title` is truncated and `more` is wrapped.
-    pub(super) fn row_over(&mut self, cells: Vec<Cell>, title: &str, more: &[String]) {
+    pub(crate) fn row_over(&mut self, cells: Vec<Cell>, title: &str, more: &[String]) {
         self.rows.push(cells);
         self.below.push((
             terminal::line(title),
@@ -148,7 +148,7 @@ impl<'a> Table<'a> {
     }
 
     /// Renders the table. Empty if it has no rows.
-    pub(super) fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         if self.rows.is_empty() {
             return String::new();
         }
@@ -318,7 +318,7 @@ fn joined(columns: &[&Column], cells: &[&str], widths: &[usize]) -> String {
 }
 
 /// Truncates `text` to `width` columns, ending in `…` if it was cut.
-pub(super) fn cut(text: &str, width: usize) -> String {
+pub(crate) fn cut(text: &str, width: usize) -> String {
     if text.width() <= width {
         return text.to_owned();
     }

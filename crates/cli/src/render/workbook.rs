@@ -30,7 +30,7 @@ const A4: u8 = 9;
 /// # Errors
 ///
 /// Fails if the table has more than 1,048,575 rows or 16,384 columns.
-pub fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
+pub(crate) fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
     let top = Format::new()

@@ -42,7 +42,7 @@ fn root_opens_nothing_in_the_home() {
             "man",
             "pubish",
             "verify missing.proof",
-            "config set --system search.limit 5 --dry-run",
+            "config set --system backup.keep 5 --dry-run",
             "init --county 03360 --no-input",
         ] {
             node.run(&line.split(' ').collect::<Vec<_>>());

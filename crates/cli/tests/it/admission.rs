@@ -273,11 +273,11 @@ fn finds_unseen_newcomer_by_id() {
     town.join_after("07231", STRANGER, |node| {
         let path = node.home.join("charter.cbor");
         let charter = Chain::parse(&std::fs::read(&path).unwrap()).unwrap();
-        let mut terms = charter.terms().clone();
-        for trustee in &mut terms.trustees {
-            trustee.addresses.retain(|address| !address.contains(&port));
-        }
-        let without_uelzen = Chain::found(charter.network(), terms).unwrap();
+        let without_uelzen = kreisnetz_testkit::refounded(&charter, |terms| {
+            for trustee in &mut terms.trustees {
+                trustee.addresses.retain(|address| !address.contains(&port));
+            }
+        });
         std::fs::write(path, without_uelzen.encode()).unwrap();
     });
     let [uelzen, luechow, stranger] = &town.nodes[..] else {

@@ -404,7 +404,7 @@ fn adoption_is_signed_only_after_fetch() {
     let run = town.nodes[1].home.join("run");
     let client = Client::new(run.join("read.sock"), run.join("control.sock"), None);
     let declare = || {
-        runtime.block_on(client.adopt(&AdoptRequest {
+        runtime.block_on(client.call(&AdoptRequest {
             reference: REF.into(),
             ..AdoptRequest::default()
         }))

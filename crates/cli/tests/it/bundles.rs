@@ -164,8 +164,9 @@ fn import_skips_forged_catalog() {
     let mut counties = paper::counties(network, 9, 3);
     let stranger = counties.pop().unwrap();
     paper::found(&node.home, &counties);
-    let forged = counties[3].identity.publisher().to_string();
-    if let Some(byte) = counties[3].entries[1].last_mut() {
+    let forged = counties[3].publisher().to_string();
+    let (digest, _) = counties[3].leaves[1].entry().unwrap();
+    if let Some(byte) = counties[3].entries.get_mut(&digest).unwrap().last_mut() {
         *byte ^= 1;
     }
     node.start();
@@ -194,10 +195,10 @@ fn import_skips_forged_catalog() {
 
     // If two heads have the same sequence number, the higher rank wins regardless of arrival order.
     for wins in [false, true] {
-        let held = counties[usize::from(wins)].head.rank();
+        let held = counties[usize::from(wins)].head().rank();
         let mut forks =
-            (0..).map(|round| counties[usize::from(wins)].otherwise(&round.to_string()));
-        let fork = forks.find(|fork| (fork.head.rank() > held) == wins);
+            (0..).map(|round| paper::fork(&counties[usize::from(wins)], &round.to_string()));
+        let fork = forks.find(|fork| (fork.head().rank() > held) == wins);
         paper::bundle(path.as_ref(), network, &[fork.unwrap()]);
         let imported = node.run(&["import", path, "--json"]).json();
         assert_eq!(

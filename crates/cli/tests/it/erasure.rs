@@ -438,6 +438,7 @@ fn erasure_reaches_the_earlier_identity() {
         "--yes",
     ]);
     assert!(!saved.exists(), "{adopted:?}");
+    assert!(adopted.err.contains("[withdrawn, exit"), "{adopted:?}");
 
     for node in &mut town.nodes {
         wait_retired(node);

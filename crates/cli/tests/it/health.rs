@@ -189,7 +189,7 @@ fn reports_pending_reload() {
     let uelzen = &mut town.nodes[0];
     uelzen.start();
     uelzen.wait_ready();
-    uelzen.run(&["config", "set", "search.limit", "7"]).ok();
+    uelzen.run(&["config", "set", "backup.keep", "5"]).ok();
     wait_told(uelzen, port, "reload_needed", 1);
     uelzen.signal("-HUP");
     wait_told(uelzen, port, "reload_needed", 0);

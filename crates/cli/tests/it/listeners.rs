@@ -54,10 +54,9 @@ fn stalled_requests_are_closed() {
 fn readers_cannot_block_publishing() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    node.run(&["config", "set", "control.requests", "4"]).ok();
     node.start();
     node.wait_ready();
-    let mut waiting: Vec<UnixStream> = (0..20)
+    let mut waiting: Vec<UnixStream> = (0..80)
         .map(|_| UnixStream::connect(node.home.join("run/read.sock")).unwrap())
         .collect();
     for stream in &mut waiting {

@@ -2,21 +2,11 @@
 
 use std::convert::Infallible;
 use std::path::Path;
-use std::sync::Arc;
 
 use kreisnetz_bundle::{Totals, Writer};
-use kreisnetz_catalog::{Chain, Change, Head, Leaf, LeafTree, Revision, Terms, seen_root};
-use kreisnetz_identity::{
-    Ags, Class, FIRST_EPOCH, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified,
-};
-
-pub(crate) struct Paper {
-    pub(crate) identity: Arc<Identity>,
-    signer: Arc<Signer>,
-    pub(crate) head: Verified<Head>,
-    pub(crate) leaves: Vec<Leaf>,
-    pub(crate) entries: Vec<Vec<u8>>,
-}
+use kreisnetz_catalog::{Chain, Since, Terms};
+use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Timestamp};
+use kreisnetz_testkit::{County, numbered_key, put, refounded};
 
 fn now() -> Timestamp {
     let since = std::time::SystemTime::now()
@@ -43,9 +33,7 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
 
 /// Replaces the charter of a stopped node with an edited version 1.
 pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
-    let mut terms = charter_of(home).terms().clone();
-    edit(&mut terms);
-    let charter = Chain::found(network_of(home), terms).unwrap();
+    let charter = refounded(&charter_of(home), edit);
     std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();
 }
 
@@ -64,98 +52,47 @@ pub(crate) fn forget_addresses(home: &Path, ports: &[u16]) {
 }
 
 /// Generates `count` counties with `entries` entries each, sorted by publisher id.
-pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<Paper> {
+pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<County> {
     let mut counties: Vec<_> = (0..count)
-        .map(|number| Paper::new(network, number, entries))
+        .map(|number| county(network, number, entries))
         .collect();
-    counties.sort_by_key(|county| county.identity.publisher());
+    counties.sort_by_key(County::publisher);
     counties
 }
 
 /// Makes the counties members by adding them as former trustees to the charter of a stopped node.
-pub(crate) fn found(home: &Path, counties: &[Paper]) {
-    let ids = counties.iter().map(|county| county.identity.publisher());
+pub(crate) fn found(home: &Path, counties: &[County]) {
+    let ids = counties.iter().map(County::publisher);
     edit_charter(home, |terms| terms.former_trustees.extend(ids));
 }
 
 /// Writes a bundle. `counties` must be sorted by publisher id.
-pub(crate) fn bundle(path: &Path, network: NetworkId, counties: &[Paper]) -> Totals {
+pub(crate) fn bundle(path: &Path, network: NetworkId, counties: &[County]) -> Totals {
     let file = std::io::BufWriter::new(std::fs::File::create(path).unwrap());
     let mut writer = Writer::begin(file, network).unwrap();
     for county in counties {
-        let entries = county.entries.iter().cloned().map(Ok::<_, Infallible>);
+        let entries = county.delta(Since::Nothing).entries;
+        let entries = entries.into_iter().map(Ok::<_, Infallible>);
         writer
-            .catalog(&county.identity, &county.head, &county.leaves, entries)
+            .catalog(county.identity(), county.head(), &county.leaves, entries)
             .unwrap();
     }
     writer.finish().unwrap()
 }
 
-impl Paper {
-    fn new(network: NetworkId, number: usize, entries: usize) -> Self {
-        let key = |purpose: u8| {
-            let mut seed = [purpose; 32];
-            seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
-            SecretKey::from_seed(&seed)
-        };
-        let ags: Ags = format!("16{number:03}").parse().unwrap();
-        let (name, root) = (format!("Papierkreis {number}"), key(1));
-        let identity = Identity::create(network, Class::County, Some(ags), &name, &[&root], 1);
-        let signer = Signer::delegate(Arc::new(identity.unwrap()), &[&root], key(2), FIRST_EPOCH);
-        let changes = (0..entries)
-            .map(|entry| {
-                put(
-                    &format!("eintrag-{entry:04}"),
-                    &format!("{number} {}", "ä".repeat(550)),
-                )
-            })
-            .collect();
-        Self::signed(Arc::new(signer.unwrap()), changes)
-    }
-
-    /// Returns a fork: a different catalog with the same sequence number.
-    pub(crate) fn otherwise(&self, title: &str) -> Self {
-        Self::signed(Arc::clone(&self.signer), vec![put("anders", title)])
-    }
-
-    fn signed(signer: Arc<Signer>, changes: Vec<Change>) -> Self {
-        let (mut leaves, mut entries) = (Vec::new(), Vec::new());
-        for change in &changes {
-            if let Change::Put { slug, kind, entry } = change {
-                leaves.push(Leaf::live(slug.clone(), kind.clone(), 1, entry));
-                entries.push(entry.clone());
-            }
-        }
-        let empty = LeafTree::new(&[]);
-        let revision = Revision::after(None, &empty, changes, 0).unwrap();
-        let update = revision.sign(&signer, now(), seen_root(&[]), &empty, |_| None);
-        Self {
-            identity: Arc::clone(signer.identity()),
-            signer,
-            head: update.unwrap().head().clone(),
-            leaves,
-            entries,
-        }
-    }
+fn county(network: NetworkId, number: usize, entries: usize) -> County {
+    let (ags, name) = (format!("16{number:03}"), format!("Papierkreis {number}"));
+    let [root, key] = [0, 1].map(|epoch| numbered_key(number, epoch));
+    let mut county = County::with_keys(network, &ags, &name, root, key);
+    let title = format!("{number} {}", "ä".repeat(550));
+    let changes = (0..entries).map(|entry| put(&format!("eintrag-{entry:04}"), &title));
+    county.publish_at(changes.collect(), now());
+    county
 }
 
-fn put(slug: &str, title: &str) -> Change {
-    #[derive(serde::Serialize)]
-    struct Small<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-        title: &'a str,
-    }
-    let entry = kreisnetz_canonical::encode(&Small {
-        v: 1,
-        kind: "asset",
-        slug,
-        title,
-    });
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind: "asset".into(),
-        entry,
-    }
+/// Returns a different catalog with the same sequence number.
+pub(crate) fn fork(county: &County, title: &str) -> County {
+    let mut fork = county.in_epoch(FIRST_EPOCH);
+    fork.publish_at(vec![put("anders", title)], now());
+    fork
 }

@@ -146,7 +146,7 @@ fn nobody_but_the_owner_runs_the_node_and_other_commands_of_root_become_the_owne
     assert_eq!(state(&node.home), before, "nothing was written");
 
     node.run(&["draft", "new", "service", "raeume"]).ok();
-    node.run(&["config", "set", "search.limit", "7"]).ok();
+    node.run(&["config", "set", "backup.keep", "5"]).ok();
     for file in ["drafts/raeume.toml", "config.toml"] {
         assert_eq!(
             fs::metadata(node.home.join(file)).unwrap().uid(),

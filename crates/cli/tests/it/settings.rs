@@ -86,17 +86,17 @@ fn connection_limits_are_enforced() {
 }
 
 #[test]
-fn head_renews_at_configured_age() {
+fn head_renews_after_a_week() {
     let mut town = Town::of(2);
     town.nodes[0].publish();
     for node in &mut town.nodes {
         node.stop();
     }
-    town.pass_days(1);
+    town.pass_days(8);
     town.nodes[1].start();
     town.nodes[1].wait_ready();
     let node = &mut town.nodes[0];
-    node.start_with(&[("KREISNETZ_REPLICATION__HEAD_RENEW", "1h")]);
+    node.start();
     wait_for("the renewal", || node.log().contains("head_renewed"));
 }
 

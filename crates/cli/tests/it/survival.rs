@@ -13,7 +13,6 @@ use kreisnetz_api::{
     ShowRequest, StatusRequest,
 };
 use kreisnetz_cli::client::Client;
-use kreisnetz_node::service::Reading;
 use tokio::runtime::Runtime;
 use tokio::task::JoinHandle;
 
@@ -277,7 +276,7 @@ impl Trial {
         };
         let client = client(&self.town.nodes[county]);
         let publishing = async move {
-            match client.publish(&request).await {
+            match client.call(&request).await {
                 Ok(answer) => Some(answer.data),
                 Err(failure) if is_down(&failure) => None,
                 Err(failure) => panic!("{failure:?}"),
@@ -315,7 +314,9 @@ impl Trial {
         let client = client(&self.town.nodes[node]);
         let end = Instant::now() + PATIENCE;
         loop {
-            let status = self.runtime.block_on(client.ask(StatusRequest::default()));
+            let status = self
+                .runtime
+                .block_on(client.call(&StatusRequest::default()));
             if let Ok(status) = &status
                 && matches!(status.data.state, NodeState::Ready | NodeState::Degraded)
             {
@@ -364,7 +365,7 @@ impl Trial {
     fn seq_of(&self, node: usize, county: usize, entry: usize) -> Option<u64> {
         let reference = format!("{}/{}", COUNTIES[county].1, slug(entry));
         let asked = client(&self.town.nodes[node]);
-        let shown = self.runtime.block_on(asked.ask(ShowRequest {
+        let shown = self.runtime.block_on(asked.call(&ShowRequest {
             reference,
             ..ShowRequest::default()
         }));
@@ -382,7 +383,7 @@ impl Trial {
         let request = PublisherRequest {
             county: COUNTIES[county].1.to_owned(),
         };
-        let known = match self.runtime.block_on(asked.ask(request)) {
+        let known = match self.runtime.block_on(asked.call(&request)) {
             Ok(known) => known.data,
             // The node has not received this county's catalog yet.
             Err(failure) if failure.slug() == ErrorCode::NotFound => return Some((0, 0)),
@@ -451,7 +452,7 @@ impl Trial {
             ..SearchRequest::default()
         };
         self.runtime
-            .block_on(client(&self.town.nodes[node]).ask(request))
+            .block_on(client(&self.town.nodes[node]).call(&request))
             .unwrap()
             .data
             .total

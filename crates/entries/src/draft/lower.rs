@@ -8,7 +8,7 @@ use super::context::RefError;
 use super::source::{Given, Source};
 use crate::entry::EntryRef;
 use crate::reference::Reference;
-use crate::schema::value::{SCORE, type_name};
+use crate::schema::value::{ORGANISATION, SCORE, type_name};
 use crate::schema::{
     Fault, Field, GivenBy, Need, Path, PathStep, Schema, Shape, envelope, licence, slug,
 };
@@ -18,7 +18,7 @@ use crate::{text, typed};
 
 /// Callback that resolves a reference, given its key path and the allowed kinds.
 pub(super) type Resolve<'r> =
-    dyn FnMut(&Path, &Reference, &'static [&'static str]) -> Result<EntryRef, RefError> + 'r;
+    dyn FnMut(&Path, &Reference, &[&str]) -> Result<EntryRef, RefError> + 'r;
 
 /// State of an ongoing conversion.
 pub(super) struct Lowering<'r> {
@@ -157,11 +157,11 @@ impl<'r> Lowering<'r> {
             (Shape::Date | Shape::FactDate, Given::Date(date)) => {
                 Became::Tree(Tree::from(date.as_str()))
             }
-            (Shape::Ref(kinds), Given::Text(text)) => self.reference(path, kinds, text),
+            (Shape::Ref(kinds), Given::Text(text)) => self.reference(path, &kinds.names(), text),
             (Shape::RefOrUrl(kinds), Given::Text(text)) if !text.contains("://") => {
-                self.reference(path, kinds, text)
+                self.reference(path, &kinds.names(), text)
             }
-            (Shape::Org, Given::Table(keys)) => self.table(path, ORG, keys),
+            (Shape::Org, Given::Table(keys)) => self.table(path, ORGANISATION, keys),
             (Shape::Table(fields), Given::Table(keys)) => self.table(path, fields, keys),
             (Shape::DateOf(terms), Given::Table(keys)) => {
                 self.keyed(path, terms, keys, &Shape::FactDate)
@@ -315,7 +315,7 @@ impl<'r> Lowering<'r> {
         Became::Tree(Tree::List(items.collect()))
     }
 
-    fn reference(&mut self, path: &Path, kinds: &'static [&'static str], text: &str) -> Became {
+    fn reference(&mut self, path: &Path, kinds: &[&str], text: &str) -> Became {
         let actual = text.trim().to_owned();
         if actual.is_empty() {
             return Became::Empty;
@@ -396,9 +396,6 @@ impl<'r> Lowering<'r> {
 
 /// Placeholder for a value that failed to convert or whose key is unknown.
 const MARK: Tree = Tree::Bool(false);
-
-/// Fields of an organisation: a reference or a name.
-const ORG: &[Field] = crate::schema::value::ORGANISATION;
 
 /// Returns whether `shape` is a table with only optional fields, so that an empty table can be
 /// omitted.

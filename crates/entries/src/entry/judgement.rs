@@ -3,9 +3,10 @@
 use jiff::civil::Date;
 
 use super::EntryRef;
+use super::views::getters;
 use crate::language::LangMap;
 use crate::scalar;
-use crate::tree::{Tree, TreeMap};
+use crate::tree::TreeMap;
 use crate::vocabulary::CRITERION;
 
 /// Findings about one or more entries.
@@ -27,18 +28,6 @@ pub struct Metric<'a>(&'a TreeMap);
 impl<'a> EvaluationView<'a> {
     pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
         body.get("limitations").map(|_| Self(body))
-    }
-
-    /// Returns the type (vocabulary `evaluation-type`).
-    #[must_use]
-    pub fn evaluation_type(&self) -> Option<&'a str> {
-        self.0.text("type")
-    }
-
-    /// Returns the evaluated entries.
-    #[must_use]
-    pub fn about(&self) -> Vec<EntryRef> {
-        refs(self.0, "about")
     }
 
     /// Returns the commissioning organisation, if given as a reference.
@@ -64,20 +53,13 @@ impl<'a> EvaluationView<'a> {
         scores(self.0.map("scores"))
     }
 
-    /// Returns the lessons learned.
-    #[must_use]
-    pub fn lessons(&self) -> Vec<LangMap<'a>> {
-        self.0
-            .items("lessons")
-            .iter()
-            .filter_map(LangMap::of)
-            .collect()
-    }
-
-    /// Returns the limitations of the findings.
-    #[must_use]
-    pub fn limitations(&self) -> Option<LangMap<'a>> {
-        self.0.get("limitations").and_then(LangMap::of)
+    getters! {
+        /// Returns the evaluated entries.
+        about: refs;
+        /// Returns the lessons learned.
+        lessons: langs;
+        /// Returns the limitations of the findings.
+        limitations: lang;
     }
 }
 
@@ -86,33 +68,10 @@ impl<'a> PilotView<'a> {
         body.get("question").map(|_| Self(body))
     }
 
-    /// Returns the services and assets under test.
-    #[must_use]
-    pub fn about(&self) -> Vec<EntryRef> {
-        refs(self.0, "about")
-    }
-
     /// Returns the start date and the optional end date.
     #[must_use]
     pub fn period(&self) -> Option<(Date, Option<Date>)> {
         period(self.0)
-    }
-
-    /// Returns the recommendation (vocabulary `recommendation`).
-    #[must_use]
-    pub fn recommendation(&self) -> Option<&'a str> {
-        self.0.text("recommendation")
-    }
-
-    /// Returns the methods used (vocabulary `method`).
-    #[must_use]
-    pub fn methods(&self) -> Vec<&'a str> {
-        self.0.texts("methods").collect()
-    }
-
-    #[must_use]
-    pub fn findings(&self) -> Option<LangMap<'a>> {
-        self.0.get("findings").and_then(LangMap::of)
     }
 
     pub fn metrics(&self) -> impl Iterator<Item = Metric<'a>> + use<'a> {
@@ -121,29 +80,26 @@ impl<'a> PilotView<'a> {
             .iter()
             .filter_map(|item| item.as_map().map(Metric))
     }
+
+    getters! {
+        /// Returns the services and assets under test.
+        about: refs;
+        /// Returns the recommendation (vocabulary `recommendation`).
+        recommendation: text;
+        /// Returns the methods used (vocabulary `method`).
+        methods: texts;
+        findings: lang;
+    }
 }
 
 impl<'a> Metric<'a> {
-    #[must_use]
-    pub fn name(&self) -> Option<LangMap<'a>> {
-        self.0.get("name").and_then(LangMap::of)
-    }
-
-    #[must_use]
-    pub fn unit(&self) -> Option<&'a str> {
-        self.0.text("unit")
-    }
-
-    /// Returns the value measured before the trial.
-    #[must_use]
-    pub fn baseline(&self) -> Option<&'a str> {
-        self.0.text("baseline")
-    }
-
-    /// Returns the value measured after the trial.
-    #[must_use]
-    pub fn actual(&self) -> Option<&'a str> {
-        self.0.text("actual")
+    getters! {
+        name: lang;
+        unit: text;
+        /// Returns the value measured before the trial.
+        baseline: text;
+        /// Returns the value measured after the trial.
+        actual: text;
     }
 }
 
@@ -152,48 +108,23 @@ impl<'a> FeedbackView<'a> {
         (body.get("about").is_some() || body.get("reply_to").is_some()).then_some(Self(body))
     }
 
-    /// Returns the entry that the feedback is about, or `None` for a reply.
-    #[must_use]
-    pub fn about(&self) -> Option<EntryRef> {
-        EntryRef::of(self.0.map("about")?)
-    }
-
-    /// Returns the feedback or evaluation that this replies to.
-    #[must_use]
-    pub fn reply_to(&self) -> Option<EntryRef> {
-        EntryRef::of(self.0.map("reply_to")?)
-    }
-
-    /// Returns the group of respondents (vocabulary `audience`).
-    #[must_use]
-    pub fn audience(&self) -> Option<&'a str> {
-        self.0.text("audience")
-    }
-
-    /// Returns the number of responses.
-    #[must_use]
-    pub fn responses(&self) -> Option<u64> {
-        self.0.uint("responses")
-    }
-
     /// Returns the rating for each criterion, from 1 (weak) to 5 (strong), in vocabulary order.
     pub fn ratings(&self) -> impl Iterator<Item = (&'static str, u64)> + use<'a> {
         scores(self.0.map("ratings"))
     }
 
-    /// Returns the summary of the responses, or the text of the reply.
-    #[must_use]
-    pub fn text(&self) -> Option<LangMap<'a>> {
-        self.0.get("text").and_then(LangMap::of)
+    getters! {
+        /// Returns the entry that the feedback is about, or `None` for a reply.
+        about: reference;
+        /// Returns the feedback or evaluation that this replies to.
+        reply_to: reference;
+        /// Returns the group of respondents (vocabulary `audience`).
+        audience: text;
+        /// Returns the number of responses.
+        responses: uint;
+        /// Returns the summary of the responses, or the text of the reply.
+        text: lang;
     }
-}
-
-fn refs(body: &TreeMap, key: &str) -> Vec<EntryRef> {
-    body.items(key)
-        .iter()
-        .filter_map(Tree::as_map)
-        .filter_map(EntryRef::of)
-        .collect()
 }
 
 fn period(body: &TreeMap) -> Option<(Date, Option<Date>)> {

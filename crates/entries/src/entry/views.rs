@@ -12,8 +12,8 @@ use crate::tree::{Tree, TreeMap};
 
 /// Generates getters that read the field of the same name.
 macro_rules! getters {
-    ($($(#[doc = $doc:literal])+ $name:ident: $get:ident;)*) => {
-        $($(#[doc = $doc])+ #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
+    ($($(#[doc = $doc:literal])* $name:ident: $get:ident;)*) => {
+        $($(#[doc = $doc])* #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
     };
     (@type text) => { Option<&'a str> };
     (@type uint) => { Option<u64> };
@@ -36,6 +36,7 @@ macro_rules! getters {
     };
     (@read $self:ident, $name:ident, reference) => { EntryRef::of($self.0.map(stringify!($name))?) };
 }
+pub(super) use getters;
 
 /// Contact details of an office.
 #[derive(Clone, Copy, Debug)]
@@ -341,8 +342,6 @@ impl<'a> AssetView<'a> {
         privacy: text;
         /// Returns the rollout effort in person-days.
         effort_days: uint;
-        /// Returns the asset that replaces this one.
-        successor: reference;
         /// Returns the entries that describe the same asset. For URLs, see
         /// [`AssetView::same_as_urls`].
         same_as: refs;
@@ -498,8 +497,6 @@ impl<'a> AdoptionView<'a> {
         effort_days: uint;
         /// Returns the note.
         note: lang;
-        /// Returns a description of local adaptations.
-        adaptations: lang;
         /// Returns the lessons learned.
         lessons: lang;
     }

@@ -6,8 +6,9 @@
 
 use super::check::Check;
 use super::envelope::COSTS_8;
-use super::{Field, Need, Path, Schema, Shape, WITH_AGS, slug};
-use crate::kind::Kind;
+use super::{
+    Facet, Field, Label, Listing, Need, Origin, Path, Schema, Shape, Targets, WITH_AGS, slug,
+};
 use crate::lifecycle;
 use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, STAGE};
 
@@ -15,19 +16,39 @@ use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, STAGE};
 const AGREED_ON: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
-    kind: Kind::Adoption,
+    name: "adoption",
+    de: Label::new("Nachnutzung", "Nachnutzungen"),
+    en: Label::new("adoption", "Adoptions"),
     writers: WITH_AGS,
     life: Some(&lifecycle::ADOPTION),
     summary: Need::Optional,
-    description: Need::Optional,
     topics: Need::Optional,
-    contact: Need::Optional,
+    origin: Origin::Command,
+    titled: false,
+    goes_stale: false,
+    listing: Listing::Search,
+    shown_elsewhere: &["stage"],
+    facets: &[
+        Facet::field("stage", "stage"),
+        Facet::field("operating_model", "operating_model"),
+        Facet::field("connection", "connection"),
+    ],
+    overview: &[
+        "about",
+        "dates",
+        "ended_reason",
+        "replaced_by",
+        "operating_model",
+        "costs",
+        "effort_days",
+        "lessons",
+    ],
     body: &[
         Field::required(
             "about",
-            Shape::Ref(&["asset", "service", "training", "strategy"]),
+            Shape::Ref(Targets::Adoptable),
             "nachgenutzte Lösung",
-            "what is adopted",
+            "adopted entry",
         ),
         Field::optional(
             "version",
@@ -45,7 +66,7 @@ pub(super) const ADOPTION: Schema = Schema {
             "dates",
             Shape::DateOf(&STAGE),
             "Beginn, je Stufe",
-            "since when, by stage",
+            "start dates, by stage",
         ),
         Field::optional(
             "confirmed_on",
@@ -65,28 +86,28 @@ pub(super) const ADOPTION: Schema = Schema {
             "connection",
             Shape::Term(&CONNECTION),
             "Anbindung an Fachverfahren",
-            "connection with specialist software",
+            "integration with line-of-business software",
         ),
         Field::optional(
             "ended_reason",
             Shape::Term(&ENDED_REASON),
             "Grund der Beendigung",
-            "why it ended",
+            "reason for ending",
         )
         .needed(Need::exactly_when("stage", &["ended"])),
         Field::optional(
             "replaced_by",
-            Shape::Ref(&[]),
+            Shape::Ref(Targets::Any),
             "ersetzt durch",
             "replaced by",
         )
         .needed(Need::only_when("stage", &["ended"])),
-        Field::optional("costs", COSTS_8, "Kosten", "what it costs"),
+        Field::optional("costs", COSTS_8, "Kosten", "costs"),
         Field::optional(
             "effort_days",
             Shape::Uint { min: 0, max: 5000 },
             "Aufwand in Personentagen",
-            "days spent",
+            "person-days spent",
         ),
         Field::optional(
             "note",
@@ -107,16 +128,12 @@ pub(super) const ADOPTION: Schema = Schema {
             "lessons",
         ),
     ],
-    facets: &["stage", "operating_model", "connection"],
     rules,
+    ..Schema::DEFAULT
 };
 
 fn rules(check: &mut Check<'_>) {
-    let about = check
-        .body()
-        .map("about")
-        .and_then(|about| about.get("publisher")?.as_bytes32());
-    if about.is_some() && about == check.author().map(|author| *author.id().as_bytes()) {
+    if check.is_author("about.publisher") {
         check.fault(Path::of("about"), slug::OWN_ENTRY, []);
     }
     let Some(stage) = check

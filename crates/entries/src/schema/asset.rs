@@ -2,8 +2,7 @@
 
 use super::check::Check;
 use super::envelope::COSTS_8;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, mirror, slug};
-use crate::kind::Kind;
+use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, mirror, slug};
 use crate::lifecycle;
 use crate::manifest::{ASSET_BYTES_MAX, FILES_MAX};
 use crate::vocabulary::{
@@ -11,13 +10,24 @@ use crate::vocabulary::{
 };
 
 pub(super) const ASSET: Schema = Schema {
-    kind: Kind::Asset,
-    writers: EVERYONE,
+    name: "asset",
+    de: Label::new("Baustein", "Bausteine"),
+    en: Label::new("asset", "Assets"),
     life: Some(&lifecycle::ASSET),
-    summary: Need::Required,
     description: Need::Required,
-    topics: Need::Required,
-    contact: Need::Optional,
+    adoptable: true,
+    solution: true,
+    listing: Listing::Start,
+    shown_elsewhere: &["type", "version", "files", "manifest", "same_as", "mirror"],
+    facets: &[
+        Facet::field("licence", "licence"),
+        Facet::field("type", "type"),
+        Facet::field("operating_model", "operating_models"),
+        Facet::field("privacy", "privacy"),
+        Facet::field("standard", "standards"),
+        Facet::field("leika", "leika"),
+    ],
+    overview: &["successor"],
     body: &[
         Field::required(
             "type",
@@ -42,10 +52,7 @@ pub(super) const ASSET: Schema = Schema {
         Field::optional("released", Shape::FactDate, "erschienen am", "released on"),
         Field::required(
             "operating_models",
-            Shape::List {
-                of: &Shape::Term(&OPERATING_MODEL),
-                max: 6,
-            },
+            Shape::list(&Shape::Term(&OPERATING_MODEL), 6),
             "Betriebsmodelle",
             "operating models",
         ),
@@ -60,29 +67,26 @@ pub(super) const ASSET: Schema = Schema {
             "software",
             SOFTWARE,
             "Angaben aus publiccode.yml",
-            "as in publiccode.yml",
+            "software details, as in publiccode.yml",
         )
         .needed(Need::exactly_when("type", &["software"])),
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "files",
-            Shape::List { of: &FILE, max: 64 },
+            Shape::list(&FILE, 64),
             "Dateien unter drafts/<Kurzname>/",
-            "files below drafts/<slug>/",
+            "files in drafts/<slug>/",
         ),
         Field::optional(
             "manifest",
             MANIFEST,
             "Verzeichnis der Dateien",
-            "list of the files",
+            "file manifest",
         )
         .by_publish(),
         Field::optional(
             "features",
-            Shape::List {
-                of: &Shape::LangLine { min: 1, max: 100 },
-                max: 20,
-            },
+            Shape::list(&Shape::LangLine { min: 1, max: 100 }, 20),
             "Funktionen",
             "features",
         ),
@@ -90,23 +94,17 @@ pub(super) const ASSET: Schema = Schema {
             "requirements",
             Shape::LangText { min: 1, max: 2000 },
             "Voraussetzungen",
-            "what a county must bring",
+            "requirements",
         ),
         Field::optional(
             "standards",
-            Shape::List {
-                of: &Shape::Line { max: 40 },
-                max: 20,
-            },
+            Shape::list(&Shape::Line { max: 40 }, 20),
             "Standards",
             "standards",
         ),
         Field::optional(
             "leika",
-            Shape::List {
-                of: &Shape::Leika,
-                max: 20,
-            },
+            Shape::list(&Shape::Leika, 20),
             "LeiKa-Schlüssel",
             "LeiKa keys",
         ),
@@ -114,13 +112,13 @@ pub(super) const ASSET: Schema = Schema {
             "costs",
             COSTS_8,
             "Kosten der Nachnutzung",
-            "what adopters pay",
+            "cost of adoption",
         ),
         Field::optional(
             "effort_days",
             Shape::Uint { min: 0, max: 5000 },
             "Personentage für die Einführung",
-            "days to introduce it",
+            "person-days for the rollout",
         ),
         Field::optional(
             "accessibility",
@@ -130,41 +128,27 @@ pub(super) const ASSET: Schema = Schema {
         ),
         Field::optional(
             "same_as",
-            Shape::List {
-                of: &Shape::RefOrUrl(&["asset"]),
-                max: 16,
-            },
+            Shape::list(&Shape::RefOrUrl(Targets::Only(&[Kind::Asset])), 16),
             "auch veröffentlicht als",
-            "the same elsewhere",
+            "also published as",
         ),
         Field::optional(
             "based_on",
-            Shape::List {
-                of: &Shape::RefOrUrl(&["asset"]),
-                max: 4,
-            },
+            Shape::list(&Shape::RefOrUrl(Targets::Only(&[Kind::Asset])), 4),
             "beruht auf",
             "based on",
         ),
         Field::optional(
             "successor",
-            Shape::Ref(&["asset"]),
+            Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Nachfolger",
             "successor",
         )
         .needed(Need::only_when("state", &["discontinued"])),
         mirror::FIELD,
     ],
-    facets: &[
-        "type",
-        "licence_family",
-        "operating_model",
-        "evidence",
-        "adopters",
-        "privacy",
-        "standard",
-    ],
     rules,
+    ..Schema::DEFAULT
 };
 
 const MAINTAINED: Shape = Shape::Table(&[
@@ -172,7 +156,7 @@ const MAINTAINED: Shape = Shape::Table(&[
         "type",
         Shape::Term(&MAINTENANCE),
         "Zuständigkeit",
-        "by whom",
+        "maintainer",
     ),
     Field::optional("until", Shape::Date, "bis", "until")
         .needed(Need::required_when("type", &["contract"])),
@@ -186,7 +170,7 @@ const FILE: Shape = Shape::Table(&[
         "Datei oder Ordner",
         "file or folder",
     ),
-    Field::required("role", Shape::Term(&FILE_ROLE), "Zweck", "what for"),
+    Field::required("role", Shape::Term(&FILE_ROLE), "Zweck", "purpose"),
     Field::optional(
         "label",
         Shape::LangLine { min: 1, max: 100 },
@@ -204,7 +188,7 @@ pub(super) const MANIFEST: Shape = Shape::Table(&[
             max: ASSET_BYTES_MAX,
         },
         "Größe aller Dateien",
-        "size of all files",
+        "total size",
     ),
     Field::required(
         "files",
@@ -220,10 +204,7 @@ pub(super) const MANIFEST: Shape = Shape::Table(&[
 const SOFTWARE: Shape = Shape::Table(&[
     Field::required(
         "platforms",
-        Shape::List {
-            of: &Shape::Line { max: 40 },
-            max: 10,
-        },
+        Shape::list(&Shape::Line { max: 40 }, 10),
         "Plattformen",
         "platforms",
     ),
@@ -235,19 +216,13 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
     Field::optional(
         "categories",
-        Shape::List {
-            of: &Shape::Line { max: 60 },
-            max: 10,
-        },
+        Shape::list(&Shape::Line { max: 60 }, 10),
         "Kategorien",
         "categories",
     ),
     Field::required(
         "languages",
-        Shape::List {
-            of: &Shape::Line { max: 20 },
-            max: 30,
-        },
+        Shape::list(&Shape::Line { max: 20 }, 30),
         "Sprachen",
         "languages",
     ),
@@ -255,14 +230,11 @@ const SOFTWARE: Shape = Shape::Table(&[
         "localisation_ready",
         Shape::Bool,
         "weitere Sprachen möglich",
-        "ready for further languages",
+        "can be localised",
     ),
     Field::optional(
         "depends_on",
-        Shape::List {
-            of: &Shape::Line { max: 60 },
-            max: 20,
-        },
+        Shape::list(&Shape::Line { max: 60 }, 20),
         "setzt voraus",
         "depends on",
     ),

@@ -20,6 +20,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fa
     let body = root.map("body").unwrap_or(&none);
     let modified = root.text("modified").and_then(scalar::date);
     let mut check = Check {
+        schema,
         root,
         body,
         known,
@@ -50,6 +51,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fa
 
 /// State of an ongoing check: the entry, the current path and the problems found so far.
 pub(crate) struct Check<'a> {
+    schema: &'a Schema,
     root: &'a TreeMap,
     body: &'a TreeMap,
     known: Known<'a>,
@@ -126,6 +128,32 @@ impl<'a> Check<'a> {
         }
     }
 
+    /// Checks that the date under `first` is not after the one under `last`. Both are keys of
+    /// `table`, which is at `path`.
+    pub(super) fn dates_in_order(&mut self, table: &TreeMap, path: &Path, first: &str, last: &str) {
+        // ISO dates sort lexicographically.
+        if table
+            .text(first)
+            .zip(table.text(last))
+            .is_some_and(|(first, last)| first > last)
+        {
+            let args = [("before", first.to_owned()), ("after", last.to_owned())];
+            self.fault(path.key(last), slug::DATES_OUT_OF_ORDER, args);
+        }
+    }
+
+    /// Whether the body has the author's own id at a dotted path.
+    pub(super) fn is_author(&self, path: &str) -> bool {
+        self.author().is_some_and(|author| {
+            let mut ids = self
+                .body
+                .select(path)
+                .into_iter()
+                .filter_map(Tree::as_bytes32);
+            ids.any(|id| id == *author.id().as_bytes())
+        })
+    }
+
     /// Calls `run` with the current path extended by `step`.
     pub(super) fn inside(&mut self, step: &PathStep, run: impl FnOnce(&mut Self)) {
         let before = self.path.clone();
@@ -156,7 +184,8 @@ impl<'a> Check<'a> {
         let at_top = self.path.steps().len() == 1;
         // Drafts have envelope and body keys at the same level, so suggest both.
         let names: Vec<&str> = if at_top {
-            self.keys_of_the_entry(fields)
+            let fields = super::draft_fields(self.schema);
+            fields.iter().map(|field| field.name).collect()
         } else {
             fields.iter().map(|field| field.name).collect()
         };
@@ -165,27 +194,6 @@ impl<'a> Check<'a> {
                 self.here(slug::UNKNOWN_KEY_NEAREST, [("nearest", nearest.to_owned())])
             }
             None => self.here(slug::UNKNOWN_KEY, [("allowed", names.join(", "))]),
-        }
-    }
-
-    fn keys_of_the_entry<'f>(&self, fields: &'f [Field]) -> Vec<&'f str> {
-        let kind = self.root.text("kind").and_then(|kind| kind.parse().ok());
-        let all = kind
-            .map(super::of)
-            .map(|schema| (envelope(schema), schema.body));
-        let authors = |field: &&Field| field.given_by == super::GivenBy::Author;
-        match all {
-            Some((envelope, body)) => envelope
-                .iter()
-                .chain(body)
-                .filter(authors)
-                .map(|field| field.name)
-                .collect(),
-            None => fields
-                .iter()
-                .filter(authors)
-                .map(|field| field.name)
-                .collect(),
         }
     }
 
@@ -250,18 +258,18 @@ impl<'a> Check<'a> {
             self.fault(Path::of("issued"), slug::ISSUED_AFTER_MODIFIED, []);
         }
         let own = self.root.text("slug").unwrap_or_default();
-        match schema.kind.fixed_slug() {
-            Some(expected) if own != expected => self.fault(
+        if schema.singleton && own != schema.name {
+            self.fault(
                 Path::of("slug"),
                 slug::SLUG_FIXED,
-                [("expected", expected.to_owned())],
-            ),
-            None if own == "county" || own == "node" => self.fault(
+                [("expected", schema.name.to_owned())],
+            );
+        } else if !schema.singleton && super::named(own).is_some_and(|other| other.singleton) {
+            self.fault(
                 Path::of("slug"),
                 slug::SLUG_RESERVED,
                 [("expected", own.to_owned())],
-            ),
-            _ => {}
+            );
         }
         if let Some(author) = self
             .author()

@@ -3,21 +3,29 @@
 use kreisnetz_identity::{Ags, Class};
 
 use super::check::Check;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
+use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, slug};
 use crate::county::{self, CountyType};
-use crate::kind::Kind;
+use crate::tree::TreeMap;
 use crate::vocabulary::{LEVEL, PROGRAMME_ROLE, RURAL_SCHEME, RURAL_TYPE};
 
 const COUNTY_OR_CITY: &[&str] = &["county", "city"];
 
 pub(super) const COUNTY: Schema = Schema {
-    kind: Kind::County,
-    writers: EVERYONE,
-    life: None,
-    summary: Need::Required,
-    description: Need::Optional,
+    name: "county",
+    de: Label::new("Kreisprofil", "Kreise"),
+    en: Label::new("county profile", "Counties"),
     topics: Need::Optional,
     contact: Need::Required,
+    singleton: true,
+    continuable: false,
+    listing: Listing::Search,
+    shown_elsewhere: &["short_name"],
+    facets: &[Facet::computed(
+        "population_class",
+        POPULATION_CLASSES,
+        population_class,
+    )],
+    overview: &["population", "area_km2", "rural_type", "programmes"],
     body: &[
         Field::required("level", Shape::Term(&LEVEL), "Ebene", "level"),
         Field::required("ags", Shape::Ags, "amtlicher Schlüssel", "official key").needed(
@@ -28,14 +36,14 @@ pub(super) const COUNTY: Schema = Schema {
             "nuts3",
             NUTS3,
             "NUTS 3, mit Jahr der Fassung",
-            "NUTS 3, with the year of its version",
+            "NUTS 3, with the year of the revision",
         )
         .needed(Need::exactly_when("level", COUNTY_OR_CITY)),
         Field::required(
             "population",
             POPULATION,
             "Einwohner, mit Stichtag und Quelle",
-            "inhabitants, with day and source",
+            "inhabitants, with date and source",
         )
         .needed(Need::exactly_when("level", COUNTY_OR_CITY)),
         Field::required("area_km2", Shape::Decimal, "Fläche in km²", "area in km²")
@@ -44,7 +52,7 @@ pub(super) const COUNTY: Schema = Schema {
             "position",
             POSITION,
             "Lage, in Grad",
-            "a point in it, degrees",
+            "position, in degrees",
         ),
         Field::optional(
             "rural_type",
@@ -54,28 +62,19 @@ pub(super) const COUNTY: Schema = Schema {
         ),
         Field::optional(
             "programmes",
-            Shape::List {
-                of: &PROGRAMME,
-                max: 16,
-            },
+            Shape::list(&PROGRAMME, 16),
             "Teilnahme an Programmen",
-            "part in programmes",
+            "programme participation",
         ),
         Field::optional(
             "predecessors",
-            Shape::List {
-                of: &Shape::CountyAgs,
-                max: 16,
-            },
+            Shape::list(&Shape::CountyAgs, 16),
             "Rechtsvorgänger, amtliche Schlüssel",
             "predecessors, official keys",
         ),
         Field::optional(
             "successors",
-            Shape::List {
-                of: &Shape::CountyAgs,
-                max: 16,
-            },
+            Shape::list(&Shape::CountyAgs, 16),
             "Rechtsnachfolger, amtliche Schlüssel",
             "successors, official keys",
         ),
@@ -86,8 +85,8 @@ pub(super) const COUNTY: Schema = Schema {
             "entries confirmed on; set by kreisnetz publish --confirm",
         ),
     ],
-    facets: &["rural_type", "population_class", "similar"],
     rules,
+    ..Schema::DEFAULT
 };
 
 const NUTS3: Shape = Shape::Table(&[
@@ -96,7 +95,7 @@ const NUTS3: Shape = Shape::Table(&[
         "version",
         Shape::Uint { min: 0, max: 2099 },
         "Jahr der Fassung",
-        "year of the version",
+        "year of the revision",
     ),
 ]);
 
@@ -110,7 +109,7 @@ const POPULATION: Shape = Shape::Table(&[
         "Einwohner",
         "inhabitants",
     ),
-    Field::required("date", Shape::Date, "Stichtag", "day counted"),
+    Field::required("date", Shape::Date, "Stichtag", "reference date"),
     Field::required("source", Shape::Line { max: 80 }, "Quelle", "source"),
 ]);
 
@@ -128,12 +127,29 @@ const RURAL: Shape = Shape::Table(&[
 const PROGRAMME: Shape = Shape::Table(&[
     Field::required(
         "programme",
-        Shape::Ref(&["programme"]),
+        Shape::Ref(Targets::Only(&[Kind::Programme])),
         "Förderprogramm",
         "programme",
     ),
     Field::required("role", Shape::Term(&PROGRAMME_ROLE), "Rolle", "role"),
 ]);
+
+/// Codes of the facet `population_class`, smallest first.
+const POPULATION_CLASSES: &[&str] = &[
+    "below-50000",
+    "50000-99999",
+    "100000-199999",
+    "200000-499999",
+    "from-500000",
+];
+
+fn population_class(body: &TreeMap) -> Vec<String> {
+    let Some(people) = body.map("population").and_then(|it| it.uint("value")) else {
+        return Vec::new();
+    };
+    let class = [50_000, 100_000, 200_000, 500_000].partition_point(|start| *start <= people);
+    vec![POPULATION_CLASSES[class].to_owned()]
+}
 
 fn rules(check: &mut Check<'_>) {
     level_and_key(check);

@@ -3,8 +3,7 @@
 //! In an encoded entry they are at the top level, and kind-specific fields are under `body`. In a
 //! draft, all fields are at the top level.
 
-use super::{Field, Need, Schema, Shape};
-use crate::kind::Kind;
+use super::{Field, GivenBy, Kind, Schema, Shape, Targets};
 use crate::vocabulary::{COST_BASIS, COST_CONFIDENCE, REL, TOPIC};
 
 /// Current version of the entry format.
@@ -16,25 +15,20 @@ pub(super) const CONTACT: &[Field] = &[
         "role",
         Shape::Role { max: 60 },
         "Stelle, keine Person",
-        "office, no person",
+        "office, not a person",
     ),
     Field::required("email", Shape::Email, "Funktionspostfach", "role mailbox"),
     Field::optional(
         "phone",
         Shape::Phone,
         "Telefon der Stelle",
-        "telephone of the office",
+        "telephone number of the office",
     ),
     Field::optional("url", Shape::Url, "Webseite", "web page"),
 ];
 
 const LINK: &[Field] = &[
-    Field::required(
-        "rel",
-        Shape::Term(&REL),
-        "Art des Verweises",
-        "where it leads",
-    ),
+    Field::required("rel", Shape::Term(&REL), "Art des Verweises", "link type"),
     Field::required("url", Shape::Url, "Adresse", "address"),
     Field::optional(
         "label",
@@ -49,13 +43,13 @@ const COST: Shape = Shape::Table(&[
         "what",
         Shape::LangLine { min: 1, max: 80 },
         "Zweck",
-        "what for",
+        "purpose",
     ),
     Field::required(
         "basis",
         Shape::Term(&COST_BASIS),
         "Bezugsgröße",
-        "counted by",
+        "billing basis",
     ),
     Field::required("eur", Shape::Euro, "Euro brutto", "euros, gross"),
     Field::required("year", Shape::Uint { min: 0, max: 2099 }, "Jahr", "year"),
@@ -63,13 +57,13 @@ const COST: Shape = Shape::Table(&[
         "confidence",
         Shape::Term(&COST_CONFIDENCE),
         "Grundlage des Betrags",
-        "how certain",
+        "confidence",
     ),
 ]);
 
-pub(super) const COSTS_8: Shape = Shape::List { of: &COST, max: 8 };
-pub(super) const COSTS_4: Shape = Shape::List { of: &COST, max: 4 };
-pub(super) const COSTS_6: Shape = Shape::List { of: &COST, max: 6 };
+pub(super) const COSTS_8: Shape = Shape::list(&COST, 8);
+pub(super) const COSTS_4: Shape = Shape::list(&COST, 4);
+pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 
 /// Returns the envelope fields for a kind in display order, excluding `body`.
 #[must_use]
@@ -82,7 +76,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
                 max: VERSION,
             },
             "Fassung des Formats",
-            "version of the format",
+            "format version",
         )
         .by_publish(),
         Field::required("kind", Shape::Slug, "Art des Eintrags", "kind of entry"),
@@ -90,7 +84,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "slug",
             Shape::Slug,
             "Kurzname, aus dem Dateinamen",
-            "slug, from the file's name",
+            "slug, from the file name",
         )
         .by_publish(),
         Field::required(
@@ -103,7 +97,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "summary",
             Shape::LangLine { min: 20, max: 150 },
             "Kurzbeschreibung, in einem Satz",
-            "what it is, in one sentence",
+            "summary, in one sentence",
         )
         .needed(schema.summary),
         Field::optional(
@@ -118,16 +112,13 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         .needed(schema.description),
         Field::optional(
             "topics",
-            Shape::List {
-                of: &Shape::Term(&TOPIC),
-                max: 3,
-            },
+            Shape::list(&Shape::Term(&TOPIC), 3),
             "Handlungsfelder",
-            "fields of action",
+            "topics",
         )
         .needed(schema.topics),
     ];
-    if schema.kind == Kind::Adoption {
+    if !schema.titled {
         fields.retain(|field| field.name != "title");
     }
     if let Some(life) = schema.life.filter(|life| life.key == "state") {
@@ -138,10 +129,10 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "state",
         ));
     }
-    if !matches!(schema.kind, Kind::County | Kind::Node | Kind::Vouch) {
+    if schema.continuable {
         fields.push(Field::optional(
             "continues",
-            Shape::Ref(&[]),
+            Shape::Ref(Targets::Any),
             "Fortführung von, Eintrag eines Rechtsvorgängers",
             "continues, an entry of a predecessor county",
         ));
@@ -151,46 +142,38 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             .needed(schema.contact),
         Field::optional(
             "keywords",
-            Shape::List {
-                of: &Shape::Line { max: 40 },
-                max: 12,
-            },
+            Shape::list(&Shape::Line { max: 40 }, 12),
             "Schlagwörter",
             "keywords",
         ),
         Field::optional(
             "links",
-            Shape::List {
-                of: &Shape::Table(LINK),
-                max: 12,
-            },
+            Shape::list(&Shape::Table(LINK), 12),
             "Verweise",
             "links",
         ),
         Field::optional(
             "funding",
-            Shape::List {
-                of: &Shape::Ref(&["programme"]),
-                max: 4,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Programme])), 4),
             "Förderprogramme",
             "programmes",
         ),
-        Field {
-            need: Need::Required,
-            ..Field::optional(
-                "issued",
-                Shape::Date,
-                "zuerst veröffentlicht",
-                "first published",
-            )
-        }
+        Field::required(
+            "issued",
+            Shape::Date,
+            "zuerst veröffentlicht",
+            "first published",
+        )
         .by_publish(),
-        Field {
-            need: Need::Required,
-            ..Field::optional("modified", Shape::Date, "zuletzt geändert", "last changed")
-        }
-        .by_publish(),
+        Field::required("modified", Shape::Date, "zuletzt geändert", "last changed").by_publish(),
     ]);
+    fields
+}
+
+/// Returns the top-level fields that a draft may set: the envelope, then the body.
+pub(crate) fn draft_fields(schema: &Schema) -> Vec<Field> {
+    let mut fields = envelope(schema);
+    fields.extend(schema.body);
+    fields.retain(|field| field.given_by == GivenBy::Author);
     fields
 }

@@ -5,24 +5,31 @@
 
 use super::check::Check;
 use super::measured::{METRIC, PERIOD, metrics_have_numbers, period_is_in_order};
-use super::{EVERYONE, Field, Need, Schema, Shape};
-use crate::kind::Kind;
+use super::{Facet, Field, Kind, Label, Need, Schema, Shape, Targets};
 use crate::lifecycle;
 use crate::vocabulary::{CRITERION, EVALUATION_TYPE, METHOD};
 
-const SENTENCES_12: Shape = Shape::List {
-    of: &Shape::LangLine { min: 1, max: 300 },
-    max: 12,
-};
+const SENTENCES_12: Shape = Shape::list(&Shape::LangLine { min: 1, max: 300 }, 12);
 
 pub(super) const EVALUATION: Schema = Schema {
-    kind: Kind::Evaluation,
-    writers: EVERYONE,
+    name: "evaluation",
+    de: Label::new("Evaluation", "Evaluationen"),
+    en: Label::new("evaluation", "Evaluations"),
     life: Some(&lifecycle::EVALUATION),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    goes_stale: false,
+    documents: Some("report"),
+    facets: &[
+        Facet::field("type", "type"),
+        Facet::field("criterion", "scores"),
+    ],
+    overview: &[
+        "about",
+        "lessons",
+        "limitations",
+        "scores",
+        "period",
+        "commissioned_by",
+    ],
     body: &[
         Field::required(
             "type",
@@ -32,12 +39,9 @@ pub(super) const EVALUATION: Schema = Schema {
         ),
         Field::required(
             "about",
-            Shape::List {
-                of: &Shape::Ref(&[]),
-                max: 8,
-            },
+            Shape::list(&Shape::Ref(Targets::Any), 8),
             "Gegenstand",
-            "about what",
+            "subject",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
         Field::required(
@@ -46,17 +50,12 @@ pub(super) const EVALUATION: Schema = Schema {
             "im Auftrag von",
             "commissioned by",
         ),
-        Field::required(
-            "lessons",
-            SENTENCES_12,
-            "Erkenntnisse",
-            "what is to be learned",
-        ),
+        Field::required("lessons", SENTENCES_12, "Erkenntnisse", "lessons learned"),
         Field::required(
             "limitations",
             Shape::LangText { min: 1, max: 2000 },
             "Grenzen der Aussage",
-            "limits of what it says",
+            "limitations",
         ),
         Field::optional(
             "scores",
@@ -67,26 +66,20 @@ pub(super) const EVALUATION: Schema = Schema {
         .needed(Need::required_when("state", &["final"])),
         Field::optional(
             "report",
-            Shape::Ref(&["asset"]),
+            Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Bericht: Baustein#Datei",
             "report: asset#file",
         )
         .needed(Need::required_when("state", &["final"])),
         Field::optional(
             "methods",
-            Shape::List {
-                of: &Shape::Term(&METHOD),
-                max: 6,
-            },
+            Shape::list(&Shape::Term(&METHOD), 6),
             "Methoden",
             "methods",
         ),
         Field::optional(
             "indicators",
-            Shape::List {
-                of: &METRIC,
-                max: 30,
-            },
+            Shape::list(&METRIC, 30),
             "Kennzahlen",
             "indicators",
         ),
@@ -97,8 +90,8 @@ pub(super) const EVALUATION: Schema = Schema {
             "recommendations",
         ),
     ],
-    facets: &["type", "independent", "criterion"],
     rules,
+    ..Schema::DEFAULT
 };
 
 fn rules(check: &mut Check<'_>) {

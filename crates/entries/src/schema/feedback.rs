@@ -3,35 +3,46 @@
 //! Publishers cannot rate their own entries. They can only reply to feedback or evaluations.
 
 use super::check::Check;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::{Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, slug};
+use crate::tree::TreeMap;
 use crate::vocabulary::{AUDIENCE, CRITERION};
 
 /// Minimum number of responses. With fewer, individuals could be identified.
 const RESPONSES_MIN: u64 = 5;
 /// Fields that are required in aggregated feedback and forbidden in a reply.
-const OF_A_SUM: [&str; 4] = ["about", "audience", "responses", "ratings"];
+const AGGREGATE_FIELDS: [&str; 4] = ["about", "audience", "responses", "ratings"];
 
 pub(super) const FEEDBACK: Schema = Schema {
-    kind: Kind::Feedback,
-    writers: EVERYONE,
-    life: None,
-    summary: Need::Required,
-    description: Need::Optional,
+    name: "feedback",
+    de: Label::new("Rückmeldung", "Rückmeldungen"),
+    en: Label::new("feedback", "Feedback"),
     topics: Need::Optional,
-    contact: Need::Optional,
+    goes_stale: false,
+    facets: &[
+        Facet::field("audience", "audience"),
+        Facet::field("criterion", "ratings"),
+        Facet::computed("score", &["1", "2", "3", "4", "5"], scores),
+    ],
+    overview: &[
+        "about",
+        "reply_to",
+        "audience",
+        "responses",
+        "ratings",
+        "text",
+    ],
     body: &[
         Field::optional(
             "about",
-            Shape::Ref(&[]),
+            Shape::Ref(Targets::Any),
             "Gegenstand; entfällt bei einer Antwort",
-            "about what; not in a reply",
+            "subject; omit in a reply",
         ),
         Field::optional(
             "audience",
             Shape::Term(&AUDIENCE),
             "Befragte",
-            "who answered",
+            "respondents",
         ),
         Field::optional(
             "responses",
@@ -56,18 +67,25 @@ pub(super) const FEEDBACK: Schema = Schema {
         ),
         Field::optional(
             "reply_to",
-            Shape::Ref(&["feedback", "evaluation"]),
+            Shape::Ref(Targets::Only(&[Kind::Feedback, Kind::Evaluation])),
             "Antwort auf",
-            "reply to what",
+            "reply to",
         ),
     ],
-    facets: &["criterion", "score"],
     rules,
+    ..Schema::DEFAULT
 };
+
+fn scores(body: &TreeMap) -> Vec<String> {
+    let scores = CRITERION
+        .values()
+        .filter_map(|criterion| body.map("ratings")?.uint(criterion));
+    scores.map(|score| score.to_string()).collect()
+}
 
 fn rules(check: &mut Check<'_>) {
     if check.body().get("reply_to").is_some() {
-        for key in OF_A_SUM {
+        for key in AGGREGATE_FIELDS {
             if check.body().get(key).is_some() {
                 check.fault(Path::of(key), slug::NOT_IN_REPLY, []);
             }
@@ -76,17 +94,13 @@ fn rules(check: &mut Check<'_>) {
             check.fault(Path::of("text"), slug::MISSING, []);
         }
     } else {
-        for key in OF_A_SUM {
+        for key in AGGREGATE_FIELDS {
             if check.body().get(key).is_none() {
                 check.fault(Path::of(key), slug::MISSING, []);
             }
         }
     }
-    let about = check
-        .body()
-        .map("about")
-        .and_then(|about| about.get("publisher")?.as_bytes32());
-    if about.is_some() && about == check.author().map(|author| *author.id().as_bytes()) {
+    if check.is_author("about.publisher") {
         check.fault(Path::of("about"), slug::OWN_FEEDBACK, []);
     }
 }

@@ -1,6 +1,7 @@
 //! The types that schemas consist of: fields, the shapes of their values, and when they are
 //! required.
 
+use super::Kind;
 use crate::lifecycle::Life;
 use crate::vocabulary::Vocabulary;
 
@@ -99,11 +100,10 @@ pub enum Shape {
     Term(&'static Vocabulary),
     /// A lifecycle state.
     State(&'static Life),
-    /// A reference to an entry of one of the listed kinds (`ref(k)`). An empty list allows any
-    /// kind.
-    Ref(&'static [&'static str]),
+    /// A reference to an entry (`ref(k)`).
+    Ref(Targets),
     /// Like `Ref`, but also accepts a URL.
-    RefOrUrl(&'static [&'static str]),
+    RefOrUrl(Targets),
     /// An organisation, given by name or as a reference to an actor or county entry (`org`).
     Org,
     /// The AGS of a county or municipality (`ags`).
@@ -150,6 +150,33 @@ pub enum Shape {
     DateOf(&'static Vocabulary),
     /// A non-empty map from vocabulary terms to scores from 1 to 5.
     ScoreOf(&'static Vocabulary),
+}
+
+impl Shape {
+    pub(crate) const fn list(of: &'static Self, max: usize) -> Self {
+        Self::List { of, max }
+    }
+}
+
+/// The kinds of entry that a reference may point to.
+#[derive(Clone, Copy, Debug)]
+pub enum Targets {
+    Any,
+    Only(&'static [Kind]),
+    /// The kinds whose schema sets `adoptable`.
+    Adoptable,
+}
+
+impl Targets {
+    /// Returns the names of the allowed kinds, or an empty list if any kind is allowed.
+    #[must_use]
+    pub fn names(self) -> Vec<&'static str> {
+        match self {
+            Self::Any => Vec::new(),
+            Self::Only(kinds) => kinds.iter().map(|kind| super::of(*kind).name).collect(),
+            Self::Adoptable => super::names(|schema| schema.adoptable),
+        }
+    }
 }
 
 impl Field {
@@ -207,8 +234,8 @@ impl Field {
     }
 }
 
-fn label(told: &'static str) -> &'static str {
-    told.split([',', ';', ':']).next().unwrap_or(told)
+fn label(text: &'static str) -> &'static str {
+    text.split([',', ';', ':']).next().unwrap_or(text)
 }
 
 impl Need {

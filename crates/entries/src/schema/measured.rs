@@ -16,7 +16,7 @@ pub(super) const METRIC: Shape = Shape::Table(&[
         "name",
         Shape::LangLine { min: 1, max: 80 },
         "Messgröße",
-        "what is measured",
+        "metric",
     ),
     Field::required("unit", Shape::Line { max: 20 }, "Einheit", "unit"),
     Field::optional("baseline", Shape::Decimal, "vorher", "before"),
@@ -32,21 +32,8 @@ pub(super) fn period_is_in_order(check: &mut Check<'_>) {
 
 /// Like `period_is_in_order`, for a nested table.
 pub(super) fn period_of_is_in_order(check: &mut Check<'_>, table: &TreeMap, at: &Path) {
-    let Some(period) = table.map("period") else {
-        return;
-    };
-    // ISO dates sort lexicographically.
-    if period
-        .text("from")
-        .zip(period.text("until"))
-        .is_some_and(|(from, until)| from > until)
-    {
-        let words = [("before", "from".to_owned()), ("after", "until".to_owned())];
-        check.fault(
-            at.key("period").key("until"),
-            slug::DATES_OUT_OF_ORDER,
-            words,
-        );
+    if let Some(period) = table.map("period") {
+        check.dates_in_order(period, &at.key("period"), "from", "until");
     }
 }
 

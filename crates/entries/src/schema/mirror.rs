@@ -28,7 +28,7 @@ pub(super) const FIELD: Field = Field::optional(
             "delisted",
             Shape::Bool,
             "dort nicht mehr geführt",
-            "no longer listed there",
+            "no longer listed at the source",
         ),
     ]),
     "gespiegelt; wird von draft import --source gesetzt",
@@ -36,7 +36,7 @@ pub(super) const FIELD: Field = Field::optional(
 );
 
 /// Fields that are required in regular assets but optional in mirrored ones.
-const OPTIONAL: [&str; 10] = [
+pub(crate) const OPTIONAL: [&str; 10] = [
     "summary",
     "description",
     "topics",

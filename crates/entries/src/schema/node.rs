@@ -1,36 +1,34 @@
 //! `node`: addresses and storage pledges of the publisher's nodes.
 
 use super::check::Check;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::{Field, Label, Listing, Need, Origin, Path, Schema, Shape, slug};
 
 /// Maximum number of addresses per node.
 pub(crate) const ADDRESSES_MAX: usize = 8;
 
 pub(super) const NODE: Schema = Schema {
-    kind: Kind::Node,
-    writers: EVERYONE,
-    life: None,
+    name: "node",
+    de: Label::new("Knoten", "Knoten"),
+    en: Label::new("node", "Nodes"),
     summary: Need::Optional,
-    description: Need::Optional,
     topics: Need::Optional,
-    contact: Need::Optional,
+    origin: Origin::Node,
+    singleton: true,
+    continuable: false,
+    goes_stale: false,
+    listing: Listing::Hidden,
+    overview: &["nodes", "export_url"],
     body: &[
         Field::optional(
             "export_url",
             Shape::Url,
             "öffentliche Adresse der Exporte",
-            "where exports are public",
+            "public URL of the exports",
         ),
-        Field::required(
-            "nodes",
-            Shape::List { of: &ONE, max: 4 },
-            "Knoten",
-            "the nodes",
-        ),
+        Field::required("nodes", Shape::list(&ONE, 4), "Knoten", "nodes"),
     ],
-    facets: &[],
     rules,
+    ..Schema::DEFAULT
 };
 
 const ONE: Shape = Shape::Table(&[
@@ -42,18 +40,15 @@ const ONE: Shape = Shape::Table(&[
     ),
     Field::optional(
         "addresses",
-        Shape::List {
-            of: &Shape::Address,
-            max: ADDRESSES_MAX,
-        },
+        Shape::list(&Shape::Address, ADDRESSES_MAX),
         "Adressen in Ziffern oder die eines Webservers; ohne sie nur ausgehend",
-        "literal addresses, or that of a web server; without them outbound only",
+        "IP addresses or a web server; omit for outbound connections only",
     ),
     Field::optional(
         "proof",
         Shape::Signature,
         "Nachweis des Knotens, dass er zu diesem Herausgeber gehört",
-        "the node's proof that it belongs to this publisher",
+        "proof that the node belongs to this publisher",
     )
     .by_publish(),
     Field::optional(
@@ -63,7 +58,7 @@ const ONE: Shape = Shape::Table(&[
             max: 65_536,
         },
         "GiB für Dateien anderer",
-        "GiB for others' files",
+        "GiB for other publishers' files",
     ),
 ]);
 

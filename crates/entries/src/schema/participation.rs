@@ -2,8 +2,7 @@
 
 use super::check::Check;
 use super::measured::{PERIOD, period_is_in_order};
-use super::{Field, Need, Schema, Shape, WITH_AGS};
-use crate::kind::Kind;
+use super::{Expiry, Facet, Field, Kind, Label, Need, Schema, Shape, Targets, WITH_AGS};
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, METHOD};
 
@@ -14,13 +13,28 @@ const PARTICIPANTS_MIN: u64 = 5;
 const CLOSED: &[&str] = &["closed", "answered"];
 
 pub(super) const PARTICIPATION: Schema = Schema {
-    kind: Kind::Participation,
+    name: "participation",
+    de: Label::new("Beteiligung", "Beteiligungen"),
+    en: Label::new("participation", "Participation"),
     writers: WITH_AGS,
     life: Some(&lifecycle::PARTICIPATION),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    expiry: Some(Expiry {
+        path: "period.until",
+        only_if_open: true,
+    }),
+    facets: &[
+        Facet::field("method", "methods"),
+        Facet::field("audience", "audience"),
+        Facet::if_open("open_now"),
+    ],
+    overview: &[
+        "question",
+        "period",
+        "methods",
+        "participants",
+        "results",
+        "outcome",
+    ],
     body: &[
         Field::required(
             "question",
@@ -30,12 +44,9 @@ pub(super) const PARTICIPATION: Schema = Schema {
         ),
         Field::required(
             "methods",
-            Shape::List {
-                of: &Shape::Term(&METHOD),
-                max: 6,
-            },
+            Shape::list(&Shape::Term(&METHOD), 6),
             "Beteiligungswege; online, schriftlich oder vor Ort",
-            "ways; online, on paper or in person",
+            "methods; online, on paper or in person",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
         Field::optional(
@@ -45,7 +56,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
                 max: 10_000_000,
             },
             "Teilnehmende; weniger als 5 als 5",
-            "participants; fewer than 5 as 5",
+            "participants; enter 5 if fewer",
         )
         .needed(Need::required_when("state", CLOSED)),
         Field::optional(
@@ -59,36 +70,30 @@ pub(super) const PARTICIPATION: Schema = Schema {
             "outcome",
             Shape::LangText { min: 1, max: 4000 },
             "Umsetzung, oder Gründe dagegen",
-            "what was done, or why not",
+            "outcome, or reasons for not acting",
         )
         .needed(Need::required_when("state", &["answered"])),
         Field::optional(
             "audience",
-            Shape::List {
-                of: &Shape::Term(&AUDIENCE),
-                max: 8,
-            },
+            Shape::list(&Shape::Term(&AUDIENCE), 8),
             "Zielgruppe",
-            "who is asked",
+            "audience",
         ),
         Field::optional(
             "about",
-            Shape::List {
-                of: &Shape::Ref(&[]),
-                max: 8,
-            },
+            Shape::list(&Shape::Ref(Targets::Any), 8),
             "Gegenstand",
-            "about what",
+            "subject",
         ),
         Field::optional(
             "report",
-            Shape::Ref(&["asset"]),
+            Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Bericht: Baustein#Datei",
             "report: asset#file",
         ),
     ],
-    facets: &["method", "open_now"],
     rules,
+    ..Schema::DEFAULT
 };
 
 fn rules(check: &mut Check<'_>) {

@@ -5,46 +5,45 @@
 use super::check::Check;
 use super::envelope::COSTS_8;
 use super::measured::{METRIC, PERIOD, metrics_have_numbers, period_is_in_order};
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::{Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, slug};
 use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{METHOD, RECOMMENDATION};
 
 pub(super) const PILOT: Schema = Schema {
-    kind: Kind::Pilot,
-    writers: EVERYONE,
+    name: "pilot",
+    de: Label::new("Erprobung", "Erprobungen"),
+    en: Label::new("pilot", "Pilots"),
     life: Some(&lifecycle::PILOT),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    goes_stale: false,
+    facets: &[
+        Facet::field("recommendation", "recommendation"),
+        Facet::field("method", "methods"),
+    ],
+    overview: &[
+        "about",
+        "question",
+        "findings",
+        "recommendation",
+        "period",
+        "metrics",
+        "costs",
+    ],
     body: &[
         Field::required(
             "about",
-            Shape::List {
-                of: &Shape::Ref(&["service", "asset"]),
-                max: 4,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Service, Kind::Asset])), 4),
             "Gegenstand der Erprobung",
-            "what is tested",
+            "tested entries",
         ),
         Field::required("period", PERIOD, "Zeitraum", "period"),
         Field::required(
             "question",
             Shape::LangText { min: 1, max: 1000 },
             "Frage, die sie beantwortet",
-            "question it answers",
+            "research question",
         ),
-        Field::required(
-            "metrics",
-            Shape::List {
-                of: &METRIC,
-                max: 20,
-            },
-            "Messgrößen",
-            "metrics",
-        ),
+        Field::required("metrics", Shape::list(&METRIC, 20), "Messgrößen", "metrics"),
         Field::optional(
             "findings",
             Shape::LangText { min: 1, max: 6000 },
@@ -61,47 +60,33 @@ pub(super) const PILOT: Schema = Schema {
         .needed(Need::required_when("state", &["completed"])),
         Field::optional(
             "measure",
-            Shape::Ref(&["strategy"]),
+            Shape::Ref(Targets::Only(&[Kind::Strategy])),
             "Maßnahme: Strategie#Kennung",
             "measure: strategy#id",
         ),
         Field::optional(
             "methods",
-            Shape::List {
-                of: &Shape::Term(&METHOD),
-                max: 6,
-            },
+            Shape::list(&Shape::Term(&METHOD), 6),
             "Methoden",
             "methods",
         ),
-        Field::optional(
-            "sites",
-            Shape::List {
-                of: &Shape::Ags,
-                max: 32,
-            },
-            "Orte",
-            "sites",
-        ),
+        Field::optional("sites", Shape::list(&Shape::Ags, 32), "Orte", "sites"),
         Field::optional(
             "partners",
-            Shape::List {
-                of: &Shape::Org,
-                max: 12,
-            },
+            Shape::list(&Shape::Org, 12),
             "Partner",
             "partners",
         ),
-        Field::optional("costs", COSTS_8, "Kosten", "what it costs"),
+        Field::optional("costs", COSTS_8, "Kosten", "costs"),
         Field::optional(
             "report",
-            Shape::Ref(&["asset"]),
+            Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Bericht: Baustein#Datei",
             "report: asset#file",
         ),
     ],
-    facets: &["recommendation", "method"],
     rules,
+    ..Schema::DEFAULT
 };
 
 fn rules(check: &mut Check<'_>) {

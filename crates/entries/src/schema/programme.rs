@@ -7,50 +7,60 @@ use kreisnetz_identity::Class;
 
 use super::check::Check;
 use super::measured::{PERIOD, period_is_in_order};
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::value::ORGANISATION;
+use super::{Expiry, Facet, Field, Label, Need, Path, Schema, Shape, slug};
 use crate::lifecycle;
 use crate::vocabulary::{AUTHORITY, DUTY, FUNDER_LEVEL, TARGET};
 
 pub(super) const PROGRAMME: Schema = Schema {
-    kind: Kind::Programme,
-    writers: EVERYONE,
+    name: "programme",
+    de: Label::new("Förderprogramm", "Förderprogramme"),
+    en: Label::new("programme", "Funding programmes"),
     life: Some(&lifecycle::PROGRAMME),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    third_party: true,
+    expiry: Some(Expiry {
+        path: "call.closes",
+        only_if_open: true,
+    }),
+    facets: &[
+        Facet::field("region", "laender"),
+        Facet::field("funder_level", "funder.level"),
+        Facet::field("target", "target.levels"),
+        Facet::field("transfer", "duties.transfer"),
+        Facet::field("open_source", "duties.open_source"),
+        Facet::if_open("call_open"),
+    ],
+    overview: &[
+        "funder", "target", "terms", "call", "period", "laender", "duties", "source",
+    ],
     body: &[
         Field::required(
             "authority",
             Shape::Term(&AUTHORITY),
             "Herkunft der Angaben",
-            "who says so",
+            "origin of the information",
         ),
         Field::required("funder", FUNDER, "Fördergeber", "funder"),
         Field::required(
             "target",
             TARGET_TABLE,
             "Antragsberechtigte",
-            "who is funded",
+            "eligible applicants",
         ),
         Field::optional(
             "terms",
             TERMS,
             "Bedingungen; Unbekanntes bleibt weg",
-            "terms; what is unknown stays out",
+            "terms; omit unknown values",
         ),
         Field::required(
             "focus",
-            Shape::List {
-                of: &Shape::LangLine { min: 1, max: 60 },
-                max: 12,
-            },
+            Shape::list(&Shape::LangLine { min: 1, max: 60 }, 12),
             "Schwerpunkte",
             "focus",
         ),
         Field::required("duties", DUTIES, "Pflichten", "duties"),
-        Field::required("source", Shape::Url, "Quelle", "where this is said"),
+        Field::required("source", Shape::Url, "Quelle", "source"),
         Field::optional("call", CALL, "Aufruf", "call")
             .needed(Need::required_when("state", &["open"])),
         Field::optional("period", PERIOD, "Laufzeit", "period"),
@@ -62,35 +72,24 @@ pub(super) const PROGRAMME: Schema = Schema {
         ),
         Field::optional(
             "laender",
-            Shape::List {
-                of: &Shape::Land,
-                max: 16,
-            },
+            Shape::list(&Shape::Land, 16),
             "Länder; ohne Angabe alle",
-            "Länder; without it all",
+            "Länder; defaults to all",
         ),
         Field::optional(
             "regions",
-            Shape::List {
-                of: &Shape::Ags,
-                max: 500,
-            },
+            Shape::list(&Shape::Ags, 500),
             "geförderte Regionen",
-            "regions that are funded",
+            "funded regions",
         ),
     ],
-    facets: &["region", "funder_level", "call_open", "duty"],
     rules,
+    ..Schema::DEFAULT
 };
 
 const FUNDER: Shape = Shape::Table(&[
-    Field::optional("ref", Shape::Ref(&["actor", "county"]), "Eintrag", "entry"),
-    Field::optional(
-        "name",
-        Shape::Line { max: 100 },
-        "Name, keine Person",
-        "name, no person",
-    ),
+    ORGANISATION[0],
+    ORGANISATION[1],
     Field::required("level", Shape::Term(&FUNDER_LEVEL), "Ebene", "level"),
 ]);
 
@@ -99,26 +98,28 @@ const TARGET_TABLE: Shape = Shape::Table(&[
         "text",
         Shape::LangLine { min: 1, max: 150 },
         "in Worten",
-        "in words",
+        "description",
     ),
     Field::required(
         "levels",
-        Shape::List {
-            of: &Shape::Term(&TARGET),
-            max: 5,
-        },
+        Shape::list(&Shape::Term(&TARGET), 5),
         "Ebenen",
         "levels",
     ),
 ]);
 
 const TERMS: Shape = Shape::Table(&[
-    Field::optional("max_eur", Shape::Euro, "Höchstbetrag", "euros at most"),
+    Field::optional(
+        "max_eur",
+        Shape::Euro,
+        "Höchstbetrag",
+        "maximum amount in euros",
+    ),
     Field::optional(
         "max_months",
         Shape::Uint { min: 0, max: 240 },
         "Höchstdauer in Monaten",
-        "months at most",
+        "maximum duration in months",
     ),
     Field::optional(
         "projects",
@@ -129,7 +130,12 @@ const TERMS: Shape = Shape::Table(&[
         "Vorhaben",
         "projects",
     ),
-    Field::optional("total_eur", Shape::Euro, "Gesamtbetrag", "euros altogether"),
+    Field::optional(
+        "total_eur",
+        Shape::Euro,
+        "Gesamtbetrag",
+        "total budget in euros",
+    ),
     Field::optional(
         "own_share_percent",
         Shape::Uint { min: 0, max: 100 },
@@ -178,22 +184,7 @@ fn rules(check: &mut Check<'_>) {
     if check.body().text("authority") == Some("funder") && !is_partner {
         check.fault(Path::of("authority"), slug::FUNDER_NOT_PARTNER, []);
     }
-    let Some(call) = check.body().map("call") else {
-        return;
-    };
-    if call
-        .text("opens")
-        .zip(call.text("closes"))
-        .is_some_and(|(opens, closes)| opens > closes)
-    {
-        let words = [
-            ("before", "opens".to_owned()),
-            ("after", "closes".to_owned()),
-        ];
-        check.fault(
-            Path::of("call").key("closes"),
-            slug::DATES_OUT_OF_ORDER,
-            words,
-        );
+    if let Some(call) = check.body().map("call") {
+        check.dates_in_order(call, &Path::of("call"), "opens", "closes");
     }
 }

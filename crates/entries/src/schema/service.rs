@@ -2,19 +2,28 @@
 
 use super::check::Check;
 use super::envelope::COSTS_6;
-use super::{Field, Need, Path, Schema, Shape, WITH_AGS, slug};
-use crate::kind::Kind;
+use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, WITH_AGS};
 use crate::lifecycle;
 use crate::vocabulary::{ACCESSIBILITY, AUDIENCE, CHANNEL, OPERATING_MODEL};
 
 pub(super) const SERVICE: Schema = Schema {
-    kind: Kind::Service,
+    name: "service",
+    de: Label::new("Dienst", "Dienste"),
+    en: Label::new("service", "Services"),
     writers: WITH_AGS,
     life: Some(&lifecycle::SERVICE),
-    summary: Need::Required,
     description: Need::Required,
-    topics: Need::Required,
-    contact: Need::Optional,
+    adoptable: true,
+    solution: true,
+    listing: Listing::Start,
+    facets: &[
+        Facet::field("operating_model", "operating_model"),
+        Facet::field("channel", "channels.type"),
+        Facet::field("audience", "audience"),
+        Facet::field("leika", "leika"),
+        Facet::field("ozg", "ozg"),
+    ],
+    overview: &["audience", "channels", "uses"],
     body: &[
         Field::optional("since", Shape::FactDate, "öffentlich seit", "public since")
             .needed(Need::required_when("state", &["operation"])),
@@ -22,19 +31,13 @@ pub(super) const SERVICE: Schema = Schema {
             .needed(Need::required_when("state", &["discontinued"])),
         Field::required(
             "audience",
-            Shape::List {
-                of: &Shape::Term(&AUDIENCE),
-                max: 8,
-            },
+            Shape::list(&Shape::Term(&AUDIENCE), 8),
             "Zielgruppe",
-            "for whom",
+            "audience",
         ),
         Field::required(
             "channels",
-            Shape::List {
-                of: &CHANNEL_TABLE,
-                max: 8,
-            },
+            Shape::list(&CHANNEL_TABLE, 8),
             "Zugangswege",
             "channels",
         ),
@@ -46,28 +49,22 @@ pub(super) const SERVICE: Schema = Schema {
         ),
         Field::optional(
             "uses",
-            Shape::List {
-                of: &Shape::Ref(&["asset"]),
-                max: 12,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Asset])), 12),
             "verwendete Bausteine",
             "assets used",
         ),
         Field::optional(
             "area",
-            Shape::List {
-                of: &Shape::Ags,
-                max: 64,
-            },
+            Shape::list(&Shape::Ags, 64),
             "Gebiet; ohne Angabe das eigene",
-            "area; without it one's own",
+            "area; defaults to the publisher's",
         ),
-        Field::optional("fees", COSTS_6, "Gebühren", "what users pay"),
+        Field::optional("fees", COSTS_6, "Gebühren", "fees"),
         Field::optional(
             "processing_days",
             Shape::Uint { min: 0, max: 3650 },
             "Bearbeitung in Tagen",
-            "days of processing",
+            "processing time in days",
         ),
         Field::optional(
             "accessibility",
@@ -77,25 +74,19 @@ pub(super) const SERVICE: Schema = Schema {
         ),
         Field::optional(
             "leika",
-            Shape::List {
-                of: &Shape::Leika,
-                max: 20,
-            },
+            Shape::list(&Shape::Leika, 20),
             "LeiKa-Schlüssel",
             "LeiKa keys",
         ),
         Field::optional(
             "ozg",
-            Shape::List {
-                of: &Shape::Ozg,
-                max: 20,
-            },
+            Shape::list(&Shape::Ozg, 20),
             "OZG-Schlüssel",
             "OZG keys",
         ),
     ],
-    facets: &["channel", "audience", "leika", "ozg"],
     rules,
+    ..Schema::DEFAULT
 };
 
 const CHANNEL_TABLE: Shape = Shape::Table(&[
@@ -110,16 +101,5 @@ const CHANNEL_TABLE: Shape = Shape::Table(&[
 ]);
 
 fn rules(check: &mut Check<'_>) {
-    let (since, until) = (check.body().text("since"), check.body().text("until"));
-    // ISO dates sort lexicographically.
-    if since.zip(until).is_some_and(|(since, until)| since > until) {
-        check.fault(
-            Path::of("until"),
-            slug::DATES_OUT_OF_ORDER,
-            [
-                ("before", "since".to_owned()),
-                ("after", "until".to_owned()),
-            ],
-        );
-    }
+    check.dates_in_order(check.body(), &Path::default(), "since", "until");
 }

@@ -8,8 +8,7 @@ use super::check::Check;
 use super::measured::{
     METRIC, PERIOD, metrics_have_numbers_in, period_is_in_order, period_of_is_in_order,
 };
-use super::{Fault, Field, Need, Path, Schema, Shape, WITH_AGS, slug};
-use crate::kind::Kind;
+use super::{Facet, Fault, Field, Kind, Label, Need, Path, Schema, Shape, Targets, WITH_AGS, slug};
 use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{MEASURE_STATE, TOPIC};
@@ -18,36 +17,34 @@ use crate::vocabulary::{MEASURE_STATE, TOPIC};
 const APPROVED: &[&str] = &["approved", "updated"];
 
 pub(super) const STRATEGY: Schema = Schema {
-    kind: Kind::Strategy,
+    name: "strategy",
+    de: Label::new("Digitalisierungsstrategie", "Strategien"),
+    en: Label::new("digital strategy", "Strategies"),
     writers: WITH_AGS,
     life: Some(&lifecycle::STRATEGY),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    adoptable: true,
+    shown_elsewhere: &["measures"],
+    documents: Some("document"),
+    facets: &[
+        Facet::field("measure_state", "measures.state"),
+        Facet::field("measure_topic", "goals.topics"),
+    ],
+    overview: &["period", "approval", "goals"],
     body: &[
         Field::required("period", PERIOD, "Laufzeit", "period"),
         Field::optional("approval", APPROVAL, "Beschluss", "approval")
             .needed(Need::required_when("state", APPROVED)),
         Field::optional(
             "document",
-            Shape::Ref(&["asset"]),
+            Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Dokument: Baustein#Datei",
             "document: asset#file",
         )
         .needed(Need::required_when("state", APPROVED)),
-        Field::required(
-            "goals",
-            Shape::List { of: &GOAL, max: 20 },
-            "Ziele",
-            "goals",
-        ),
+        Field::required("goals", Shape::list(&GOAL, 20), "Ziele", "goals"),
         Field::required(
             "measures",
-            Shape::List {
-                of: &MEASURE,
-                max: 60,
-            },
+            Shape::list(&MEASURE, 60),
             "Maßnahmen",
             "measures",
         ),
@@ -59,25 +56,20 @@ pub(super) const STRATEGY: Schema = Schema {
         ),
         Field::optional(
             "based_on",
-            Shape::List {
-                of: &Shape::Ref(&["strategy"]),
-                max: 4,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Strategy])), 4),
             "beruht auf",
             "based on",
         ),
         Field::optional(
             "participation",
-            Shape::List {
-                of: &Shape::Ref(&["participation"]),
-                max: 8,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Participation])), 8),
             "Beteiligungen",
             "participations",
         ),
     ],
-    facets: &["measure_state", "measure_topic"],
     rules,
+    change_rules: measures_are_kept,
+    ..Schema::DEFAULT
 };
 
 const APPROVAL: Shape = Shape::Table(&[
@@ -85,9 +77,9 @@ const APPROVAL: Shape = Shape::Table(&[
         "body",
         Shape::Line { max: 60 },
         "Gremium, etwa Kreistag",
-        "which body approved it",
+        "approving body",
     ),
-    Field::required("date", Shape::FactDate, "Datum", "when"),
+    Field::required("date", Shape::FactDate, "Datum", "date"),
 ]);
 
 const GOAL: Shape = Shape::Table(&[
@@ -95,7 +87,7 @@ const GOAL: Shape = Shape::Table(&[
         "id",
         Shape::Slug,
         "Kennung, unveränderlich",
-        "id, never changed",
+        "id, must not change",
     ),
     Field::required(
         "title",
@@ -105,12 +97,9 @@ const GOAL: Shape = Shape::Table(&[
     ),
     Field::required(
         "topics",
-        Shape::List {
-            of: &Shape::Term(&TOPIC),
-            max: 3,
-        },
+        Shape::list(&Shape::Term(&TOPIC), 3),
         "Handlungsfelder",
-        "fields of action",
+        "topics",
     ),
 ]);
 
@@ -119,16 +108,13 @@ const MEASURE: Shape = Shape::Table(&[
         "id",
         Shape::Slug,
         "Kennung, unveränderlich",
-        "id, never changed",
+        "id, must not change",
     ),
     Field::required(
         "goals",
-        Shape::List {
-            of: &Shape::Slug,
-            max: 5,
-        },
+        Shape::list(&Shape::Slug, 5),
         "Ziele, denen sie dient",
-        "goals that it serves",
+        "related goals",
     ),
     Field::required(
         "title",
@@ -140,23 +126,12 @@ const MEASURE: Shape = Shape::Table(&[
     Field::optional("budget", Shape::Euro, "Euro brutto", "euros, gross"),
     Field::optional(
         "refs",
-        Shape::List {
-            of: &Shape::Ref(&[]),
-            max: 8,
-        },
+        Shape::list(&Shape::Ref(Targets::Any), 8),
         "Einträge, die sie umsetzen",
-        "entries that carry it out",
+        "implementing entries",
     ),
     Field::optional("period", PERIOD, "Zeitraum", "period"),
-    Field::optional(
-        "kpi",
-        Shape::List {
-            of: &METRIC,
-            max: 5,
-        },
-        "Kennzahlen",
-        "indicators",
-    ),
+    Field::optional("kpi", Shape::list(&METRIC, 5), "Kennzahlen", "indicators"),
 ]);
 
 fn rules(check: &mut Check<'_>) {
@@ -208,13 +183,9 @@ fn every_id_is_there_once(check: &mut Check<'_>, list: &'static str) {
 
 /// Reports each measure of the previous version that is now missing. Other entries may refer to it
 /// by id.
-pub(crate) fn measures_stay(body: Option<&TreeMap>, before: Option<&TreeMap>) -> Vec<Fault> {
-    let now = body.map(|body| ids(body, "measures")).unwrap_or_default();
-    let before = before
-        .map(|before| ids(before, "measures"))
-        .unwrap_or_default();
-    before
-        .difference(&now)
+fn measures_are_kept(body: &TreeMap, before: &TreeMap) -> Vec<Fault> {
+    ids(before, "measures")
+        .difference(&ids(body, "measures"))
         .map(|gone| {
             Fault::new(
                 Path::of("measures"),

@@ -6,8 +6,10 @@
 use jiff::ToSpan as _;
 
 use super::check::Check;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, WITH_AGS, slug};
-use crate::kind::Kind;
+use super::{
+    Expiry, Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, WITH_AGS, slug,
+};
+use crate::tree::TreeMap;
 use crate::vocabulary::{SUPPORT_COST, SUPPORT_FORM};
 use crate::{lifecycle, scalar};
 
@@ -18,31 +20,32 @@ const MATCHED: &[&str] = &["agreed", "fulfilled"];
 
 const ABOUT: Field = Field::optional(
     "about",
-    Shape::List {
-        of: &Shape::Ref(&[]),
-        max: 8,
-    },
+    Shape::list(&Shape::Ref(Targets::Any), 8),
     "zugehörige Einträge",
-    "with which entries",
+    "related entries",
 );
 const FORMS: Field = Field::required(
     "forms",
-    Shape::List {
-        of: &Shape::Term(&SUPPORT_FORM),
-        max: 6,
-    },
+    Shape::list(&Shape::Term(&SUPPORT_FORM), 6),
     "Formen",
     "forms",
 );
 
 pub(super) const OFFER: Schema = Schema {
-    kind: Kind::SupportOffer,
-    writers: EVERYONE,
+    name: "support-offer",
+    de: Label::new("Begleitangebot", "Hilfsangebote"),
+    en: Label::new("support offer", "Support offers"),
     life: Some(&lifecycle::SUPPORT_OFFER),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    expiry: Some(Expiry {
+        path: "valid_until",
+        only_if_open: false,
+    }),
+    facets: &[
+        Facet::field("support_form", "forms"),
+        Facet::field("support_cost", "cost"),
+        Facet::field("region", "laender"),
+    ],
+    overview: &["forms", "about", "cost", "places", "laender", "valid_until"],
     body: &[
         FORMS,
         Field::required("cost", Shape::Term(&SUPPORT_COST), "Kosten", "cost"),
@@ -50,7 +53,7 @@ pub(super) const OFFER: Schema = Schema {
             "valid_until",
             Shape::Date,
             "gilt bis, höchstens 12 Monate",
-            "valid until, at most 12 months",
+            "valid until, up to 12 months ahead",
         ),
         ABOUT,
         Field::optional(
@@ -63,60 +66,73 @@ pub(super) const OFFER: Schema = Schema {
             "days_each",
             Shape::Uint { min: 0, max: 365 },
             "Tage je Platz",
-            "days a place",
+            "days per place",
         ),
         Field::optional(
             "laender",
-            Shape::List {
-                of: &Shape::Land,
-                max: 16,
-            },
+            Shape::list(&Shape::Land, 16),
             "Länder; ohne Angabe alle",
-            "Länder; without it all",
+            "Länder; defaults to all",
         ),
     ],
-    facets: &["support_form", "support_cost", "region"],
     rules: |check| ends_within_a_year(check, "valid_until", &["open", "paused"]),
+    ..Schema::DEFAULT
 };
 
 pub(super) const REQUEST: Schema = Schema {
-    kind: Kind::SupportRequest,
+    name: "support-request",
+    de: Label::new("Hilfegesuch", "Hilfegesuche"),
+    en: Label::new("support request", "Support requests"),
     writers: WITH_AGS,
     life: Some(&lifecycle::SUPPORT_REQUEST),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    expiry: Some(Expiry {
+        path: "deadline",
+        only_if_open: false,
+    }),
+    facets: &[
+        Facet::field("support_form", "forms"),
+        Facet::computed("deadline", &[], deadline_month),
+    ],
+    overview: &["need", "forms", "about", "deadline", "matched"],
     body: &[
         FORMS,
         Field::required(
             "need",
             Shape::LangText { min: 1, max: 2000 },
             "Bedarf",
-            "what is needed",
+            "need",
         ),
         Field::required(
             "deadline",
             Shape::Date,
             "gesucht bis, höchstens 12 Monate",
-            "looked for until, at most 12 months",
+            "deadline, up to 12 months ahead",
         ),
         ABOUT,
         Field::optional(
             "matched",
-            Shape::Ref(&["support-offer"]),
+            Shape::Ref(Targets::Only(&[Kind::SupportOffer])),
             "angenommenes Angebot",
-            "offer that helps",
+            "accepted offer",
         )
         .needed(Need::required_when("state", MATCHED)),
     ],
-    facets: &["support_form", "deadline"],
     rules: |check| ends_within_a_year(check, "deadline", &["open"]),
+    ..Schema::DEFAULT
 };
 
+/// Returns the year and month of the deadline, such as `2027-03`.
+fn deadline_month(body: &TreeMap) -> Vec<String> {
+    let month = body.text("deadline").and_then(|date| date.rsplit_once('-'));
+    month
+        .map(|(month, _)| month.to_owned())
+        .into_iter()
+        .collect()
+}
+
 /// Checks that the date under `key` is no more than a year after `modified`. If the entry's state
-/// is listed in `lively`, the date also must not precede `modified`.
-fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, lively: &[&str]) {
+/// is listed in `active`, the date also must not precede `modified`.
+fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()
         .text(key)
@@ -128,17 +144,17 @@ fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, lively: &[&str])
     let Ok(last) = today.checked_add(MONTHS_MAX.months()) else {
         return;
     };
-    let is_lively = check
+    let is_active = check
         .root()
         .text("state")
-        .is_some_and(|state| lively.contains(&state));
+        .is_some_and(|state| active.contains(&state));
     if end > last {
         check.fault(
             Path::of(key),
             slug::DATE_TOO_FAR,
             [("limit", last.to_string()), ("actual", end.to_string())],
         );
-    } else if is_lively && end < today {
+    } else if is_active && end < today {
         check.fault(
             Path::of(key),
             slug::DATE_PASSED,

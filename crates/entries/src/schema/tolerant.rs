@@ -6,28 +6,21 @@
 
 use super::value::{ORGANISATION, REF_KEYS};
 use super::{
-    EVERYONE, Fault, Field, Known, Level, Need, Path, PathStep, Schema, Shape, asset, check,
-    envelope, service, slug,
+    Fault, Field, Known, Level, Need, Path, PathStep, Schema, Shape, asset, check, envelope, slug,
 };
 use crate::tree::{Tree, TreeMap};
 
 /// The fields that can be read in an entry of any kind and version.
 pub(crate) const ANY_KIND: Schema = Schema {
-    writers: EVERYONE,
-    life: None,
     summary: Need::Optional,
-    description: Need::Optional,
     topics: Need::Optional,
-    contact: Need::Optional,
     body: &[Field::optional(
         "manifest",
         asset::MANIFEST,
         "Dateien",
         "files",
     )],
-    facets: &[],
-    rules: |_| {},
-    ..service::SERVICE
+    ..Schema::DEFAULT
 };
 
 /// Rules that readers do not enforce. Some depend on tables and heuristics that change between

@@ -2,38 +2,43 @@
 
 use super::check::Check;
 use super::envelope::COSTS_4;
-use super::{EVERYONE, Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::{Expiry, Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, slug};
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, COMPETENCE, COURSE_FORMAT, COURSE_LEVEL};
 
 pub(super) const TRAINING: Schema = Schema {
-    kind: Kind::Training,
-    writers: EVERYONE,
+    name: "training",
+    de: Label::new("Lernangebot", "Lernangebote"),
+    en: Label::new("training", "Training"),
     life: Some(&lifecycle::TRAINING),
-    summary: Need::Required,
-    description: Need::Optional,
-    topics: Need::Required,
-    contact: Need::Optional,
+    adoptable: true,
+    expiry: Some(Expiry {
+        path: "dates.on",
+        only_if_open: true,
+    }),
+    listing: Listing::Start,
+    documents: Some("material"),
+    facets: &[
+        Facet::field("course_level", "course.level"),
+        Facet::field("course_format", "course.format"),
+        Facet::field("competence", "competences"),
+        Facet::field("audience", "audience"),
+        Facet::if_open("date_ahead"),
+    ],
+    overview: &[
+        "provider", "audience", "course", "fees", "dates", "material",
+    ],
     body: &[
-        Field::required("provider", Shape::Org, "Anbieter", "who provides it"),
+        Field::required("provider", Shape::Org, "Anbieter", "provider"),
         Field::required(
             "audience",
-            Shape::List {
-                of: &Shape::Term(&AUDIENCE),
-                max: 8,
-            },
+            Shape::list(&Shape::Term(&AUDIENCE), 8),
             "Zielgruppe",
-            "for whom",
+            "audience",
         ),
-        Field::required("course", COURSE, "Kurs", "the course"),
-        Field::optional(
-            "dates",
-            Shape::List { of: &DATE, max: 24 },
-            "Termine",
-            "dates",
-        )
-        .needed(Need::required_when("state", &["open"])),
+        Field::required("course", COURSE, "Kurs", "course"),
+        Field::optional("dates", Shape::list(&DATE, 24), "Termine", "dates")
+            .needed(Need::required_when("state", &["open"])),
         Field::optional(
             "participants",
             Shape::Uint {
@@ -52,31 +57,20 @@ pub(super) const TRAINING: Schema = Schema {
         ),
         Field::optional(
             "competences",
-            Shape::List {
-                of: &Shape::Term(&COMPETENCE),
-                max: 5,
-            },
+            Shape::list(&Shape::Term(&COMPETENCE), 5),
             "Kompetenzen (DigComp)",
             "competences (DigComp)",
         ),
-        Field::optional(
-            "fees",
-            COSTS_4,
-            "Teilnahmegebühren",
-            "what participants pay",
-        ),
+        Field::optional("fees", COSTS_4, "Teilnahmegebühren", "fees"),
         Field::optional(
             "material",
-            Shape::List {
-                of: &Shape::Ref(&["asset"]),
-                max: 8,
-            },
+            Shape::list(&Shape::Ref(Targets::Only(&[Kind::Asset])), 8),
             "Material für eigene Kurse",
-            "material to hold it oneself",
+            "material for running the course",
         ),
     ],
-    facets: &["course_level", "course_format", "competence", "date_ahead"],
     rules,
+    ..Schema::DEFAULT
 };
 
 const COURSE: Shape = Shape::Table(&[
@@ -90,17 +84,14 @@ const COURSE: Shape = Shape::Table(&[
     ),
     Field::required(
         "languages",
-        Shape::List {
-            of: &Shape::Line { max: 20 },
-            max: 10,
-        },
+        Shape::list(&Shape::Line { max: 20 }, 10),
         "Sprachen",
         "languages",
     ),
 ]);
 
 const DATE: Shape = Shape::Table(&[
-    Field::required("on", Shape::Date, "Tag", "day"),
+    Field::required("on", Shape::Date, "Tag", "date"),
     Field::optional("place", Shape::Line { max: 80 }, "Ort", "place"),
     Field::optional(
         "capacity",

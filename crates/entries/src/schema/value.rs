@@ -2,7 +2,7 @@
 
 use super::check::Check;
 use super::fault::PathStep;
-use super::{Field, Path, Shape, licence, slug};
+use super::{Field, Kind, Path, Shape, Targets, licence, slug};
 use crate::language::{LANGUAGES, MIRRORED_LANGUAGES, is_token};
 use crate::lifecycle::Life;
 use crate::person::{self, PersonFound};
@@ -19,12 +19,17 @@ pub(crate) const SCORE: &Shape = &Shape::Uint { min: 1, max: 5 };
 
 /// Fields of an organisation. Exactly one of them must be set.
 pub(crate) const ORGANISATION: &[Field] = &[
-    Field::optional("ref", Shape::Ref(&["actor", "county"]), "Eintrag", "entry"),
+    Field::optional(
+        "ref",
+        Shape::Ref(Targets::Only(&[Kind::Actor, Kind::County])),
+        "Eintrag",
+        "entry",
+    ),
     Field::optional(
         "name",
         Shape::Line { max: 100 },
         "Name, keine Person",
-        "name, no person",
+        "name, not of a person",
     ),
 ];
 

@@ -4,48 +4,48 @@
 use kreisnetz_identity::{Ags, Class};
 
 use super::check::Check;
-use super::{Field, Need, Path, Schema, Shape, slug};
-use crate::kind::Kind;
+use super::{Field, Label, Listing, Need, Origin, Path, Schema, Shape, slug};
 use crate::vocabulary::{LEVEL, VOUCH_METHOD};
 
 /// Levels that have an AGS.
 const WITH_KEY: &[&str] = &["county", "city", "municipality"];
 
 pub(super) const VOUCH: Schema = Schema {
-    kind: Kind::Vouch,
+    name: "vouch",
+    de: Label::new("Bürgschaft", "Bürgschaften"),
+    en: Label::new("vouch", "Vouches"),
     writers: &[Class::County],
-    life: None,
     summary: Need::Optional,
-    description: Need::Optional,
     topics: Need::Optional,
-    contact: Need::Optional,
+    origin: Origin::Command,
+    continuable: false,
+    goes_stale: false,
+    listing: Listing::Hidden,
+    overview: &["class", "ags", "methods"],
     body: &[
         Field::required(
             "publisher",
             Shape::Digest,
             "für welche Kennung, 64 Ziffern",
-            "for which id, 64 digits",
+            "publisher id, 64 characters",
         ),
-        Field::required("class", Shape::Term(&LEVEL), "Art", "what it is"),
+        Field::required("class", Shape::Term(&LEVEL), "Art", "level"),
         Field::optional(
             "ags",
             Shape::Ags,
             "amtlicher Schlüssel, laut eigener Angabe",
-            "key, as it claims",
+            "official key, as claimed",
         )
         .needed(Need::exactly_when("class", WITH_KEY)),
         Field::required(
             "methods",
-            Shape::List {
-                of: &Shape::Term(&VOUCH_METHOD),
-                max: 3,
-            },
+            Shape::list(&Shape::Term(&VOUCH_METHOD), 3),
             "wie die Prüfziffern verglichen wurden",
             "how the check digits were compared",
         ),
     ],
-    facets: &[],
     rules: key_fits_class,
+    ..Schema::DEFAULT
 };
 
 fn key_fits_class(check: &mut Check<'_>) {

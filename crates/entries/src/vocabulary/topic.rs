@@ -17,15 +17,6 @@ pub fn mapping(topic: &str) -> Option<&'static TopicMapping> {
     MAPPINGS.iter().find(|mapping| mapping.topic == topic)
 }
 
-/// Returns the topic to use when importing a `publiccode.yml` scope.
-#[must_use]
-pub fn of_scope(scope: &str) -> Option<&'static str> {
-    MAPPINGS
-        .iter()
-        .find(|mapping| mapping.scopes.contains(&scope))
-        .map(|mapping| mapping.topic)
-}
-
 const fn map(
     topic: &'static str,
     theme: &'static str,
@@ -85,7 +76,6 @@ mod tests {
         scopes.sort_unstable();
         scopes.dedup();
         assert_eq!(scopes.len(), all);
-        assert_eq!(of_scope("employment"), Some("education-work"));
         assert_eq!(
             mapping("mobility").map(|mapping| mapping.theme),
             Some("TRAN")

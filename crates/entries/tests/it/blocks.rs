@@ -426,7 +426,7 @@ ags = "03354"
 methods = ["phone", "letter"]
 "#;
 
-fn every_block()
+pub(crate) fn every_block()
 -> impl Iterator<Item = (&'static str, &'static str, Author, &'static [&'static str])> {
     let vouch: &[&str] = &["kind", "title", "publisher", "class", "ags", "methods"];
     blocks()
@@ -685,12 +685,8 @@ fn judgement_views_match_drafts() {
         .clone();
     let view = entry.evaluation().unwrap();
     assert_eq!(
-        (
-            view.evaluation_type(),
-            view.about().len(),
-            view.commissioned_by_name()
-        ),
-        (Some("formative"), 2, Some("Förderbehörde"))
+        (view.about().len(), view.commissioned_by_name()),
+        (2, Some("Förderbehörde"))
     );
     assert_eq!(view.lessons().len(), 1);
 }

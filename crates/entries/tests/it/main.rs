@@ -5,6 +5,7 @@ mod blocks;
 mod bounds;
 mod drafts;
 mod golden;
+mod json_schema;
 mod naming;
 mod persons;
 mod programme;

@@ -12,15 +12,19 @@ const UPDATE: &str = "UPDATE_TEXTS";
 const HEAD: &str = "\
 # Kinds of entry and their fields
 
-Written from the schemas in `crates/entries/src/schema`; after a change there, `UPDATE_TEXTS=1 cargo test -p kreisnetz-entries
-reference` writes this page anew. `kreisnetz draft new KIND SLUG` writes a draft with the same fields in German or English.
+This page is generated from the tables in `crates/entries/src/schema`. After changing them, run
+`UPDATE_TEXTS=1 cargo test -p kreisnetz-entries reference`.
 
-In a draft (TOML) all fields of an entry stand side by side; in the signed bytes those of its kind stand under `body`. Texts in several languages are
-tables such as `{ de = \"…\", en = \"…\" }`; a text alone is German. *publish* in the last column: the program gives the value.
-An asset with `mirror` needs only its title, type and repository, and may use further languages; see [founding.md](founding.md#filling-a-new-network).
+`kreisnetz draft new KIND SLUG` creates a draft with these fields, described in German and English. Its `#:schema` line points to a JSON Schema
+in `drafts/.schemas`, so editors based on [taplo](https://taplo.tamasfe.dev) offer completion and mark mistakes, also offline. The node updates these
+files when it starts. You can add the line to older drafts. `kreisnetz draft lint` checks more, such as references and files.
 
-Drafts also take values as the program shows them, in quotes: labels such as `Baustein` or `Betrieb`, dates such as `01.03.2026`, amounts such as
-`3.500,00`, `ja` and `nein`, and the names of Länder. The signed bytes are the same either way.
+In a draft (TOML), all fields are at the top level. In the signed bytes, the kind-specific fields are under `body`. Multilingual text is a
+table such as `{ de = \"…\", en = \"…\" }`; a plain string is German. Fields marked *publish* are set by the program and must not appear in a draft.
+An asset with `mirror` needs only a title, a type and a repository, and may use more languages; see [founding.md](founding.md#filling-a-new-network).
+
+Drafts also accept quoted values in the form that the program displays: labels such as `Baustein` or `Betrieb`, dates such as `01.03.2026`, amounts such as
+`3.500,00`, `ja` and `nein`, and the names of Länder. This does not change the signed bytes.
 ";
 
 #[test]
@@ -29,10 +33,10 @@ fn entries_doc_is_up_to_date() {
     if std::env::var_os(UPDATE).is_some() {
         std::fs::write(file, page()).unwrap();
     }
-    let told = std::fs::read_to_string(file).unwrap_or_default();
+    let committed = std::fs::read_to_string(file).unwrap_or_default();
     assert!(
-        told == page(),
-        "docs/entries.md does not say what the schemas say; {UPDATE}=1 writes it anew"
+        committed == page(),
+        "docs/entries.md is out of date; run this test with {UPDATE}=1"
     );
 }
 
@@ -47,10 +51,16 @@ fn page() -> String {
             .collect();
         write!(
             page,
-            "\n## {}\n\n{}. Written by: {}.",
+            "\n## {}\n\n{} (German: {}). Published by: {}.{}",
             kind.name(),
             kind.label("en"),
-            writers.join(", ")
+            kind.label("de"),
+            writers.join(", "),
+            if schema.adoptable {
+                " Can be adopted."
+            } else {
+                ""
+            }
         )
         .unwrap();
         if let Some(life) = schema.life {
@@ -68,7 +78,7 @@ fn page() -> String {
             )
             .unwrap();
         }
-        page.push_str("\n\n| field | value | needed | what it says |\n|---|---|---|---|\n");
+        page.push_str("\n\n| field | value | required | description |\n|---|---|---|---|\n");
         let own: Vec<Field> = schema::envelope(schema)
             .into_iter()
             .chain(schema.body.iter().copied())
@@ -110,9 +120,9 @@ fn need(need: &Need) -> String {
     match need {
         Need::Required => "yes".to_owned(),
         Need::Optional => "no".to_owned(),
-        Need::RequiredWhen(condition) => format!("where {}", when(condition)),
-        Need::OnlyWhen(condition) => format!("only where {}", when(condition)),
-        Need::ExactlyWhen(condition) => format!("exactly where {}", when(condition)),
+        Need::RequiredWhen(condition) => format!("if {}", when(condition)),
+        Need::OnlyWhen(condition) => format!("no; allowed only if {}", when(condition)),
+        Need::ExactlyWhen(condition) => format!("if {}; otherwise not allowed", when(condition)),
     }
 }
 
@@ -126,38 +136,38 @@ fn shape(shape: &Shape) -> String {
         }
     };
     match shape {
-        Shape::Line { max } => format!("line of {max} characters at most"),
+        Shape::Line { max } => format!("one line, up to {max} characters"),
         Shape::LangLine { min, max } => {
-            format!("line of {min} to {max} characters, in several languages")
+            format!("one line, {min} to {max} characters, multilingual")
         }
         Shape::LangText { min, max } => {
-            format!("Markdown of {min} to {max} characters, in several languages")
+            format!("Markdown, {min} to {max} characters, multilingual")
         }
-        Shape::Role { max } => format!("office, {max} characters at most, in several languages"),
-        Shape::Uint { min, max } => format!("whole number, {min} to {max}"),
+        Shape::Role { max } => format!("name of an office, up to {max} characters, multilingual"),
+        Shape::Uint { min, max } => format!("integer, {min} to {max}"),
         Shape::Decimal => "decimal".to_owned(),
-        Shape::Euro => "euros, two places at most".to_owned(),
-        Shape::Date => "day".to_owned(),
-        Shape::FactDate => "day that has come".to_owned(),
+        Shape::Euro => "euros, up to two decimal places".to_owned(),
+        Shape::Date => "date".to_owned(),
+        Shape::FactDate => "date, not in the future".to_owned(),
         Shape::Bool => "true or false".to_owned(),
         Shape::Term(vocabulary) => terms(vocabulary),
         Shape::State(life) => life.states().collect::<Vec<_>>().join(", "),
-        Shape::Ref(of) => kinds(of),
-        Shape::RefOrUrl(of) => format!("{} or address", kinds(of)),
+        Shape::Ref(of) => kinds(&of.names()),
+        Shape::RefOrUrl(of) => format!("{} or URL", kinds(&of.names())),
         Shape::Org => "actor or county entry, or `{ name }`".to_owned(),
         Shape::Ags => "official key (AGS)".to_owned(),
-        Shape::CountyAgs => "official key of a county, also a former or future one".to_owned(),
-        Shape::Land => "two digits of a Land".to_owned(),
+        Shape::CountyAgs => "official key of a current, former or future county".to_owned(),
+        Shape::Land => "two-digit code of a Land".to_owned(),
         Shape::Nuts3 => "NUTS 3 code".to_owned(),
         Shape::Leika => "LeiKa key, 14 digits".to_owned(),
         Shape::Ozg => "OZG key, 5 digits".to_owned(),
         Shape::Spdx => "SPDX expression".to_owned(),
         Shape::Slug => "slug".to_owned(),
         Shape::Version => "version".to_owned(),
-        Shape::Url => "http(s) address".to_owned(),
+        Shape::Url => "HTTP or HTTPS URL".to_owned(),
         Shape::Email => "role mailbox".to_owned(),
         Shape::Phone => "international telephone number".to_owned(),
-        Shape::FilePath => "path of a file or folder beside the draft".to_owned(),
+        Shape::FilePath => "path of a file or folder, relative to `drafts/SLUG/`".to_owned(),
         Shape::PeerId => "peer id".to_owned(),
         Shape::Address => "multiaddress".to_owned(),
         Shape::Digest => "SHA-256, 32 bytes".to_owned(),
@@ -165,10 +175,10 @@ fn shape(shape: &Shape) -> String {
         Shape::List {
             of: Shape::Table(_),
             max,
-        } => format!("list of {max} tables at most"),
-        Shape::List { of, max } => format!("list of {max} at most: {}", self::shape(of)),
+        } => format!("list of up to {max} tables"),
+        Shape::List { of, max } => format!("list of up to {max}: {}", self::shape(of)),
         Shape::Table(_) => "table".to_owned(),
-        Shape::DateOf(vocabulary) => format!("table of days: {}", terms(vocabulary)),
+        Shape::DateOf(vocabulary) => format!("table of dates: {}", terms(vocabulary)),
         Shape::ScoreOf(vocabulary) => format!("table of scores, 1 to 5: {}", terms(vocabulary)),
     }
 }

@@ -5,20 +5,20 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
-use kreisnetz_api::{Moment, Query, SearchRequest};
+use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;
 use kreisnetz_catalog::{Chain, Conflict, Evidence, Leaf, Proof, Ranked, Since, Terms, Trustee};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_fuzz::{Author, County, START, entry, network};
-use kreisnetz_identity::{Identity, Verified};
+use kreisnetz_fuzz::{Author, founder};
+use kreisnetz_identity::Verified;
 use kreisnetz_admin::backup::{BackupRequest, perform};
 use kreisnetz_home::config::{HomeLocation, Sources, load};
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
+use kreisnetz_testkit::{County, START, network, put, put_encoded};
 // This binary is instrumented like the fuzz targets, so the instrumentation runtime must be linked.
 use libfuzzer_sys as _;
-
-type Put = (String, String, Vec<u8>);
 
 const RECOVERY_KEY: &str = include_str!("../../../identity/tests/golden/recovery-key.txt");
 
@@ -60,7 +60,7 @@ fn main() -> Result<()> {
     let content = here.join("../../testnet/content");
     let texts = texts_below(&content)?;
 
-    let mut entries: BTreeMap<String, Put> = BTreeMap::new();
+    let mut entries = BTreeMap::new();
     for (path, text) in &texts {
         corpus.keep("draft", text.as_bytes())?;
         let Some(slug) = path.file_stem().and_then(|stem| stem.to_str()) else {
@@ -71,14 +71,9 @@ fn main() -> Result<()> {
             if let Some(manifest) = resolved.manifest() {
                 corpus.keep("manifest", &manifest.encode())?;
             }
-            entries.insert(
-                slug.to_owned(),
-                (
-                    slug.to_owned(),
-                    resolved.entry().kind_name().to_owned(),
-                    resolved.entry().bytes().to_vec(),
-                ),
-            );
+            let entry = resolved.entry();
+            let change = put_encoded(slug, entry.kind_name(), entry.bytes().to_vec());
+            entries.insert(slug.to_owned(), change);
         }
     }
     let files = (0..50).map(|number| {
@@ -91,19 +86,19 @@ fn main() -> Result<()> {
     });
     corpus.keep("manifest", &Manifest::new(files.collect())?.encode())?;
 
-    let mut uelzen = County::of(0);
-    let first = uelzen.publish(vec![("kuubu".into(), "asset".into(), entry("kuubu"))]);
+    let mut uelzen = founder(0);
+    let first = uelzen.publish(vec![put("kuubu", "kuubu")]);
     let newest = uelzen.publish(entries.into_values().collect());
-    let mut twin = County::of(0);
-    let other = twin.publish(vec![("mobil".into(), "asset".into(), entry("mobil"))]);
+    let mut twin = founder(0);
+    let other = twin.publish(vec![put("mobil", "mobil")]);
     let conflict = Conflict::of(&first, &other).context("a conflict")?;
     corpus.keep("head", &conflict.encode())?;
     for head in [first.bytes(), newest.bytes()] {
         corpus.keep("head", head)?;
         corpus.keep("gossip", head)?;
     }
-    let mut coesfeld = County::of(1);
-    let of_coesfeld = coesfeld.publish(vec![("kuubu".into(), "asset".into(), entry("kuubu"))]);
+    let mut coesfeld = founder(1);
+    let of_coesfeld = coesfeld.publish(vec![put("kuubu", "kuubu")]);
     corpus.keep("gossip", of_coesfeld.bytes())?;
     corpus.keep(
         "gossip",
@@ -154,7 +149,8 @@ fn main() -> Result<()> {
         all: true,
         ..SearchRequest::default()
     };
-    corpus.keep("query", search.to_query().as_bytes())?;
+    let uri = search.to_uri();
+    corpus.keep("query", uri.trim_start_matches("/v1/search?").as_bytes())?;
     corpus.keep(
         "query",
         b"after=7&wait=20&publisher=uelzen&publisher=coesfeld&min-adopters=2&lang=de",
@@ -210,7 +206,7 @@ fn charter(county: &County) -> Result<Chain> {
     let terms = Terms {
         name: "fuzzed".to_owned(),
         trustees: vec![Trustee {
-            identity: Identity::clone(county.identity()).into(),
+            identity: county.identity().clone(),
             addresses: vec!["/ip4/203.0.113.10/tcp/4480".to_owned()],
         }],
         ..Terms::default()
@@ -231,7 +227,7 @@ fn sheet(county: &County) -> Result<String> {
 fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
     let folder = tempfile::tempdir()?;
     fs::create_dir(folder.path().join("drafts"))?;
-    fs::write(folder.path().join("config.toml"), "[search]\nlimit = 20\n")?;
+    fs::write(folder.path().join("config.toml"), "[backup]\nkeep = 7\n")?;
     fs::write(
         folder.path().join("drafts/kuubu.toml"),
         "kind = \"asset\"\n",
@@ -322,7 +318,7 @@ fn frames(
         delta.extend(entries.push(entry));
     }
     delta.extend(entries.finish());
-    let identity = vec![Response::Inception(County::of(2).identity().bytes().to_vec()).encode()];
+    let identity = vec![Response::Inception(founder(2).identity().bytes().to_vec()).encode()];
     for (question, answer) in [greeting, delta, identity].iter().enumerate() {
         let mut input = vec![u8::try_from(question)?];
         for frame in answer {

@@ -8,10 +8,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use toml_edit::{DocumentMut, Item, Table};
 
 use super::CONFIG_BYTES_MAX;
-use super::check::parse_loose;
-use super::keys::Key;
-use super::layer::{Layers, Origin};
+use super::key::Key;
+use super::layer::{HOME, Layers, SYSTEM, nearest};
 use super::load::{Loaded, finish, load};
+use super::settings::keys;
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
 /// Mode of `/etc/kreisnetz`: world-readable.
@@ -38,11 +38,7 @@ impl Loaded {
         let before = read(&path)?;
         let after = changed(&before, key, text)?;
         let mut layers = Layers::default();
-        layers.parse(
-            &path,
-            &after,
-            if system { Origin::System } else { Origin::Home },
-        );
+        layers.parse(&path, &after, if system { SYSTEM } else { HOME });
         finish(layers, self.sources.clone())?;
         if dry_run {
             return Ok(self.clone());
@@ -79,11 +75,11 @@ impl Loaded {
 ///
 /// `not_found`, with the closest known name as a hint.
 pub fn find(name: &str) -> Result<&'static Key, Failure> {
-    Key::find(name).ok_or_else(|| {
+    keys().find(|key| key.name == name).ok_or_else(|| {
         let failure = Failure::new(ErrorCode::NotFound)
             .detail("key")
             .with("key", name);
-        match super::layer::nearest(name, super::KEYS.iter().map(|key| key.name.to_owned())) {
+        match nearest(name, keys().map(|key| key.name.to_owned())) {
             Some(nearest) => failure.hint("nearest").with("nearest", nearest),
             None => failure,
         }
@@ -94,10 +90,7 @@ fn changed(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
     let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
     let mut document: DocumentMut = before.parse().map_err(invalid)?;
     let (section, name) = key.parts();
-    let value: toml_edit::Value = parse_loose(key, text)
-        .to_string()
-        .parse()
-        .map_err(invalid)?;
+    let value: toml_edit::Value = key.parse(text).to_string().parse().map_err(invalid)?;
     let table = document
         .entry(section)
         .or_insert_with(|| Item::Table(Table::new()));

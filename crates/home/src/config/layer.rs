@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::ops::Range;
+use std::path::Path;
 
-use kreisnetz_api::Problem;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ConfigOrigin, Problem};
 use toml::Value;
-use toml_edit::{Document, Item};
+use toml_edit::{Document, TableLike};
 
 use super::CONFIG_BYTES_MAX;
-use super::check::{check, parse_literal, parse_loose};
-use super::keys::{KEYS, Key};
+use super::key::Key;
+use super::settings::{SECTIONS, keys};
 use crate::{NotText, io_failure, is_absent, read_text};
 
 /// `KREISNETZ_*` variables that are not settings. They select the home or are used by the build,
@@ -31,102 +32,104 @@ const TEST_VARIABLES: &[&str] = &[
     "KREISNETZ_TEST_KILL",
 ];
 
-/// Where a value comes from.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Origin {
-    /// The built-in default.
-    Default,
-    /// A system-wide config file and line number.
-    System(PathBuf, u32),
-    /// The home's config file and line number.
-    Home(PathBuf, u32),
-    /// An environment variable.
-    Environment(String),
-}
+/// The layer of the system-wide config files.
+pub(super) const SYSTEM: &str = "system";
+/// The layer of the home's config file.
+pub(super) const HOME: &str = "home";
 
-/// A value with its origin.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Placed {
+/// A setting with its effective value.
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) key: &'static Key,
     pub(super) value: Value,
-    pub(super) origin: Origin,
+    pub(super) origin: ConfigOrigin,
 }
 
 /// Merged values and validation errors of the layers read so far.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Layers {
-    pub(super) values: BTreeMap<&'static str, Placed>,
-    pub(super) files: Vec<PathBuf>,
+    /// One for each setting, in the order of their declaration.
+    pub(super) entries: Vec<Entry>,
+    pub(super) files: Vec<String>,
     pub(super) problems: Vec<Problem>,
+}
+
+impl Default for Layers {
+    fn default() -> Self {
+        let entries = keys().map(|key| Entry {
+            key,
+            value: key.default_value(),
+            origin: origin("default", None, None),
+        });
+        Self {
+            entries: entries.collect(),
+            files: Vec::new(),
+            problems: Vec::new(),
+        }
+    }
 }
 
 impl Layers {
     /// Applies a file on top of the previous layers. A missing file is ignored.
-    pub(super) fn read(
-        &mut self,
-        path: &Path,
-        origin: fn(PathBuf, u32) -> Origin,
-    ) -> Result<(), Failure> {
-        let text = match read_text(path, CONFIG_BYTES_MAX) {
-            Ok(text) => text,
-            Err(error) if is_absent(path, &error) => return Ok(()),
-            Err(error) => match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-                Some(NotText { line }) => {
-                    let problem =
-                        Problem::error(path.display().to_string(), "not_utf8", BTreeMap::new());
-                    self.problems
-                        .push(problem.at(u32::try_from(*line).ok(), None));
-                    return Ok(());
-                }
-                None => return Err(unreadable(path, &error)),
-            },
-        };
-        self.files.push(path.to_path_buf());
-        self.parse(path, &text, origin);
+    pub(super) fn read(&mut self, path: &Path, layer: &str) -> Result<(), Failure> {
+        let file = path.display().to_string();
+        match read_text(path, CONFIG_BYTES_MAX) {
+            Ok(text) => {
+                self.files.push(file);
+                self.parse(path, &text, layer);
+            }
+            Err(error) if is_absent(path, &error) => {}
+            Err(error) => {
+                let inner = error
+                    .get_ref()
+                    .and_then(|inner| inner.downcast_ref::<NotText>());
+                let line = inner.ok_or_else(|| unreadable(path, &error))?.line;
+                let problem = problem(&file, "not_utf8", []).at(u32::try_from(line).ok(), None);
+                self.problems.push(problem);
+            }
+        }
         Ok(())
     }
 
     /// Applies the contents of a file on top of the previous layers.
-    pub(super) fn parse(&mut self, path: &Path, text: &str, origin: fn(PathBuf, u32) -> Origin) {
-        let file = path.display().to_string();
+    pub(super) fn parse(&mut self, path: &Path, text: &str, layer: &str) {
+        let file = &path.display().to_string();
         let document = match Document::parse(text) {
             Ok(document) => document,
             Err(error) => {
-                let line = error.span().map(|span| line_of(text, span.start));
-                let args = args(&[("detail", error.message())]);
-                self.problems
-                    .push(Problem::error(file, "config_syntax", args).at(line, None));
-                return;
+                let problem = problem(file, "config_syntax", [("detail", error.message().into())]);
+                let line = line_of(text, error.span());
+                return self.problems.push(problem.at(line, None));
             }
         };
+        let line_in = |table: &dyn TableLike, name: &str| {
+            line_of(text, table.key(name).and_then(toml_edit::Key::span))
+        };
+        let unknown_key = |name: &str, line| {
+            let known = keys().map(|key| match name.contains('.') {
+                true => key.name.to_owned(),
+                false => key.parts().0.to_owned(),
+            });
+            unknown(file, "config_unknown_key", name, known).at(line, None)
+        };
         for (section, item) in document.iter() {
-            let line = item_line(
-                text,
-                document
-                    .as_table()
-                    .key(section)
-                    .and_then(toml_edit::Key::span),
-                item,
-            );
-            let Some(table) = item.as_table_like() else {
-                self.unknown(&file, section, line);
+            let is_known = SECTIONS.iter().any(|known| known.name == section);
+            // A copy of an older sample file may contain the header of a removed section.
+            let table = item.as_table_like();
+            let Some(table) = table.filter(|table| is_known || table.is_empty()) else {
+                let line = line_in(document.as_table(), section);
+                self.problems.push(unknown_key(section, line));
                 continue;
             };
-            if !KEYS.iter().any(|key| key.parts().0 == section) {
-                self.unknown(&file, section, line);
-                continue;
-            }
             for (name, item) in table.iter() {
-                let line = item_line(text, table.key(name).and_then(toml_edit::Key::span), item);
-                let full = format!("{section}.{name}");
-                match Key::find(&full) {
-                    Some(key) => self.set(
-                        key,
-                        &file,
-                        value_of(item),
-                        origin(path.to_path_buf(), line),
-                        Some(line),
-                    ),
-                    None => self.unknown(&file, &full, line),
+                let (line, name) = (line_in(table, name), format!("{section}.{name}"));
+                let value = item
+                    .as_value()
+                    .and_then(|value| value.to_string().trim().parse().ok())
+                    .unwrap_or_else(|| Value::Table(toml::Table::new()));
+                match keys().find(|key| key.name == name) {
+                    Some(key) => self.set(key, value, origin(layer, Some(file), line)),
+                    None => self.problems.push(unknown_key(&name, line)),
                 }
             }
         }
@@ -134,77 +137,45 @@ impl Layers {
 
     /// Applies environment variables on top of the previous layers.
     pub(super) fn environment(&mut self, variables: &BTreeMap<String, String>) {
-        for (name, text) in variables
-            .iter()
-            .filter(|(name, _)| name.starts_with("KREISNETZ_"))
-        {
-            let is_test = cfg!(debug_assertions) && TEST_VARIABLES.contains(&name.as_str());
-            if is_test || OTHER_VARIABLES.contains(&name.as_str()) {
+        for (name, text) in variables {
+            let is_other = OTHER_VARIABLES.contains(&name.as_str())
+                || cfg!(debug_assertions) && TEST_VARIABLES.contains(&name.as_str());
+            if is_other || !name.starts_with("KREISNETZ_") {
                 continue;
             }
-            match KEYS.iter().find(|key| key.variable() == *name) {
-                Some(key) => self.set(
+            if let Some(key) = keys().find(|key| key.variable() == *name) {
+                self.set(
                     key,
-                    name,
-                    Some(parse_loose(key, text)),
-                    Origin::Environment(name.clone()),
-                    None,
-                ),
-                None => self.unknown_variable(name),
+                    key.parse(text),
+                    origin("environment", Some(name), None),
+                );
+            } else {
+                let known = keys().map(Key::variable);
+                let problem = unknown(name, "config_unknown_variable", name, known);
+                self.problems.push(problem);
             }
         }
     }
 
     /// Overrides a single value, or records a problem if it is invalid.
-    pub(super) fn set(
-        &mut self,
-        key: &'static Key,
-        file: &str,
-        value: Option<Value>,
-        origin: Origin,
-        line: Option<u32>,
-    ) {
-        let value = value.unwrap_or_else(|| Value::Table(toml::Table::new()));
-        match check(key, &value) {
-            Ok(()) => drop(self.values.insert(key.name, Placed { value, origin })),
-            Err(refusal) => {
-                let mut args = args(&[("key", key.name), ("value", &value.to_string())]);
-                args.extend(
-                    refusal
-                        .args
-                        .into_iter()
-                        .map(|(name, value)| (name.to_owned(), value)),
-                );
-                self.problems.push(
-                    Problem::error(file, refusal.slug, args)
-                        .at(line, None)
-                        .in_key(key.name),
-                );
-            }
+    fn set(&mut self, key: &'static Key, value: Value, origin: ConfigOrigin) {
+        if !key.accepts(&value) {
+            let (slug, mut args) = key.expectation();
+            args.extend([("key", key.name.to_owned()), ("value", value.to_string())]);
+            let problem = problem(&origin.file.unwrap_or_default(), slug, args);
+            self.problems
+                .push(problem.at(origin.line, None).in_key(key.name));
+        } else if let Some(entry) = self.entries.iter_mut().find(|e| e.key.name == key.name) {
+            *entry = Entry { key, value, origin };
         }
     }
+}
 
-    fn unknown(&mut self, file: &str, name: &str, line: u32) {
-        let names = KEYS.iter().map(|key| {
-            if name.contains('.') {
-                key.name
-            } else {
-                key.parts().0
-            }
-        });
-        let problem = unknown(file, "config_unknown_key", name, names.map(str::to_owned));
-        self.problems
-            .push(problem.at(Some(line), None).in_key(name));
-    }
-
-    fn unknown_variable(&mut self, name: &str) {
-        let problem = unknown(
-            name,
-            "config_unknown_variable",
-            name,
-            KEYS.iter().map(Key::variable),
-        );
-        self.problems.push(problem.in_key(name));
+fn origin(layer: &str, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
+    ConfigOrigin {
+        layer: layer.to_owned(),
+        file: file.map(str::to_owned),
+        line,
     }
 }
 
@@ -224,35 +195,25 @@ pub fn nearest(wanted: &str, names: impl Iterator<Item = String>) -> Option<Stri
     (near.0 <= 1 + wanted.chars().count() / 4).then_some(near.1)
 }
 
-fn unknown(file: &str, slug: &str, name: &str, names: impl Iterator<Item = String>) -> Problem {
-    match nearest(name, names) {
-        Some(near) => Problem::error(
-            file,
-            &format!("{slug}_nearest"),
-            args(&[("key", name), ("nearest", &near)]),
-        ),
-        None => Problem::error(file, slug, args(&[("key", name)])),
+fn unknown(file: &str, slug: &str, name: &str, known: impl Iterator<Item = String>) -> Problem {
+    let key = ("key", name.to_owned());
+    match nearest(name, known) {
+        Some(near) => problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)]),
+        None => problem(file, slug, [key]),
     }
+    .in_key(name)
 }
 
-fn args(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
-    pairs
-        .iter()
-        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
-        .collect()
+pub(super) fn problem(
+    file: &str,
+    slug: &str,
+    args: impl IntoIterator<Item = (&'static str, String)>,
+) -> Problem {
+    let args = args.into_iter().map(|(name, text)| (name.to_owned(), text));
+    Problem::error(file, slug, args.collect())
 }
 
-fn value_of(item: &Item) -> Option<Value> {
-    parse_literal(item.as_value()?.to_string().trim())
-}
-
-fn item_line(text: &str, key: Option<std::ops::Range<usize>>, item: &Item) -> u32 {
-    key.or_else(|| item.span())
-        .map_or(1, |span| line_of(text, span.start))
-}
-
-fn line_of(text: &str, offset: usize) -> u32 {
-    let before = text.as_bytes().get(..offset).unwrap_or_default();
-    let breaks = before.iter().filter(|byte| **byte == b'\n').count();
-    u32::try_from(breaks).map_or(u32::MAX, |breaks| breaks.saturating_add(1))
+fn line_of(text: &str, span: Option<Range<usize>>) -> Option<u32> {
+    let before = text.bytes().take(span?.start);
+    u32::try_from(before.filter(|byte| *byte == b'\n').count() + 1).ok()
 }

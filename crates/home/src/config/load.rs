@@ -1,6 +1,6 @@
 //! Reads all layers of settings and merges them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
@@ -9,9 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use toml::{Table, Value};
 
-use super::check::default_value;
-use super::keys::{KEYS, Key};
-use super::layer::{Layers, Origin, Placed, unreadable};
+use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
 use super::place::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
 use crate::{Home, MACHINE_HOME, is_absent};
@@ -56,9 +54,20 @@ impl Sources {
 pub struct Loaded {
     /// Typed values of all settings.
     pub config: Config,
-    pub(super) values: BTreeMap<&'static str, Placed>,
-    pub(super) files: Vec<PathBuf>,
+    pub(super) entries: Vec<Entry>,
+    pub(super) files: Vec<String>,
     pub(super) sources: Sources,
+}
+
+/// Result of a reload.
+#[derive(Clone, Debug)]
+pub struct Reloaded {
+    /// The new effective settings.
+    pub loaded: Loaded,
+    /// Keys whose new value has taken effect.
+    pub changed: Vec<&'static str>,
+    /// Keys whose new value needs a restart.
+    pub waiting: Vec<&'static str>,
 }
 
 /// Loads all layers. When running as root, the config file in another user's home is skipped.
@@ -86,22 +95,17 @@ pub fn load_without_files(sources: Sources) -> Result<Loaded, Failure> {
 /// Returns `ui.lang` even if other settings are invalid, so that their errors can be localised.
 #[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
-    layers(sources)
-        .ok()?
-        .values
-        .get("ui.lang")?
-        .value
-        .as_str()?
-        .parse()
-        .ok()
+    let entries = layers(sources).ok()?.entries;
+    let entry = entries.iter().find(|entry| entry.key.name == "ui.lang")?;
+    entry.value.as_str()?.parse().ok()
 }
 
 fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
     if !sources.place.named {
-        layers.read(&sources.system.join("config.toml"), Origin::System)?;
+        layers.read(&sources.system.join("config.toml"), SYSTEM)?;
         for path in fragments(&sources.system.join("conf.d"))? {
-            layers.read(&path, Origin::System)?;
+            layers.read(&path, SYSTEM)?;
         }
     }
     Ok(layers)
@@ -113,7 +117,7 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
     if !home.is_used_by_root() {
-        match layers.read(&home.config(), Origin::Home) {
+        match layers.read(&home.config(), HOME) {
             // Members of the node's group may query it without having access to its home.
             Err(failure) if failure.slug() == ErrorCode::PermissionDenied && !home.is_own() => {}
             read => read?,
@@ -125,29 +129,20 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
 
 /// Builds the settings, or fails with all problems found in the layers.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<Loaded, Failure> {
-    let Layers {
-        values,
-        files,
-        mut problems,
-    } = layers;
-    let config = typed(&values)?;
     let loaded = Loaded {
-        config,
-        values,
-        files,
+        config: typed(&layers.entries)?,
+        entries: layers.entries,
+        files: layers.files,
         sources,
     };
-    problems.extend(loaded.long_sockets());
-    match failure(problems) {
-        Some(failure) => Err(failure),
-        None => Ok(loaded),
-    }
+    let mut problems = layers.problems;
+    problems.extend(loaded.overlong_sockets());
+    failure(problems).map_or(Ok(loaded), Err)
 }
 
 impl Default for Config {
     fn default() -> Self {
-        typed(&BTreeMap::new())
-            .expect("the table's defaults have the types of the settings, a test reads them")
+        typed(&Layers::default().entries).expect("a test checks the type of every default")
     }
 }
 
@@ -155,6 +150,34 @@ impl Loaded {
     #[must_use]
     pub fn home(&self) -> &Path {
         &self.sources.place.home
+    }
+
+    /// Reads all layers again and applies the changes to reloadable settings.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`load`] and [`Self::proxy`]. On error, no change is applied.
+    pub fn reload(&self) -> Result<Reloaded, Failure> {
+        let mut loaded = load(self.sources.clone())?;
+        loaded.proxy()?;
+        let (mut changed, mut waiting) = (Vec::new(), Vec::new());
+        for (new, old) in loaded.entries.iter_mut().zip(&self.entries) {
+            if new.value == old.value {
+                continue;
+            }
+            if new.key.reload {
+                changed.push(new.key.name);
+            } else {
+                waiting.push(new.key.name);
+                new.clone_from(old);
+            }
+        }
+        loaded.config = typed(&loaded.entries)?;
+        Ok(Reloaded {
+            loaded,
+            changed,
+            waiting,
+        })
     }
 
     /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
@@ -169,7 +192,7 @@ impl Loaded {
     /// like [`load`].
     pub fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
         let mut layers = system_layers(&self.sources)?;
-        layers.parse(&Home::new(self.home()).config(), text, Origin::Home);
+        layers.parse(&Home::new(self.home()).config(), text, HOME);
         layers.environment(&self.sources.variables);
         finish(layers, self.sources.clone())
     }
@@ -238,66 +261,44 @@ impl Loaded {
     ///
     /// `config_invalid`.
     pub fn require_separate(&self) -> Result<(), Failure> {
+        let conflict = |key: &str, value: String| {
+            let failure = Failure::new(ErrorCode::ConfigInvalid).detail("value");
+            Err(failure.with("key", key).with("value", value))
+        };
         let (web, metrics) = (&self.config.web, &self.config.metrics);
-        let pairs = [
-            (
-                "metrics.listen",
-                metrics.listen.clone(),
-                web.enabled && metrics.enabled && web.listen == metrics.listen,
-            ),
-            (
-                "control.read_socket",
-                self.read_socket().display().to_string(),
-                self.read_socket() == self.control_socket(),
-            ),
-            (
-                "web.socket",
-                web.socket.display().to_string(),
-                self.web_socket().is_some_and(|path| {
-                    [self.read_socket(), self.control_socket()].contains(&path)
-                }),
-            ),
-            (
-                "web.proposals",
-                web.proposals.display().to_string(),
-                self.proposals_socket().is_some_and(|path| {
-                    [self.read_socket(), self.control_socket()].contains(&path)
-                        || self.web_socket() == Some(path)
-                }),
-            ),
-        ];
-        match pairs.into_iter().find(|(.., is_taken)| *is_taken) {
-            Some((key, value, _)) => Err(Failure::new(ErrorCode::ConfigInvalid)
-                .detail("value")
-                .with("key", key)
-                .with("value", value)),
+        if web.enabled && metrics.enabled && web.listen == metrics.listen {
+            return conflict("metrics.listen", metrics.listen.clone());
+        }
+        let mut seen = BTreeSet::new();
+        match self.sockets().find(|(_, path)| !seen.insert(path.clone())) {
+            Some((key, path)) => conflict(key, path.display().to_string()),
             None => Ok(()),
         }
     }
 
-    fn long_sockets(&self) -> Vec<Problem> {
-        let sockets = [
-            ("control.socket", self.control_socket()),
-            ("control.read_socket", self.read_socket()),
-            ("web.socket", self.web_socket().unwrap_or_default()),
-            ("web.proposals", self.proposals_socket().unwrap_or_default()),
-        ];
-        let long = sockets
-            .into_iter()
-            .filter(|(_, path)| path.as_os_str().len() > SOCKET_PATH_BYTES_MAX);
-        long.map(|(key, path)| {
-            let args = [
-                ("key", key.to_owned()),
-                ("actual", path.as_os_str().len().to_string()),
-                ("limit", SOCKET_PATH_BYTES_MAX.to_string()),
-            ];
-            let args = args
-                .into_iter()
-                .map(|(name, value)| (name.to_owned(), value))
-                .collect();
-            Problem::error(path.display().to_string(), "config_path_too_long", args).in_key(key)
-        })
-        .collect()
+    /// Returns the key and path of every configured Unix socket.
+    fn sockets(&self) -> impl Iterator<Item = (&'static str, PathBuf)> {
+        [
+            ("control.socket", Some(self.control_socket())),
+            ("control.read_socket", Some(self.read_socket())),
+            ("web.socket", self.web_socket()),
+            ("web.proposals", self.proposals_socket()),
+        ]
+        .into_iter()
+        .filter_map(|(key, path)| Some((key, path?)))
+    }
+
+    fn overlong_sockets(&self) -> impl Iterator<Item = Problem> {
+        self.sockets()
+            .filter(|(_, path)| path.as_os_str().len() > SOCKET_PATH_BYTES_MAX)
+            .map(|(key, path)| {
+                let args = [
+                    ("key", key.to_owned()),
+                    ("actual", path.as_os_str().len().to_string()),
+                    ("limit", SOCKET_PATH_BYTES_MAX.to_string()),
+                ];
+                problem(&path.display().to_string(), "config_path_too_long", args).in_key(key)
+            })
     }
 }
 
@@ -346,298 +347,15 @@ fn fragments(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(paths)
 }
 
-pub(super) fn typed(values: &BTreeMap<&'static str, Placed>) -> Result<Config, Failure> {
-    let mut table = Table::new();
-    for key in KEYS {
-        let given = values.get(key.name).map(|placed| placed.value.clone());
-        if let Some(value) = given.or_else(|| default_value(key)) {
-            insert(&mut table, key, value);
-        }
+fn typed(entries: &[Entry]) -> Result<Config, Failure> {
+    let mut sections = BTreeMap::<&str, Table>::new();
+    for Entry { key, value, .. } in entries {
+        let (section, name) = key.parts();
+        let section = sections.entry(section).or_default();
+        section.insert(name.to_owned(), value.clone());
     }
-    // All values have been validated, so an error here is a bug in `KEYS`.
-    table
+    // All values have been validated, so an error here is a bug in the declaration.
+    Value::from(sections)
         .try_into()
         .map_err(|error: toml::de::Error| Failure::internal(error.message()))
-}
-
-fn insert(table: &mut Table, key: &Key, value: Value) {
-    let (section, name) = key.parts();
-    let section = table
-        .entry(section)
-        .or_insert_with(|| Value::Table(Table::new()));
-    if let Value::Table(section) = section {
-        section.insert(name.to_owned(), value);
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use std::fs;
-
-    use super::*;
-    use kreisnetz_api::i18n::Language;
-
-    fn sources(home: &Path, variables: &[(&str, &str)]) -> Sources {
-        let variables = variables
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
-            .collect();
-        Sources {
-            place: HomeLocation {
-                home: home.to_path_buf(),
-                named: true,
-            },
-            system: home.join("etc"),
-            variables,
-        }
-    }
-
-    fn home(config: &str) -> tempfile::TempDir {
-        let home = tempfile::tempdir().unwrap();
-        fs::write(home.path().join("config.toml"), config).unwrap();
-        home
-    }
-
-    #[test]
-    fn sample_config_matches_defaults() {
-        let text = include_str!("../../../../config/node.toml");
-        let mut bare = String::new();
-        for line in text.lines() {
-            let line = line
-                .strip_prefix('#')
-                .filter(|line| !line.starts_with([' ', '#']) && !line.is_empty())
-                .unwrap_or(line);
-            bare.push_str(line);
-            bare.push('\n');
-        }
-        let mut layers = Layers::default();
-        layers.parse(Path::new("node.toml"), &bare, Origin::Home);
-        assert_eq!(layers.problems, Vec::new());
-        let named: Vec<&str> = layers.values.keys().copied().collect();
-        for key in KEYS {
-            assert!(
-                named.contains(&key.name),
-                "{} is not in config/node.toml",
-                key.name
-            );
-        }
-        assert_eq!(typed(&layers.values).unwrap(), Config::default());
-    }
-
-    #[test]
-    fn sample_config_sets_nothing() {
-        let mut layers = Layers::default();
-        layers.parse(
-            Path::new("node.toml"),
-            include_str!("../../../../config/node.toml"),
-            Origin::Home,
-        );
-        assert!(layers.problems.is_empty() && layers.values.is_empty());
-    }
-
-    #[test]
-    fn reports_all_errors_with_lines() {
-        let home =
-            home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
-        let failure = load(sources(home.path(), &[])).unwrap_err();
-        assert_eq!(failure.slug(), ErrorCode::ConfigInvalid);
-        let found: Vec<_> = failure
-            .problems()
-            .iter()
-            .map(|problem| (problem.line, problem.text(Language::English)))
-            .collect();
-        assert_eq!(
-            found[0],
-            (
-                Some(2),
-                "unknown key \"network.lisen\"; did you mean \"network.listen\"?".to_owned()
-            )
-        );
-        assert_eq!(found[1].0, Some(3));
-        assert_eq!(
-            found[2],
-            (
-                Some(5),
-                "unknown key \"nod\"; did you mean \"node\"?".to_owned()
-            )
-        );
-    }
-
-    #[test]
-    fn unknown_key_has_own_error_code() {
-        let home = home("network.lisen = []\n");
-        let failure = load(sources(home.path(), &[])).unwrap_err();
-        assert_eq!(
-            (failure.slug(), failure.exit()),
-            (ErrorCode::ConfigUnknownKey, 13)
-        );
-        assert_eq!(
-            failure.hints(Language::English),
-            ["did you mean \"network.listen\"?"]
-        );
-    }
-
-    #[test]
-    fn environment_overrides_file() {
-        let home = home("[search]\nlimit = 5\n");
-        let variables = [
-            ("KREISNETZ_SEARCH__LIMIT", "7"),
-            ("KREISNETZ_NODE__COUNTY", "03360"),
-        ];
-        let loaded = load(sources(home.path(), &variables)).unwrap();
-        assert_eq!(loaded.config.search.limit, 7);
-        assert_eq!(
-            loaded.config.node.county, "03360",
-            "a text need not be quoted, and stays a text"
-        );
-        let data = loaded.describe(Key::find("search.limit"));
-        assert_eq!(
-            data.items[0].origin.file.as_deref(),
-            Some("KREISNETZ_SEARCH__LIMIT")
-        );
-    }
-
-    #[test]
-    fn mistyped_variable_gets_suggestion() {
-        let home = home("");
-        let failure = load(sources(home.path(), &[("KREISNETZ_SEARCH__LIMITS", "7")])).unwrap_err();
-        assert_eq!(failure.slug(), ErrorCode::ConfigUnknownKey);
-        assert!(
-            failure.problems()[0]
-                .message
-                .contains("KREISNETZ_SEARCH__LIMIT\"?"),
-            "{:?}",
-            failure.problems()
-        );
-    }
-
-    #[test]
-    fn named_home_ignores_system_config() {
-        let home = home("");
-        fs::create_dir_all(home.path().join("etc/conf.d")).unwrap();
-        fs::write(home.path().join("etc/config.toml"), "[search]\nlimit = 5\n").unwrap();
-        fs::write(
-            home.path().join("etc/conf.d/50-x.toml"),
-            "[search]\nlimit = 6\n",
-        )
-        .unwrap();
-        let mut sources = sources(home.path(), &[]);
-        assert_eq!(load(sources.clone()).unwrap().config.search.limit, 20);
-        sources.place.named = false;
-        assert_eq!(
-            load(sources).unwrap().config.search.limit,
-            6,
-            "conf.d comes after config.toml"
-        );
-    }
-
-    #[test]
-    fn unreadable_conf_d_is_an_error() {
-        use std::os::unix::fs::symlink;
-
-        // Root ignores permissions, so make the reads fail by other means.
-        let damages: [fn(&Path); 3] = [
-            |folder| fs::write(folder, "").unwrap(),
-            |folder| symlink("unmounted", folder).unwrap(),
-            |folder| {
-                fs::create_dir(folder).unwrap();
-                symlink("unmounted", folder.join("50-x.toml")).unwrap();
-            },
-        ];
-        for damage in damages {
-            let home = home("");
-            fs::create_dir(home.path().join("etc")).unwrap();
-            damage(&home.path().join("etc/conf.d"));
-            let mut sources = sources(home.path(), &[]);
-            sources.place.named = false;
-            let message = load(sources).unwrap_err().message(Language::English);
-            assert!(message.contains("conf.d"), "{message}");
-        }
-    }
-
-    #[test]
-    fn rejects_overlong_socket_path() {
-        let home = tempfile::tempdir().unwrap();
-        let deep = home.path().join("x".repeat(100));
-        let failure = load(sources(&deep, &[])).unwrap_err();
-        assert_eq!(failure.problems()[0].slug, "config_path_too_long");
-    }
-
-    #[test]
-    fn group_socket_uses_runtime_directory() {
-        let home = home("");
-        let of = |variables: &[(&str, &str)], named| {
-            let mut sources = sources(home.path(), variables);
-            sources.place.named = named;
-            load(sources).unwrap().group_socket()
-        };
-        let given = [("RUNTIME_DIRECTORY", "/run/kreisnetz-uelzen:/run/other")];
-        assert_eq!(
-            of(&given, false),
-            Some("/run/kreisnetz-uelzen/read.sock".into())
-        );
-        assert_eq!(of(&given, true), None);
-        assert_eq!(of(&[], false), None, "a user's own node");
-        let machine = HomeLocation {
-            home: MACHINE_HOME.into(),
-            named: false,
-        };
-        let machine = Sources {
-            place: machine,
-            ..sources(home.path(), &[])
-        };
-        assert_eq!(
-            load(machine).unwrap().group_socket(),
-            Some("/run/kreisnetz/read.sock".into())
-        );
-    }
-
-    #[test]
-    fn set_validates_and_keeps_comments() {
-        let text = "# our node\n[search]\nlimit = 5 # few\n";
-        let home = home(text);
-        let loaded = load(sources(home.path(), &[])).unwrap();
-        assert_eq!(
-            loaded
-                .set("search.limit", "0", false, false)
-                .unwrap_err()
-                .slug(),
-            ErrorCode::ConfigInvalid
-        );
-        assert_eq!(
-            fs::read_to_string(home.path().join("config.toml")).unwrap(),
-            text
-        );
-        let loaded = loaded.set("search.limit", "9", false, false).unwrap();
-        assert_eq!(loaded.config.search.limit, 9);
-        loaded
-            .set("node.contact", "digital@uelzen.example", false, false)
-            .unwrap();
-        let after = fs::read_to_string(home.path().join("config.toml")).unwrap();
-        assert_eq!(
-            after,
-            "# our node\n[search]\nlimit = 9 # few\n\n[node]\ncontact = \"digital@uelzen.example\"\n"
-        );
-        assert_eq!(
-            loaded
-                .set("search.limt", "9", false, false)
-                .unwrap_err()
-                .slug(),
-            ErrorCode::NotFound
-        );
-    }
-
-    #[test]
-    fn schema_covers_all_keys() {
-        let schema = super::super::schema();
-        for key in KEYS {
-            let (section, name) = key.parts();
-            assert!(
-                schema["properties"][section]["properties"][name].is_object(),
-                "{}",
-                key.name
-            );
-        }
-    }
 }

@@ -1,224 +1,205 @@
-//! The settings as typed values, one struct for each section of the file.
+//! The declaration of every setting.
+//!
+//! A line reads `name: type = default, accepted values, Reload | Restart;`, with the default in
+//! TOML syntax. Its doc comment is written for operators. The environment variable, `config show`,
+//! `config set`, the JSON Schema and `config/node.toml` are derived from it. After a change, run
+//! `UPDATE_TEXTS=1 cargo test -p kreisnetz-home sample`.
 
 use std::path::PathBuf;
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
+use super::key::Kind::{Choice, Count, Duration, List, Switch, Text};
+use super::key::{
+    ADDRESS, ANY, HOST_PORT, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY, OPTIONAL_IP_PORT, PEER,
+    PROXY, RANGE, RATE, SHARE, SIZE, Section, settings,
+};
 use super::units::{Rate, Share, Size, Span};
 use crate::Home;
 
-/// All settings, one field for each section of the file.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Config {
-    pub node: Node,
-    pub network: NetworkSettings,
-    pub proxy: Proxy,
-    pub replication: Replication,
-    pub assets: Assets,
-    pub search: Search,
-    pub control: Control,
-    pub web: Web,
-    pub metrics: Metrics,
-    pub health: Health,
-    pub log: Log,
-    pub backup: Backup,
-    pub ui: Ui,
+settings! {
+    /// The publisher and its files. `kreisnetz init` sets the first two keys.
+    node: Node {
+        /// AGS of the county or municipality, or the slug of a partner.
+        county: String = "", Text(ANY), Restart;
+        /// Role mailbox, never a personal one.
+        contact: String = "", Text(ANY), Restart;
+        /// Local policy, relative to the home.
+        policy_file: PathBuf = "policy.toml", Text(ANY), Reload;
+        /// Drafts directory, relative to the home.
+        drafts: PathBuf = "drafts", Text(ANY), Restart;
+        /// Disk space that is reserved in the home and released when the disk is full, so that
+        /// the county can still publish and withdraw entries.
+        reserve: Size = "64MiB", Text(SIZE), Reload;
+    }
+
+    /// Addresses and connections.
+    network: NetworkSettings {
+        /// Multiaddresses to listen on.
+        listen: Vec<String> = [
+            "/ip4/0.0.0.0/udp/4480/quic-v1",
+            "/ip6/::/udp/4480/quic-v1",
+            "/ip4/0.0.0.0/tcp/4480",
+            "/ip6/::/tcp/4480"
+        ], List(LISTEN_ADDRESS), Restart;
+        /// Public addresses, if they differ from `listen`, such as a firewall that forwards
+        /// tcp/443. They are published.
+        external: Vec<String> = [], List(ADDRESS), Restart;
+        /// IP address and port to which the county's web server forwards `/kreisnetz/`, such as
+        /// "127.0.0.1:4481". Empty to disable.
+        https_listen: String = "", Text(OPTIONAL_IP_PORT), Restart;
+        /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
+        https_proxies: Vec<String> = [], List(RANGE), Restart;
+        /// Update the peer id and the addresses in the entry `node` automatically. If false, they
+        /// are taken from its draft.
+        publish_addresses: bool = true, Switch, Restart;
+        /// Multiaddresses to dial in addition to those in the charter.
+        bootstrap: Vec<String> = [], List(PEER), Restart;
+        /// Accept inbound connections. A node that does not is still a full member.
+        inbound: bool = true, Switch, Restart;
+        /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
+        private_ranges: Vec<String> = [], List(RANGE), Restart;
+        /// Maximum number of inbound connections.
+        connections_in: u32 = 128, Count(1, 128), Restart;
+        /// Maximum number of outbound connections.
+        connections_out: u32 = 48, Count(1, 48), Restart;
+    }
+
+    /// The outbound proxy. The node tries to connect directly, through the proxy, and over HTTPS.
+    proxy: Proxy {
+        /// An address such as `http://proxy.intern:3128`, "env" to use `HTTPS_PROXY` and
+        /// `NO_PROXY`, or "none".
+        url: String = "env", Text(PROXY), Restart;
+        /// Hosts, domains and ranges that bypass the proxy.
+        except: Vec<String> = [], List(ANY), Restart;
+        /// File that contains `name:password`, relative to the home.
+        password_file: PathBuf = "", Text(ANY), Restart;
+    }
+
+    /// Synchronisation of catalogs.
+    replication: Replication {
+        /// Interval between reconciliations with a peer.
+        reconcile_every: Span = "5min", Duration("1s", "1d"), Reload;
+    }
+
+    /// Files of assets.
+    assets: Assets {
+        /// Storage quota per publisher.
+        quota_per_publisher: Size = "2GiB", Text(SIZE), Restart;
+        /// Total storage quota.
+        total: Size = "64GiB", Text(SIZE), Restart;
+        /// Keep replicas of other publishers' files.
+        steward: bool = true, Switch, Restart;
+        /// Upload limit per second, such as "2MiB".
+        upload_rate: Rate = "none", Text(RATE), Restart;
+        /// Disk space to keep free, as a percentage or a size.
+        free_min: Share = "5%", Text(SHARE), Restart;
+    }
+
+    /// The control API. Access is governed by the file mode of each socket.
+    control: Control {
+        /// The full-access socket, relative to the home. The whole path is limited to 107 bytes.
+        socket: PathBuf = "run/control.sock", Text(NON_EMPTY), Restart;
+        /// The read-only socket, with the same limit.
+        read_socket: PathBuf = "run/read.sock", Text(NON_EMPTY), Restart;
+    }
+
+    /// The pages for the staff, and the catalog for data portals. The pages have no login, so
+    /// expose only `/dcat/` and `/api/` to the internet.
+    web: Web {
+        /// Serve on `listen`.
+        enabled: bool = false, Switch, Restart;
+        /// Address and port to listen on.
+        listen: String = "127.0.0.1:8480", Text(HOST_PORT), Restart;
+        /// Unix socket for the county's web server, such as "/run/kreisnetz-web/page.sock".
+        /// Independent of `enabled`. Empty to disable.
+        socket: PathBuf = "", Text(ANY), Restart;
+        /// Unix socket for the proposal forms, to be put behind the login of that web server, such
+        /// as "/run/kreisnetz-web/proposals.sock". Empty to disable.
+        proposals: PathBuf = "", Text(ANY), Restart;
+        /// Accepted host names, in addition to loopback names.
+        allowed_hosts: Vec<String> = [], List(ANY), Restart;
+        /// Default language of the pages; "auto" follows the browser.
+        lang: String = "auto", Choice(&["auto", "de", "en"]), Reload;
+        /// Mailbox for feedback on the pages and their accessibility. Empty for `node.contact`.
+        feedback: String = "", Text(MAILBOX), Reload;
+    }
+
+    /// The listener for monitoring systems.
+    metrics: Metrics {
+        /// Serve `/metrics` (OpenMetrics), `/health/live` and `/health/ready`.
+        enabled: bool = false, Switch, Restart;
+        /// Address and port to listen on. Accepts the same host names as the pages.
+        listen: String = "127.0.0.1:8481", Text(HOST_PORT), Restart;
+        /// File that contains the bearer token. If empty, no token is required.
+        token_file: PathBuf = "", Text(ANY), Restart;
+    }
+
+    /// Thresholds of the health checks.
+    health: Health {
+        /// Warn if fewer peers are connected.
+        peers_min: u32 = 1, Count(0, 1000), Reload;
+        /// Grace period for `peers_min`.
+        no_peers_after: Span = "2min", Duration("0s", "365d"), Reload;
+        /// Warn after this long without a reconciliation.
+        lag_max: Span = "24h", Duration("1s", "365d"), Reload;
+        /// Warn if less disk space is free, as a percentage or a size.
+        disk_free_min: Share = "10%", Text(SHARE), Reload;
+        /// Warn if the newest backup in `backup.dir` is older.
+        backup_max_age: Span = "7d", Duration("1s", "3650d"), Reload;
+    }
+
+    /// The log, on stderr.
+    log: Log {
+        /// Minimum level.
+        level: String = "info", Choice(&["error", "warn", "info", "debug", "trace"]), Reload;
+        /// "journal" prefixes each line with its priority; "auto" selects it under systemd.
+        format: LogFormat = "auto", Choice(&["auto", "text", "json", "journal"]), Restart;
+        /// How IP addresses are logged; "short" omits their last part.
+        addresses: LogAddresses = "short", Choice(&["short", "full", "none"]), Reload;
+    }
+
+    /// Backups.
+    backup: Backup {
+        /// Backup directory. Empty if there is none.
+        dir: PathBuf = "", Text(ANY), Reload;
+        /// Number of backups to keep.
+        keep: u32 = 7, Count(1, 1000), Reload;
+    }
+
+    /// The command line.
+    ui: Ui {
+        /// Language; "auto" follows the locale.
+        lang: String = "auto", Choice(&["auto", "de", "en"]), Restart;
+        /// Coloured output.
+        color: String = "auto", Choice(&["auto", "always", "never"]), Restart;
+        /// Output for screen readers, as with `ACCESSIBLE=1`.
+        accessible: bool = false, Switch, Restart;
+    }
 }
 
-/// The section `[node]`: the county and its files.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Node {
-    /// AGS, or the slug of a partner; empty before `init`.
-    pub county: String,
-    /// Role mailbox; empty before `init`.
-    pub contact: String,
-    /// Path of the local policy, relative to the home.
-    pub policy_file: PathBuf,
-    /// Drafts directory, relative to the home.
-    pub drafts: PathBuf,
-    /// Disk space reserved for the county's own publications.
-    pub reserve: Size,
+/// Returns all settings in the order of their declaration.
+pub(super) fn keys() -> impl Iterator<Item = &'static Key> {
+    SECTIONS.iter().flat_map(|section| section.keys)
 }
 
-/// The section `[network]`: addresses and connections.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct NetworkSettings {
-    /// Multiaddresses to listen on.
-    pub listen: Vec<String>,
-    /// Addresses under which peers reach this node, if different from `listen`.
-    pub external: Vec<String>,
-    /// IP address and port to which the county's web server forwards `/kreisnetz/`. Empty to
-    /// disable.
-    pub https_listen: String,
-    /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
-    pub https_proxies: Vec<String>,
-    /// Whether to keep the published `node` entry up to date automatically.
-    pub publish_addresses: bool,
-    /// Multiaddresses to dial in addition to those in the charter.
-    pub bootstrap: Vec<String>,
-    /// Whether to accept inbound connections.
-    pub inbound: bool,
-    /// Non-public CIDR ranges that may be dialled.
-    pub private_ranges: Vec<String>,
-    /// Maximum number of inbound connections, 1 to 128.
-    pub connections_in: u32,
-    /// Maximum number of outbound connections, 1 to 48.
-    pub connections_out: u32,
-}
-
-/// The section `[proxy]`: how the node reaches the internet.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Proxy {
-    /// `env`, `none`, or an address.
-    pub url: String,
-    /// Hosts that bypass the proxy.
-    pub except: Vec<String>,
-    /// File containing `user:password`.
-    pub password_file: PathBuf,
-}
-
-/// The section `[replication]`: how catalogs are synchronised with peers.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Replication {
-    /// Interval between reconciliations with a peer.
-    pub reconcile_every: Span,
-    /// Age at which the node renews its head.
-    pub head_renew: Span,
-}
-
-/// The section `[assets]`: limits for asset files.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Assets {
-    /// Storage quota per publisher.
-    pub quota_per_publisher: Size,
-    /// Total storage quota.
-    pub total: Size,
-    /// Whether to store files for other publishers.
-    pub steward: bool,
-    /// Upload limit in bytes per second.
-    pub upload_rate: Rate,
-    /// Disk space to keep free.
-    pub free_min: Share,
-}
-
-/// The section `[search]`: search defaults.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Search {
-    /// Maximum number of results per response, 1 to 1000.
-    pub limit: u32,
-}
-
-/// The section `[control]`: the sockets of the control API.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Control {
-    /// Path of the full-access socket.
-    pub socket: PathBuf,
-    /// Path of the read-only socket.
-    pub read_socket: PathBuf,
-    /// Maximum number of concurrent requests, 1 to 1024.
-    pub requests: u32,
-}
-
-/// The section `[web]`: the pages for the staff, and the catalog for data portals.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Web {
-    /// Whether to serve on `listen`.
-    pub enabled: bool,
-    /// Address and port to listen on.
-    pub listen: String,
-    /// Unix socket for the county's web server, relative to the home. Empty to disable.
-    pub socket: PathBuf,
-    /// Unix socket for the proposal form, relative to the home. Empty to disable.
-    pub proposals: PathBuf,
-    /// Accepted host names, in addition to loopback names.
-    pub allowed_hosts: Vec<String>,
-    /// Language of the pages.
-    pub lang: String,
-    /// Mailbox for feedback.
-    pub feedback: String,
-}
-
-/// The section `[metrics]`: the listener for monitoring systems.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Metrics {
-    /// Whether to serve metrics.
-    pub enabled: bool,
-    /// Address and port to listen on.
-    pub listen: String,
-    /// File containing the bearer token.
-    pub token_file: PathBuf,
-}
-
-/// The section `[health]`: the thresholds of the health checks.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Health {
-    /// Minimum number of connected peers for the node to be healthy.
-    pub peers_min: u32,
-    /// Grace period before having too few peers counts as degraded.
-    pub no_peers_after: Span,
-    /// Time without a reconciliation after which the node is degraded.
-    pub lag_max: Span,
-    /// Minimum free disk space.
-    pub disk_free_min: Share,
-    /// Age of the newest backup after which the node is degraded.
-    pub backup_max_age: Span,
-}
-
-/// The section `[log]`: what the log contains.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Log {
-    /// `error`, `warn`, `info`, `debug` or `trace`.
-    pub level: String,
-    pub format: LogFormat,
-    pub addresses: LogAddresses,
-}
-
-/// The format of log lines.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+/// The values of `log.format`.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "snake_case")]
 pub enum LogFormat {
-    /// Journal under systemd, else text.
     Auto,
-    /// Human-readable text.
     Text,
-    /// One JSON object per line.
     Json,
-    /// Text with a priority prefix for journald.
     Journal,
 }
 
-/// How much of an IP address the log shows.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+/// The values of `log.addresses`.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "snake_case")]
 pub enum LogAddresses {
-    /// The network part only.
     Short,
-    /// Complete addresses.
     Full,
-    /// No addresses.
     None,
-}
-
-/// The section `[backup]`: where backups go and how many are kept.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Backup {
-    /// Backup directory. Empty if not configured.
-    pub dir: PathBuf,
-    /// Number of backups to keep.
-    pub keep: u32,
 }
 
 impl Backup {
@@ -227,16 +208,4 @@ impl Backup {
     pub fn folder(&self, home: &Home) -> Option<PathBuf> {
         (!self.dir.as_os_str().is_empty()).then(|| home.root().join(&self.dir))
     }
-}
-
-/// The section `[ui]`: language and look of the command line.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Ui {
-    /// `auto`, `de` or `en`.
-    pub lang: String,
-    /// `auto`, `always` or `never`.
-    pub color: String,
-    /// Whether output suits a screen reader.
-    pub accessible: bool,
 }

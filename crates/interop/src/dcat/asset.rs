@@ -450,13 +450,7 @@ fn of_list(list: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
         .files()
         .iter()
         .find(|file| file.path().as_str() == path)?;
-    Some((
-        file.size(),
-        file.sha256()
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect(),
-    ))
+    Some((file.size(), hex::encode(file.sha256())))
 }
 
 /// Maps the file extension to a code from the EU file type table.

@@ -1,8 +1,17 @@
 //! Namespaces and IRIs of exported resources.
 
 use kreisnetz_identity::{Ags, PublisherId};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::Catalogue;
+
+/// Bytes to encode in a path: all but `/` and the unreserved characters of RFC 3986, section 2.3.
+const PATH: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~')
+    .remove(b'/');
 
 /// Declares vocabularies as modules of constants.
 macro_rules! vocabulary {
@@ -103,12 +112,12 @@ pub(super) fn agent(catalogue: &Catalogue<'_>) -> String {
 
 /// Returns the IRI of a file of an asset.
 pub(super) fn file(asset: &str, path: &str) -> String {
-    format!("{asset}#{}", escaped(path))
+    format!("{asset}#{}", utf8_percent_encode(path, PATH))
 }
 
 /// Returns the download URL of an asset file.
 pub(super) fn download(asset: &str, path: &str) -> String {
-    format!("{asset}/files/{}", escaped(path))
+    format!("{asset}/files/{}", utf8_percent_encode(path, PATH))
 }
 
 /// Returns the DCAT-AP.de political geocoding IRI for an AGS.
@@ -119,17 +128,4 @@ pub(crate) fn place(ags: Ags) -> String {
         "districtKey"
     };
     format!("http://dcat-ap.de/def/politicalGeocoding/{table}/{ags}")
-}
-
-/// Percent-encodes everything but the unreserved characters of RFC 3986, section 2.3, and `/`.
-fn escaped(path: &str) -> String {
-    let mut text = String::with_capacity(path.len());
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {
-            text.push(char::from(byte));
-        } else {
-            text.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    text
 }

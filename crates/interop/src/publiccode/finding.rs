@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_entries::text::clean_line;
+
 use super::refusal::Mark;
 
 /// Maximum number of findings per file. Any excess is counted in a final `findings_more`.
@@ -239,12 +241,15 @@ impl Findings {
             self.beyond += 1;
             return;
         }
-        let args = args.iter().cloned().collect();
+        let args = args
+            .iter()
+            .map(|(name, value)| (*name, sanitize(value)))
+            .collect();
         self.list.push(Finding {
             line: at.line,
             column: at.column,
             level,
-            key: key.to_owned(),
+            key: sanitize(key),
             slug,
             args,
         });
@@ -267,6 +272,17 @@ impl Findings {
             });
         }
         self.list
+    }
+}
+
+/// Removes control and invisible characters. Other text keeps its whitespace, which may be the
+/// subject of the finding.
+fn sanitize(text: &str) -> String {
+    let cleaned = clean_line(text);
+    if cleaned.removed > 0 || text.contains(char::is_control) {
+        cleaned.text
+    } else {
+        text.to_owned()
     }
 }
 

@@ -311,3 +311,10 @@ fn rejects_duplicate_italian_section() {
     );
     assert_eq!(told(&both), [("key_repeated", "it".to_owned())]);
 }
+
+#[test]
+fn findings_contain_no_control_characters() {
+    let file = good().replace("name: kuubu\n", "name: kuubu\n\"a\\e[2J\\u202eb\": 1\n");
+    let keys: Vec<_> = findings(&file).into_iter().map(|found| found.3).collect();
+    assert_eq!(keys, ["a[2Jb"]);
+}

@@ -16,9 +16,9 @@ pub(super) struct Arrivals {
 }
 
 impl Arrivals {
-    pub(super) fn heard(&mut self, publisher: PublisherId, place: Position, now: Duration) {
+    pub(super) fn heard(&mut self, publisher: PublisherId, position: Position, now: Duration) {
         let heads = self.publishers.entry(publisher).or_default();
-        heads.push_back((place, now));
+        heads.push_back((position, now));
         if heads.len() > HEADS_MAX {
             heads.pop_front();
         }

@@ -16,28 +16,8 @@ impl Driver {
     /// Executes a command. The reply is discarded if the caller has stopped waiting.
     pub(super) fn command(&mut self, command: Command) {
         match command {
-            Command::Published { head, change, done } => {
-                self.feed(Input::Published {
-                    head: *head,
-                    change,
-                });
-                let _ = done.send(());
-            }
-            Command::Losers { heads, done } => {
-                self.feed(Input::Losers { heads });
-                let _ = done.send(());
-            }
-            Command::Imported {
-                heads,
-                identities,
-                done,
-            } => {
-                identities
-                    .into_iter()
-                    .for_each(|identity| self.feed(Input::IdentityAdded { identity }));
-                heads
-                    .into_iter()
-                    .for_each(|head| self.feed(Input::Imported { head }));
+            Command::Feed { inputs, done } => {
+                inputs.into_iter().for_each(|input| self.feed(input));
                 let _ = done.send(());
             }
             Command::Witnesses { publisher, reply } => {
@@ -61,18 +41,6 @@ impl Driver {
                 self.feed(Input::OwnersChanged { owners });
                 let _ = done.send(());
             }
-            Command::Charter { chain, done } => {
-                self.feed(Input::CharterChanged { chain });
-                let _ = done.send(());
-            }
-            Command::CatalogDeleted { publisher, done } => {
-                self.feed(Input::CatalogDeleted { publisher });
-                let _ = done.send(());
-            }
-            Command::WantIdentities { publishers, done } => {
-                self.feed(Input::IdentitiesWanted { publishers });
-                let _ = done.send(());
-            }
             Command::Learn {
                 source,
                 contacts,
@@ -83,24 +51,6 @@ impl Driver {
             }
             Command::SetSilent { peers, done } => {
                 self.dialler.set_silent(peers);
-                let _ = done.send(());
-            }
-            Command::Follow { nodes, done } => {
-                self.feed(Input::Followed { nodes });
-                let _ = done.send(());
-            }
-            Command::GreetEverybody { done } => {
-                self.feed(Input::Unannounced);
-                let _ = done.send(());
-            }
-            Command::Intake { is_open, done } => {
-                self.feed(Input::Intake { is_open });
-                let _ = done.send(());
-            }
-            Command::ReconcileEvery { every, done } => {
-                self.feed(Input::ReconcileEvery {
-                    millis: u64::try_from(every.as_millis()).unwrap_or(u64::MAX),
-                });
                 let _ = done.send(());
             }
             Command::ReconcileNow { reply } => drop(reply.send(self.reconcile_now())),
@@ -117,7 +67,7 @@ impl Driver {
             Command::OpenFiles { peer, reply } => self.open_files(peer, reply),
             Command::OpenSync { peer, reply } => {
                 match self.swarm.behaviour_mut().streams.open(peer) {
-                    Ok(id) => drop(self.opening_besides.insert(id, reply)),
+                    Ok(id) => drop(self.opening_direct.insert(id, reply)),
                     Err(error) => drop(reply.send(Err(error))),
                 }
             }
@@ -179,7 +129,7 @@ impl Driver {
             listening: self.swarm.listeners().cloned().collect(),
             reconciled_at: self.peers.reconciled_at(),
             traffic: self.swarm.behaviour().traffic().figures(),
-            company: self.peers.company(self.clocks.waiting.now()),
+            connectivity: self.peers.connectivity(self.clocks.waiting.now()),
             unreached: self.dialler.unreached(),
             proxy: self.rules.proxy().address().map(str::to_owned),
         }

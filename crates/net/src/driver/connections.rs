@@ -35,7 +35,7 @@ struct Held {
     since: Duration,
     is_inbound: bool,
     /// End of the grace period that starts when a newer inbound connection arrives.
-    doubted: Option<Duration>,
+    grace_until: Option<Duration>,
 }
 
 impl Held {
@@ -69,13 +69,13 @@ impl Connections {
             .iter_mut()
             .filter(|older| is_inbound && older.is_inbound)
         {
-            older.doubted = Some(now + DROPPED_WITHIN);
+            older.grace_until = Some(now + DROPPED_WITHIN);
         }
         held.push(Held {
             connection,
             since: now,
             is_inbound,
-            doubted: None,
+            grace_until: None,
         });
         dead
     }
@@ -88,9 +88,9 @@ impl Connections {
             .values_mut()
             .filter(|held| held.len() > 1)
             .flatten();
-        let over = held.filter(|held| held.doubted.is_some_and(|until| until <= now));
+        let over = held.filter(|held| held.grace_until.is_some_and(|until| until <= now));
         over.map(|held| {
-            held.doubted = None;
+            held.grace_until = None;
             held.connection
         })
         .collect()
@@ -101,7 +101,7 @@ impl Connections {
             held.retain(|other| other.connection != connection);
             match &mut held[..] {
                 [] => drop(self.peers.remove(&peer)),
-                [alone] => alone.doubted = None,
+                [alone] => alone.grace_until = None,
                 _ => {}
             }
         }
@@ -172,7 +172,7 @@ mod tests {
         );
         assert!(connections.take_dead(at(3)).is_empty());
         assert_eq!(connections.take_dead(at(4)), [id(1)]);
-        assert!(connections.take_dead(at(5)).is_empty(), "said once");
+        assert!(connections.take_dead(at(5)).is_empty(), "reported once");
     }
 
     #[test]
@@ -188,7 +188,7 @@ mod tests {
                 connections
                     .established(at(5), peer(UELZEN), id(2), true)
                     .is_empty(),
-                "handshakes take their time on a busy machine"
+                "slow handshakes are tolerated"
             );
             connections.closed(peer(UELZEN), id(dropped));
             assert!(connections.take_dead(at(60)).is_empty(), "{kept} is good");

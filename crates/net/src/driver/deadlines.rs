@@ -16,7 +16,7 @@ impl Deadlines {
     }
 
     /// Removes a peer's deadline and returns whether it had one.
-    pub(super) fn lift(&mut self, peer: &PeerId) -> bool {
+    pub(super) fn remove(&mut self, peer: &PeerId) -> bool {
         self.0.remove(peer).is_some()
     }
 

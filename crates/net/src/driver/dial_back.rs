@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{OptionFuture, join_all};
-use kreisnetz_protocol::{Answer, DialledBack, Response, StreamToken};
+use kreisnetz_protocol::{DialBackResult, Response, ResponseFrames, StreamToken};
 use libp2p::{Multiaddr, PeerId};
 
 use super::Driver;
@@ -33,12 +33,12 @@ const LATER_MS: u64 = 30_000;
 
 /// Members that were dialled back in the last minute.
 #[derive(Debug, Default)]
-pub(super) struct DialBacks(BTreeMap<PeerId, Tried>);
+pub(super) struct DialBacks(BTreeMap<PeerId, Attempt>);
 
 #[derive(Debug)]
-struct Tried {
+struct Attempt {
     since: Duration,
-    found: Arc<OnceLock<Vec<DialledBack>>>,
+    found: Arc<OnceLock<Vec<DialBackResult>>>,
 }
 
 impl Driver {
@@ -47,32 +47,32 @@ impl Driver {
         let now = self.clocks.waiting.now();
         self.dial_backs
             .0
-            .retain(|_, tried| now.saturating_sub(tried.since) < VALID);
-        let answer = match self.dial_backs.0.get(&peer) {
-            Some(tried) => match tried.found.get() {
-                Some(found) => vec![Response::DialledBack(found.clone()).encode()],
-                None => Answer::busy(SOON_MS),
+            .retain(|_, attempt| now.saturating_sub(attempt.since) < VALID);
+        let response = match self.dial_backs.0.get(&peer) {
+            Some(attempt) => match attempt.found.get() {
+                Some(found) => vec![Response::DialBack(found.clone()).encode()],
+                None => ResponseFrames::busy(SOON_MS),
             },
-            None if !self.swarm.behaviour().limits.is_member(&peer) => Answer::absent(),
-            None if self.dial_backs.0.len() >= PEERS_MAX => Answer::busy(LATER_MS),
+            None if !self.swarm.behaviour().limits.is_member(&peer) => ResponseFrames::absent(),
+            None if self.dial_backs.0.len() >= PEERS_MAX => ResponseFrames::busy(LATER_MS),
             None => {
-                let addresses = self.named_by(peer);
+                let addresses = self.published_addresses(peer);
                 if addresses.is_empty() {
-                    vec![Response::DialledBack(Vec::new()).encode()]
+                    vec![Response::DialBack(Vec::new()).encode()]
                 } else {
                     self.begin_dial_back(peer, addresses, now);
-                    Answer::busy(SOON_MS)
+                    ResponseFrames::busy(SOON_MS)
                 }
             }
         };
         if let Some((_, stream)) = self.waiting.remove(&stream) {
             self.tasks
-                .spawn(exchange::respond(stream, answer).map(drop));
+                .spawn(exchange::respond(stream, response).map(drop));
         }
     }
 
     /// Returns the addresses in the peer's own `node` entry.
-    fn named_by(&self, peer: PeerId) -> Vec<Multiaddr> {
+    fn published_addresses(&self, peer: PeerId) -> Vec<Multiaddr> {
         let mut named = self.dialler.learned(AddressSource::Entry);
         let addresses = named.find(|(other, _)| *other == peer);
         addresses.map_or_else(Vec::new, |(_, addresses)| addresses.to_vec())
@@ -80,11 +80,11 @@ impl Driver {
 
     fn begin_dial_back(&mut self, peer: PeerId, addresses: Vec<Multiaddr>, now: Duration) {
         let found = Arc::new(OnceLock::new());
-        let tried = Tried {
+        let attempt = Attempt {
             since: now,
             found: Arc::clone(&found),
         };
-        self.dial_backs.0.insert(peer, tried);
+        self.dial_backs.0.insert(peer, attempt);
         let rules = self
             .rules
             .narrowed_to(self.peers.address(&peer).and_then(ip_of));
@@ -95,14 +95,16 @@ impl Driver {
     }
 }
 
-async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> Vec<DialledBack> {
+async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> Vec<DialBackResult> {
     let Ok(mut probe) = Probe::new(rules.clone()) else {
         return Vec::new();
     };
     let dials = addresses.iter().map(|address| {
         // Behind a proxy, our own firewall blocks direct dials, so their result would be
         // meaningless.
-        let is_direct = !rules.ways(address).any(|way| rules.is_through_proxy(&way));
+        let is_direct = !rules
+            .routes(address)
+            .any(|route| rules.is_through_proxy(&route));
         let dial = is_direct.then(|| probe.dial(address));
         async move {
             let failure = match OptionFuture::from(dial).await {
@@ -115,7 +117,7 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
                 }
                 Some(Err(failure)) => Some(failure),
             };
-            DialledBack {
+            DialBackResult {
                 address: address.to_string(),
                 failure: failure.map_or("", DialFailure::as_str).to_owned(),
             }

@@ -9,8 +9,8 @@ use tokio::time::Instant;
 
 use super::Driver;
 use crate::behaviour::Event;
-use crate::dial_failure::DialEnd;
-use crate::exchange::{self, StreamNews};
+use crate::dial_failure::DialOutcome;
+use crate::exchange::{self, TaskEvent};
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::NEGOTIATION_MAX;
@@ -66,7 +66,7 @@ impl Driver {
                     event = "listener_ended",
                     ?addresses,
                     ?reason,
-                    "listening ended and begins again"
+                    "listener closed; reopening"
                 );
                 self.listeners.ended(listener_id);
             }
@@ -81,8 +81,8 @@ impl Driver {
             }
             SwarmEvent::Behaviour(Event::Ping(event)) => self.pinged(event),
             SwarmEvent::Behaviour(Event::Refused(refused)) => {
-                tracing::warn!(peer = %refused.peer, "peer refused for its conduct");
-                self.tell(NetworkEvent::PeerRefused {
+                tracing::warn!(peer = %refused.peer, "peer banned for misbehaviour");
+                self.emit(NetworkEvent::PeerRefused {
                     peer: refused.peer,
                     until: refused.until,
                 });
@@ -111,7 +111,7 @@ impl Driver {
         self.refresh_anchors();
         self.peers
             .connected(peer, direction, address.clone(), self.clocks.timestamp());
-        self.tell(NetworkEvent::Connected { peer, direction });
+        self.emit(NetworkEvent::Connected { peer, direction });
         self.feed(Input::Located {
             peer,
             block: IpBlock::of(address).number(),
@@ -122,8 +122,8 @@ impl Driver {
                 outbound: false,
             }),
             Direction::Outbound => {
-                self.greetings.put_off(self.clocks.waiting.now(), peer);
-                self.silence.dialled(self.clocks.waiting.now(), peer);
+                self.greetings.defer(self.clocks.waiting.now(), peer);
+                self.subscriptions.dialled(self.clocks.waiting.now(), peer);
             }
         }
     }
@@ -133,10 +133,10 @@ impl Driver {
         self.dialler
             .disconnected(self.clocks.waiting.now(), peer, entropy);
         self.refresh_anchors();
-        self.silence.broken(&peer);
+        self.subscriptions.cancel(&peer);
         self.peers.disconnected(&peer, self.clocks.waiting.now());
-        self.tell(NetworkEvent::Disconnected { peer });
-        if !self.greetings.settle(&peer) {
+        self.emit(NetworkEvent::Disconnected { peer });
+        if !self.greetings.cancel(&peer) {
             self.feed(Input::Disconnected { peer });
         }
     }
@@ -148,7 +148,7 @@ impl Driver {
             return;
         };
         tracing::debug!(%peer, %error, "dial failed");
-        self.dial_ended(peer, DialEnd::from(error));
+        self.dial_ended(peer, DialOutcome::from(error));
     }
 
     /// Records the round-trip time, or closes the connection if the ping failed.
@@ -164,7 +164,7 @@ impl Driver {
             Ok(round_trip) => self.peers.pinged(peer, round_trip),
             Err(ping::Failure::Unsupported) => {}
             Err(error) => {
-                tracing::debug!(%peer, %error, "the connection is closed, for the peer does not answer");
+                tracing::debug!(%peer, %error, "ping failed; closing the connection");
                 self.swarm.close_connection(connection);
             }
         }
@@ -178,8 +178,8 @@ impl Driver {
                 message,
             } => self.gossiped(propagation_source, message_id, message.data),
             gossipsub::Event::Subscribed { peer_id: peer, .. } => {
-                self.silence.broken(&peer);
-                if self.greetings.settle(&peer) {
+                self.subscriptions.cancel(&peer);
+                if self.greetings.cancel(&peer) {
                     self.feed(Input::Connected {
                         peer,
                         outbound: true,
@@ -194,15 +194,18 @@ impl Driver {
         self.swarm.behaviour().traffic().gossip_in(bytes.len());
         let token = self.number();
         self.verdicts
-            .asked(token, message, Announcement::is_head(&bytes));
+            .submitted(token, message, Announcement::is_head(&bytes));
         self.feed(Input::Gossip { peer, token, bytes });
     }
 
     fn stream_event(&mut self, event: StreamEvent) {
         match event {
             StreamEvent::Arrived { peer, stream } => {
-                self.tasks
-                    .spawn(exchange::listen(stream, peer, self.news.0.clone()));
+                self.tasks.spawn(exchange::read_request(
+                    stream,
+                    peer,
+                    self.task_events.0.clone(),
+                ));
             }
             StreamEvent::Excess { stream } => {
                 self.tasks.spawn(async move {
@@ -211,7 +214,7 @@ impl Driver {
             }
             StreamEvent::Opened { id, stream } => self.opened(id, stream),
             StreamEvent::OpenFailed { id, error } => {
-                if let Some(reply) = self.opening_besides.remove(&id) {
+                if let Some(reply) = self.opening_direct.remove(&id) {
                     let _ = reply.send(Err(error));
                 } else if let Some((request, _)) = self.opening.remove(&id) {
                     self.request_failed(request, translate::open_failure(&error));
@@ -222,28 +225,31 @@ impl Driver {
 
     /// Drops the stream if its request has been cancelled.
     fn opened(&mut self, id: OpenId, stream: SyncStream) {
-        if let Some(reply) = self.opening_besides.remove(&id) {
+        if let Some(reply) = self.opening_direct.remove(&id) {
             let _ = reply.send(Ok(stream));
         } else if let Some((request, bytes)) = self.opening.remove(&id) {
-            let task = self
-                .tasks
-                .spawn(exchange::ask(stream, request, bytes, self.news.0.clone()));
-            self.asking.insert(request, task);
+            let task = self.tasks.spawn(exchange::send_request(
+                stream,
+                request,
+                bytes,
+                self.task_events.0.clone(),
+            ));
+            self.in_flight.insert(request, task);
         }
     }
 
-    pub(super) fn news(&mut self, news: StreamNews) {
-        match news {
-            StreamNews::Received { request, frame } => self.received(request, frame),
-            StreamNews::Failed { request, failure } => self.ended(request, failure),
-            StreamNews::Requested {
+    pub(super) fn task_event(&mut self, event: TaskEvent) {
+        match event {
+            TaskEvent::Received { request, frame } => self.received(request, frame),
+            TaskEvent::Failed { request, failure } => self.ended(request, failure),
+            TaskEvent::Requested {
                 peer,
                 request,
                 stream,
             } => self.requested(peer, request, stream),
-            StreamNews::Offended { peer, offence } => self.offended(peer, offence),
-            StreamNews::Spoilt { peer, error } => {
-                tracing::debug!(%peer, %error, "request not read");
+            TaskEvent::Offended { peer, offence } => self.offended(peer, offence),
+            TaskEvent::InvalidRequest { peer, error } => {
+                tracing::debug!(%peer, %error, "failed to read request");
                 if let Some(offence) = translate::request_offence(&error) {
                     self.swarm.behaviour_mut().penalise(peer, offence.points);
                 }
@@ -253,13 +259,13 @@ impl Driver {
 
     /// Discards frames of cancelled requests.
     fn received(&mut self, request: RequestId, frame: Vec<u8>) {
-        if self.asking.contains_key(&request) {
+        if self.in_flight.contains_key(&request) {
             self.feed(Input::Received { request, frame });
         }
     }
 
     fn ended(&mut self, request: RequestId, failure: Failure) {
-        if self.asking.contains_key(&request) {
+        if self.in_flight.contains_key(&request) {
             self.request_failed(request, failure);
         }
     }

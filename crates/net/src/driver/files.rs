@@ -1,13 +1,13 @@
 //! Routes file streams, bypassing the engine. Outbound streams go to the caller that opened them,
 //! inbound ones to the file source.
 
-use kreisnetz_protocol::TransferAnswer;
+use kreisnetz_protocol::TransferResponse;
 use libp2p::PeerId;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use super::Driver;
-use crate::exchange::StreamNews;
+use crate::exchange::TaskEvent;
 use crate::ip_block::{IpBlock, ip_of};
 use crate::limits::NEGOTIATION_MAX;
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
@@ -37,19 +37,21 @@ impl Driver {
                 if matches!(slot, Some(None)) {
                     return self.files_event(StreamEvent::Excess { stream });
                 }
-                let (serving, news) = (
+                let (serving, task_events) = (
                     self.files.serve(peer, is_member, stream),
-                    self.news.0.clone(),
+                    self.task_events.0.clone(),
                 );
                 self.tasks.spawn(async move {
                     let _slot = slot;
                     if let Some(offence) = serving.await {
-                        let _ = news.send(StreamNews::Offended { peer, offence }).await;
+                        let _ = task_events
+                            .send(TaskEvent::Offended { peer, offence })
+                            .await;
                     }
                 });
             }
             StreamEvent::Excess { stream } => {
-                let busy = TransferAnswer::Busy(BUSY_MS).encode();
+                let busy = TransferResponse::Busy(BUSY_MS).encode();
                 self.tasks.spawn(async move {
                     let _ = refuse(stream, &busy, Instant::now() + NEGOTIATION_MAX).await;
                 });

@@ -15,40 +15,40 @@ use super::deadlines::Deadlines;
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
 /// Minimum interval for greeting all peers. Peers accept ten greetings per minute.
-const EVERYBODY_EVERY: Duration = Duration::from_secs(10);
+const GREET_ALL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Pending greetings. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct Greetings {
     due: Deadlines,
-    is_untold: bool,
-    told: Option<Duration>,
+    is_pending: bool,
+    last_greet_all: Option<Duration>,
 }
 
 impl Greetings {
     /// Defers the greeting until the peer subscribes.
-    pub(super) fn put_off(&mut self, now: Duration, peer: PeerId) {
+    pub(super) fn defer(&mut self, now: Duration, peer: PeerId) {
         self.due.set(peer, now + SUBSCRIBED_WITHIN);
     }
 
     /// Removes the peer's pending greeting and returns whether there was one.
-    pub(super) fn settle(&mut self, peer: &PeerId) -> bool {
-        self.due.lift(peer)
+    pub(super) fn cancel(&mut self, peer: &PeerId) -> bool {
+        self.due.remove(peer)
     }
 
     /// Records that an announcement could not be gossiped.
     pub(super) fn unannounced(&mut self) {
-        self.is_untold = true;
+        self.is_pending = true;
     }
 
     /// Returns whether all peers should be greeted now.
-    pub(super) fn take_everybody(&mut self, now: Duration) -> bool {
-        let is_due = self.is_untold
-            && self
-                .told
-                .is_none_or(|told| now.saturating_sub(told) >= EVERYBODY_EVERY);
+    pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
+        let is_due = self.is_pending
+            && self.last_greet_all.is_none_or(|last_greet_all| {
+                now.saturating_sub(last_greet_all) >= GREET_ALL_INTERVAL
+            });
         if is_due {
-            (self.is_untold, self.told) = (false, Some(now));
+            (self.is_pending, self.last_greet_all) = (false, Some(now));
         }
         is_due
     }
@@ -70,12 +70,12 @@ mod tests {
     fn greets_each_peer_once() {
         let at = Duration::from_secs;
         let mut greetings = Greetings::default();
-        greetings.put_off(at(0), peer(UELZEN));
-        greetings.put_off(at(0), peer(COESFELD));
-        assert!(greetings.settle(&peer(UELZEN)));
-        assert!(!greetings.settle(&peer(UELZEN)));
+        greetings.defer(at(0), peer(UELZEN));
+        greetings.defer(at(0), peer(COESFELD));
+        assert!(greetings.cancel(&peer(UELZEN)));
+        assert!(!greetings.cancel(&peer(UELZEN)));
         assert!(greetings.take_overdue(at(1)).is_empty());
         assert_eq!(greetings.take_overdue(at(2)), [peer(COESFELD)]);
-        assert!(!greetings.settle(&peer(COESFELD)));
+        assert!(!greetings.cancel(&peer(COESFELD)));
     }
 }

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use futures::FutureExt;
 use kreisnetz_catalog::Delta;
 use kreisnetz_protocol::{
-    Answer, Failure, Input, Notice, Offence, Output, RequestId, StoreOutcome, StreamToken,
+    Failure, Input, Notice, Offence, Output, RequestId, ResponseFrames, StoreOutcome, StreamToken,
 };
 use libp2p::PeerId;
 use tokio::sync::{mpsc, oneshot};
 
 use super::Driver;
-use super::verdicts::Told;
+use super::verdicts::Validation;
 use crate::behaviour::Announced;
 use crate::exchange::{self, FrameSink};
 use crate::frames::FrameError;
@@ -26,16 +26,16 @@ use crate::translate;
 impl Driver {
     pub(super) fn perform(&mut self, output: Output<PeerId>) {
         match output {
-            Output::Judge {
+            Output::Verdict {
                 token,
                 peer,
                 verdict,
             } => {
-                if let Some(told) =
+                if let Some(validation) =
                     self.verdicts
-                        .judged(self.clocks.waiting.now(), token, peer, verdict)
+                        .resolve(self.clocks.waiting.now(), token, peer, verdict)
                 {
-                    self.tell_gossip(&told);
+                    self.report_validation(&validation);
                 }
             }
             Output::Announce { bytes } => self.announce(bytes),
@@ -96,7 +96,7 @@ impl Driver {
             }
             Output::Witnessed {
                 publisher, bytes, ..
-            } => self.witnesses.came(&publisher, bytes),
+            } => self.witnesses.received(&publisher, bytes),
             Output::WitnessesGathered { publisher } => self.witnesses.gathered(&publisher),
             Output::Offence { peer, offence } => self.offended(peer, offence),
             Output::Notice(notice) => self.notice(notice),
@@ -129,7 +129,7 @@ impl Driver {
         }
         let block = self.peers.address(&peer).map_or(IpBlock::NoIp, IpBlock::of);
         let Some(slot) = self.large_responses.acquire(block) else {
-            let busy = exchange::respond(stream, Answer::busy(SLOT_BUSY_MS));
+            let busy = exchange::respond(stream, ResponseFrames::busy(SLOT_BUSY_MS));
             self.tasks.spawn(busy.map(drop));
             return;
         };
@@ -147,19 +147,23 @@ impl Driver {
         self.swarm.behaviour_mut().penalise(peer, offence.points);
     }
 
-    pub(super) fn tell_gossip(&mut self, told: &Told) {
+    pub(super) fn report_validation(&mut self, validation: &Validation) {
         let behaviour = self.swarm.behaviour_mut();
-        behaviour.gossip_verdict(&told.message, &told.carrier, told.acceptance);
+        behaviour.gossip_verdict(
+            &validation.message,
+            &validation.source,
+            validation.acceptance,
+        );
     }
 
     fn announce(&mut self, bytes: Vec<u8>) {
         let message = message_id(&self.topic.hash(), &bytes);
-        if let Some(told) = self.verdicts.announced(&message) {
-            return self.tell_gossip(&told);
+        if let Some(validation) = self.verdicts.announced(&message) {
+            return self.report_validation(&validation);
         }
         let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
-            tracing::debug!(?announced, "not gossiped; reconciling will bring it");
+            tracing::debug!(?announced, "gossip failed; falling back to reconciliation");
             // If gossipsub already knows the message, it has forwarded it, unless our verdict came
             // too late. Ignore late verdicts during catch-up, when greeting all peers would cost
             // more than transferring the catalogs.
@@ -185,7 +189,7 @@ impl Driver {
     /// A stream that is still opening is dropped once it opens.
     fn cancel(&mut self, request: RequestId) {
         self.opening.retain(|_, (other, _)| *other != request);
-        if let Some(task) = self.asking.remove(&request) {
+        if let Some(task) = self.in_flight.remove(&request) {
             task.abort();
         }
     }
@@ -240,32 +244,35 @@ impl Driver {
                     holds_own,
                 }
             }
-            Notice::MuchChanged { publisher } => {
-                return tracing::warn!(event = "much_changed", %publisher, "a publisher changed more than is taken in a day; its next heads wait");
+            Notice::QuotaExhausted { publisher } => {
+                return tracing::warn!(event = "much_changed", %publisher, "publisher exceeded its daily quota; further heads are delayed");
             }
-            Notice::Heard { publisher, place } => {
+            Notice::HeadReceived {
+                publisher,
+                position,
+            } => {
                 return self
                     .arrivals
-                    .heard(publisher, place, self.clocks.wall.now());
+                    .heard(publisher, position, self.clocks.wall.now());
             }
             Notice::Conflict {
                 publisher,
                 position,
             } => {
-                return tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "a publisher signed two heads with one number");
+                return tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "publisher signed two heads with the same sequence number");
             }
             Notice::Replicated { publisher, seq } => NetworkEvent::Replicated { publisher, seq },
         };
-        self.tell(event);
+        self.emit(event);
     }
 
     /// The response to a stream over the limit. Such streams never reach the engine.
     pub(super) fn busy() -> Vec<u8> {
-        Answer::busy(BUSY_MS).concat()
+        ResponseFrames::busy(BUSY_MS).concat()
     }
 
     pub(super) fn request_failed(&mut self, request: RequestId, failure: Failure) {
-        self.asking.remove(&request);
+        self.in_flight.remove(&request);
         self.feed(Input::Failed { request, failure });
     }
 }

@@ -11,11 +11,11 @@ use super::Clocks;
 use crate::agent::version_in;
 use crate::behaviour::Behaviour;
 use crate::dialler::Dialler;
-use crate::handle::{Company, Link, PeerReport};
+use crate::handle::{Connectivity, Link, PeerReport};
 use crate::translate::{self, Direction};
 
 #[derive(Debug)]
-struct Facts {
+struct PeerState {
     direction: Direction,
     address: Multiaddr,
     since: Timestamp,
@@ -24,13 +24,13 @@ struct Facts {
     compared: Option<(usize, usize, Timestamp)>,
     /// Whether the peer has responded since the handshake. The handshake alone proves little: a
     /// peer that has banned this node completes it and then disconnects.
-    has_answered: bool,
+    has_responded: bool,
 }
 
 /// State of connected peers. Bounded by the connection limits.
 #[derive(Debug, Default)]
 pub(super) struct PeerTable {
-    connected: BTreeMap<PeerId, Facts>,
+    connected: BTreeMap<PeerId, PeerState>,
     own: Option<PublisherId>,
     /// The nodes of other members. Only these count for health checks, since anyone can be a guest.
     members: BTreeSet<PeerId>,
@@ -38,7 +38,7 @@ pub(super) struct PeerTable {
     reconciled_at: Option<Timestamp>,
     /// Maps each count to the last time that the number of connected `members` dropped to that
     /// count.
-    fell_to: BTreeMap<usize, Duration>,
+    dropped_to: BTreeMap<usize, Duration>,
 }
 
 impl PeerTable {
@@ -55,28 +55,28 @@ impl PeerTable {
         let before = self.connected_members().count();
         let is_of_other = |peer: &&PeerId| owners.of(peer).any(|id| Some(*id) != self.own);
         self.members = owners.peers().filter(is_of_other).copied().collect();
-        self.note_fall(before, now);
+        self.record_drop(before, now);
         // A member's node counts as a guest until its catalog arrives, so include reconciliations
         // from the time when it was still a guest.
-        let compared = self.connected_members().filter_map(|facts| facts.compared);
+        let compared = self.connected_members().filter_map(|state| state.compared);
         self.reconciled_at = self.reconciled_at.max(compared.map(|(.., at)| at).max());
     }
 
-    fn connected_members(&self) -> impl Iterator<Item = &Facts> {
+    fn connected_members(&self) -> impl Iterator<Item = &PeerState> {
         self.connected
             .iter()
-            .filter(|(peer, facts)| facts.has_answered && self.members.contains(peer))
-            .map(|(_, facts)| facts)
+            .filter(|(peer, state)| state.has_responded && self.members.contains(peer))
+            .map(|(_, state)| state)
     }
 
-    fn note_fall(&mut self, before: usize, now: Duration) {
+    fn record_drop(&mut self, before: usize, now: Duration) {
         let counts = self.connected_members().count()..before;
-        self.fell_to.extend(counts.map(|count| (count, now)));
+        self.dropped_to.extend(counts.map(|count| (count, now)));
     }
 
     /// Returns the remote address of a connected peer.
     pub(super) fn address(&self, peer: &PeerId) -> Option<&Multiaddr> {
-        self.connected.get(peer).map(|facts| &facts.address)
+        self.connected.get(peer).map(|state| &state.address)
     }
 
     pub(super) fn connected(
@@ -88,14 +88,14 @@ impl PeerTable {
     ) {
         self.connected.insert(
             peer,
-            Facts {
+            PeerState {
                 direction,
                 address,
                 since,
                 version: None,
                 round_trip: None,
                 compared: None,
-                has_answered: false,
+                has_responded: false,
             },
         );
     }
@@ -103,16 +103,16 @@ impl PeerTable {
     pub(super) fn disconnected(&mut self, peer: &PeerId, now: Duration) {
         let before = self.connected_members().count();
         self.connected.remove(peer);
-        self.note_fall(before, now);
+        self.record_drop(before, now);
     }
 
     /// Returns the current and past numbers of connected member nodes. `now` is the time since
     /// start-up.
-    pub(super) fn company(&self, now: Duration) -> Company {
-        Company::new(
+    pub(super) fn connectivity(&self, now: Duration) -> Connectivity {
+        Connectivity::new(
             self.connected_members().count(),
             now,
-            self.fell_to
+            self.dropped_to
                 .iter()
                 .map(|(count, at)| (*count, now.saturating_sub(*at)))
                 .collect(),
@@ -120,16 +120,16 @@ impl PeerTable {
     }
 
     pub(super) fn identified(&mut self, peer: PeerId, agent: &str) {
-        if let Some(facts) = self.connected.get_mut(&peer) {
-            facts.version = version_in(agent).map(str::to_owned);
-            facts.has_answered = true;
+        if let Some(state) = self.connected.get_mut(&peer) {
+            state.version = version_in(agent).map(str::to_owned);
+            state.has_responded = true;
         }
     }
 
     pub(super) fn pinged(&mut self, peer: PeerId, round_trip: Duration) {
-        if let Some(facts) = self.connected.get_mut(&peer) {
-            facts.round_trip = Some(round_trip);
-            facts.has_answered = true;
+        if let Some(state) = self.connected.get_mut(&peer) {
+            state.round_trip = Some(round_trip);
+            state.has_responded = true;
         }
     }
 
@@ -137,9 +137,9 @@ impl PeerTable {
         if self.members.contains(&peer) {
             self.reconciled_at = Some(now);
         }
-        if let Some(facts) = self.connected.get_mut(&peer) {
-            facts.compared = Some((behind, ahead, now));
-            facts.has_answered = true;
+        if let Some(state) = self.connected.get_mut(&peer) {
+            state.compared = Some((behind, ahead, now));
+            state.has_responded = true;
         }
     }
 
@@ -165,29 +165,29 @@ impl PeerTable {
             .collect();
         peers
             .into_iter()
-            .map(|peer| self.one(peer, dialler, behaviour, clocks))
+            .map(|peer| self.report_peer(peer, dialler, behaviour, clocks))
             .collect()
     }
 
-    fn one(
+    fn report_peer(
         &self,
         peer: PeerId,
         dialler: &Dialler,
         behaviour: &Behaviour,
         clocks: &Clocks,
     ) -> PeerReport {
-        let facts = self.connected.get(&peer);
+        let state = self.connected.get(&peer);
         let wait = dialler.retry_at(&peer).saturating_sub(clocks.waiting.now());
-        let link = match facts {
-            Some(facts) => Link::Connected {
-                direction: facts.direction,
-                carrier: translate::carrier(&facts.address),
-                is_proxied: facts.direction == Direction::Outbound
-                    && dialler.is_through_proxy(&facts.address),
-                address: facts.address.clone(),
-                since: facts.since,
+        let link = match state {
+            Some(state) => Link::Connected {
+                direction: state.direction,
+                carrier: translate::carrier(&state.address),
+                is_proxied: state.direction == Direction::Outbound
+                    && dialler.is_through_proxy(&state.address),
+                address: state.address.clone(),
+                since: state.since,
             },
-            None if behaviour.limits.is_refused(&peer) => Link::Refused,
+            None if behaviour.limits.is_banned(&peer) => Link::Refused,
             None if dialler.is_dialling(&peer) => Link::Dialling,
             None if !wait.is_zero() => Link::Backoff {
                 retry_at: clocks.wall.now() + wait,
@@ -198,17 +198,17 @@ impl PeerTable {
             peer,
             link,
             addresses: dialler.addresses(&peer),
-            unreached: if facts.is_none() {
-                dialler.why_unreached(&peer)
+            unreached: if state.is_none() {
+                dialler.unreached_reason(&peer)
             } else {
                 None
             },
-            version: facts.and_then(|facts| facts.version.clone()),
-            round_trip: facts.and_then(|facts| facts.round_trip),
-            compared: facts
-                .and_then(|facts| facts.compared)
+            version: state.and_then(|state| state.version.clone()),
+            round_trip: state.and_then(|state| state.round_trip),
+            compared: state
+                .and_then(|state| state.compared)
                 .map(|(behind, ahead, _)| (behind, ahead)),
-            reconciled_at: facts.and_then(|facts| facts.compared).map(|(_, _, at)| at),
+            reconciled_at: state.and_then(|state| state.compared).map(|(_, _, at)| at),
             points: behaviour.limits.points(&peer),
         }
     }
@@ -234,13 +234,13 @@ mod tests {
         table.reconciled(sibling, 0, 0, now);
         table.reconciled(guest, 0, 0, now);
         table.disconnected(&member, at(40));
-        assert_eq!(table.company(at(50)).fewer_than(1), Some(at(50)));
+        assert_eq!(table.connectivity(at(50)).fewer_than(1), Some(at(50)));
         assert_eq!(table.reconciled_at(), None);
 
         table.set_owners(&[(guest, other)].into_iter().collect(), at(60));
-        assert_eq!(table.company(at(70)).fewer_than(1), None);
+        assert_eq!(table.connectivity(at(70)).fewer_than(1), None);
         assert_eq!(table.reconciled_at(), Some(now));
         table.set_owners(&owners, at(80));
-        assert_eq!(table.company(at(90)).fewer_than(1), Some(at(10)));
+        assert_eq!(table.connectivity(at(90)).fewer_than(1), Some(at(10)));
     }
 }

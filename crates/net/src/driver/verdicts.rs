@@ -24,16 +24,16 @@ const MESSAGES_MAX: usize = 1_024;
 
 /// A verdict to report to gossipsub.
 #[derive(Debug)]
-pub(super) struct Told {
+pub(super) struct Validation {
     pub(super) message: MessageId,
-    pub(super) carrier: PeerId,
+    pub(super) source: PeerId,
     pub(super) acceptance: MessageAcceptance,
 }
 
 #[derive(Debug)]
 struct Held {
     message: MessageId,
-    carrier: PeerId,
+    source: PeerId,
     due: Duration,
 }
 
@@ -50,7 +50,7 @@ pub(super) struct Verdicts {
 
 impl Verdicts {
     /// Records that a message was passed to the engine.
-    pub(super) fn asked(&mut self, token: u64, message: MessageId, is_head: bool) {
+    pub(super) fn submitted(&mut self, token: u64, message: MessageId, is_head: bool) {
         self.awaited.insert(token, (message, is_head));
         if self.awaited.len() > MESSAGES_MAX {
             self.awaited.pop_first();
@@ -59,40 +59,40 @@ impl Verdicts {
 
     /// Handles the engine's verdict. Returns the verdict to report now, or `None` if it is deferred
     /// or the token is unknown.
-    pub(super) fn judged(
+    pub(super) fn resolve(
         &mut self,
         now: Duration,
         token: u64,
-        carrier: PeerId,
+        source: PeerId,
         verdict: Verdict,
-    ) -> Option<Told> {
+    ) -> Option<Validation> {
         let (message, is_head) = self.awaited.remove(&token)?;
         let needs_identity = verdict == Verdict::Ignore(Reason::NeedIdentity);
         if is_head && needs_identity && self.held.len() < MESSAGES_MAX {
             self.held.push_back(Held {
                 message,
-                carrier,
+                source,
                 due: now + HELD_MAX,
             });
             return None;
         }
-        Some(Told {
+        Some(Validation {
             message,
-            carrier,
+            source,
             acceptance: translate::acceptance(verdict),
         })
     }
 
     /// If the verdict on `message` was deferred, returns an `Accept`. The caller then reports that
     /// verdict instead of publishing the message.
-    pub(super) fn announced(&mut self, message: &MessageId) -> Option<Told> {
-        let place = self.held.iter().position(|held| held.message == *message)?;
+    pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
+        let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {
-            message, carrier, ..
-        } = self.held.remove(place)?;
-        Some(Told {
+            message, source, ..
+        } = self.held.remove(index)?;
+        Some(Validation {
             message,
-            carrier,
+            source,
             acceptance: MessageAcceptance::Accept,
         })
     }
@@ -103,7 +103,7 @@ impl Verdicts {
     }
 
     /// Removes and returns the deferred verdicts that timed out.
-    pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Told> {
+    pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Validation> {
         let count = self.held.iter().take_while(|held| held.due <= now).count();
         self.lapsed.extend(
             self.held
@@ -114,9 +114,9 @@ impl Verdicts {
         while self.lapsed.len() > MESSAGES_MAX {
             self.lapsed.pop_front();
         }
-        let ignored = |held: Held| Told {
+        let ignored = |held: Held| Validation {
             message: held.message,
-            carrier: held.carrier,
+            source: held.source,
             acceptance: MessageAcceptance::Ignore,
         };
         self.held.drain(..count).map(ignored).collect()
@@ -147,20 +147,20 @@ mod tests {
     #[test]
     fn reports_verdict_once() {
         let mut verdicts = Verdicts::default();
-        verdicts.asked(1, message(1), true);
-        let told = verdicts
-            .judged(
+        verdicts.submitted(1, message(1), true);
+        let validation = verdicts
+            .resolve(
                 at(0),
                 1,
                 peer(UELZEN),
                 Verdict::Reject(Reason::BadSignature),
             )
             .unwrap();
-        assert_eq!(told.message, message(1));
-        assert_eq!(told.acceptance, MessageAcceptance::Reject);
+        assert_eq!(validation.message, message(1));
+        assert_eq!(validation.acceptance, MessageAcceptance::Reject);
         assert!(
             verdicts
-                .judged(at(0), 1, peer(UELZEN), Verdict::Accept)
+                .resolve(at(0), 1, peer(UELZEN), Verdict::Accept)
                 .is_none()
         );
     }
@@ -168,11 +168,11 @@ mod tests {
     #[test]
     fn accepts_deferred_head_once_stored() {
         let mut verdicts = Verdicts::default();
-        verdicts.asked(1, message(1), true);
-        assert!(verdicts.judged(at(0), 1, peer(UELZEN), NEW_HERE).is_none());
+        verdicts.submitted(1, message(1), true);
+        assert!(verdicts.resolve(at(0), 1, peer(UELZEN), NEW_HERE).is_none());
         assert!(verdicts.announced(&message(2)).is_none());
-        let told = verdicts.announced(&message(1)).unwrap();
-        assert_eq!(told.acceptance, MessageAcceptance::Accept);
+        let validation = verdicts.announced(&message(1)).unwrap();
+        assert_eq!(validation.acceptance, MessageAcceptance::Accept);
         assert!(verdicts.take_overdue(at(99)).is_empty());
     }
 
@@ -180,17 +180,17 @@ mod tests {
     fn ignores_deferred_head_after_timeout() {
         let mut verdicts = Verdicts::default();
         for (number, time) in [(1, 0), (2, 30)] {
-            verdicts.asked(u64::from(number), message(number), true);
+            verdicts.submitted(u64::from(number), message(number), true);
             assert!(
                 verdicts
-                    .judged(at(time), u64::from(number), peer(UELZEN), NEW_HERE)
+                    .resolve(at(time), u64::from(number), peer(UELZEN), NEW_HERE)
                     .is_none()
             );
         }
-        let told = verdicts.take_overdue(at(60));
-        assert_eq!(told.len(), 1);
-        assert_eq!(told[0].message, message(1));
-        assert_eq!(told[0].acceptance, MessageAcceptance::Ignore);
+        let validation = verdicts.take_overdue(at(60));
+        assert_eq!(validation.len(), 1);
+        assert_eq!(validation[0].message, message(1));
+        assert_eq!(validation[0].acceptance, MessageAcceptance::Ignore);
         assert!(verdicts.is_lapsed(&message(1)) && !verdicts.is_lapsed(&message(2)));
     }
 }

@@ -15,8 +15,8 @@ use super::Driver;
 const VISIT: Duration = Duration::from_secs(60);
 
 /// Time window for the single retry. A full peer frees a slot for a node that retries (see
-/// [`crate::places`]).
-const AGAIN: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
+/// [`crate::eviction`]).
+const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(2)..Duration::from_secs(10);
 
 #[derive(Debug, Default)]
 pub(super) struct Visits(BTreeMap<PeerId, Visit>);
@@ -24,24 +24,24 @@ pub(super) struct Visits(BTreeMap<PeerId, Visit>);
 #[derive(Clone, Copy, Debug)]
 struct Visit {
     /// When the visit was last requested.
-    asked: Duration,
+    requested_at: Duration,
     is_repeated: bool,
 }
 
 impl Visits {
     fn begun(&mut self, now: Duration, peer: PeerId) {
         let new = Visit {
-            asked: now,
+            requested_at: now,
             is_repeated: false,
         };
-        self.0.entry(peer).or_insert(new).asked = now;
+        self.0.entry(peer).or_insert(new).requested_at = now;
     }
 
     /// Removes and returns the visits that are expired and idle.
-    fn take_over(&mut self, now: Duration, is_used: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
+    fn take_expired(&mut self, now: Duration, is_used: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         self.0
             .extract_if(.., |peer, visit| {
-                now.saturating_sub(visit.asked) >= VISIT && !is_used(peer)
+                now.saturating_sub(visit.requested_at) >= VISIT && !is_used(peer)
             })
             .map(|(peer, _)| peer)
             .collect()
@@ -51,7 +51,7 @@ impl Visits {
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
         let is_due = |peer: &PeerId, visit: &Visit| {
             !visit.is_repeated
-                && AGAIN.contains(&now.saturating_sub(visit.asked))
+                && RETRY_WINDOW.contains(&now.saturating_sub(visit.requested_at))
                 && !is_connected(peer)
         };
         self.0
@@ -66,18 +66,18 @@ impl Visits {
 }
 
 impl Driver {
-    /// Dials a peer at its known addresses, or at `otherwise` if there are none. Returns whether
+    /// Dials a peer at its known addresses, or at `fallback` if there are none. Returns whether
     /// the peer is connected or being dialled.
-    pub(super) fn visit(&mut self, peer: PeerId, otherwise: &[Multiaddr]) -> bool {
+    pub(super) fn visit(&mut self, peer: PeerId, fallback: &[Multiaddr]) -> bool {
         let now = self.clocks.waiting.now();
         if let Some(visit) = self.visits.0.get_mut(&peer) {
-            visit.asked = now;
+            visit.requested_at = now;
         }
         if self.swarm.is_connected(&peer) || self.dialler.is_dialling(&peer) {
             return true;
         }
         let known = self.dialler.addresses_for_dial(&peer);
-        let addresses = if known.is_empty() { otherwise } else { &known };
+        let addresses = if known.is_empty() { fallback } else { &known };
         match self.dial(peer, addresses) {
             Ok(()) => {
                 self.dialler.begun(peer);
@@ -85,7 +85,7 @@ impl Driver {
                 true
             }
             Err(error) => {
-                tracing::debug!(%peer, %error, "not dialled for a visit");
+                tracing::debug!(%peer, %error, "failed to start a dial for a visit");
                 false
             }
         }
@@ -104,7 +104,7 @@ impl Driver {
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();
-        for peer in self.visits.take_over(now, |peer| files.is_used(peer)) {
+        for peer in self.visits.take_expired(now, |peer| files.is_used(peer)) {
             let is_anchor = self.dialler.anchors().any(|(anchor, _)| anchor == peer);
             if self.dialler.has_enough() && !is_anchor {
                 let _ = self.swarm.disconnect_peer_id(peer);
@@ -132,12 +132,12 @@ mod tests {
     fn visit_expires_unless_transferring() {
         let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
         let mut visits = visits(began);
-        assert_eq!(visits.take_over(began + VISIT / 2, |_| false), []);
+        assert_eq!(visits.take_expired(began + VISIT / 2, |_| false), []);
         assert_eq!(
-            visits.take_over(began + VISIT, |peer| *peer == coesfeld),
+            visits.take_expired(began + VISIT, |peer| *peer == coesfeld),
             [peer(UELZEN)]
         );
-        assert_eq!(visits.take_over(began + VISIT, |_| false), [coesfeld]);
+        assert_eq!(visits.take_expired(began + VISIT, |_| false), [coesfeld]);
     }
 
     #[test]

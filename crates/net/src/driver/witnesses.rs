@@ -20,7 +20,7 @@ const GATHERED_WITHIN: Duration = Duration::from_secs(2);
 #[derive(Debug, Default)]
 struct Gathering {
     since: Duration,
-    came: Vec<Vec<u8>>,
+    received: Vec<Vec<u8>>,
     waiting: Vec<oneshot::Sender<Vec<Vec<u8>>>>,
 }
 
@@ -51,14 +51,14 @@ impl Witnesses {
     }
 
     /// Records a witness from a peer.
-    pub(super) fn came(&mut self, publisher: &PublisherId, bytes: Vec<u8>) {
+    pub(super) fn received(&mut self, publisher: &PublisherId, bytes: Vec<u8>) {
         if let Some(gathering) = self.gathering.get_mut(publisher) {
-            gathering.came.push(bytes);
+            gathering.received.push(bytes);
         }
     }
 
     /// Completes timed-out collections with the witnesses received so far.
-    pub(super) fn answer_overdue(&mut self, now: Duration) {
+    pub(super) fn complete_overdue(&mut self, now: Duration) {
         let is_over =
             |gathering: &Gathering| now.saturating_sub(gathering.since) >= GATHERED_WITHIN;
         let over: Vec<PublisherId> = self
@@ -72,12 +72,15 @@ impl Witnesses {
 
     /// Completes a collection and replies to its callers.
     pub(super) fn gathered(&mut self, publisher: &PublisherId) {
-        let Some(Gathering { came, waiting, .. }) = self.gathering.remove(publisher) else {
+        let Some(Gathering {
+            received, waiting, ..
+        }) = self.gathering.remove(publisher)
+        else {
             return;
         };
         for reply in waiting {
             // The caller may have stopped waiting.
-            let _ = reply.send(came.clone());
+            let _ = reply.send(received.clone());
         }
     }
 }
@@ -96,7 +99,7 @@ mod tests {
         let ((first, mut one), (second, mut two)) = (oneshot::channel(), oneshot::channel());
         assert!(witnesses.wanted(Duration::ZERO, uelzen, first));
         assert!(!witnesses.wanted(Duration::ZERO, uelzen, second));
-        witnesses.came(&uelzen, vec![7]);
+        witnesses.received(&uelzen, vec![7]);
         witnesses.gathered(&uelzen);
         assert_eq!(
             (one.try_recv().unwrap(), two.try_recv().unwrap()),
@@ -107,24 +110,24 @@ mod tests {
     #[test]
     fn timeout_returns_partial_result() {
         let (uelzen, mut witnesses) = (PublisherId::from_bytes([1; 32]), Witnesses::default());
-        let (reply, mut answer) = oneshot::channel();
+        let (reply, mut result) = oneshot::channel();
         witnesses.wanted(Duration::ZERO, uelzen, reply);
-        witnesses.came(&uelzen, vec![7]);
-        witnesses.answer_overdue(Duration::from_secs(1));
-        assert!(answer.try_recv().is_err(), "not yet");
-        witnesses.answer_overdue(GATHERED_WITHIN);
-        assert_eq!(answer.try_recv().unwrap(), vec![vec![7]]);
+        witnesses.received(&uelzen, vec![7]);
+        witnesses.complete_overdue(Duration::from_secs(1));
+        assert!(result.try_recv().is_err(), "not yet");
+        witnesses.complete_overdue(GATHERED_WITHIN);
+        assert_eq!(result.try_recv().unwrap(), vec![vec![7]]);
     }
 
     #[test]
     fn empty_result_over_limit() {
         let mut witnesses = Witnesses::default();
         for number in 0..=u8::try_from(PUBLISHERS_MAX).unwrap() {
-            let (reply, mut answer) = oneshot::channel();
-            let is_asked =
+            let (reply, mut result) = oneshot::channel();
+            let is_started =
                 witnesses.wanted(Duration::ZERO, PublisherId::from_bytes([number; 32]), reply);
-            assert_eq!(is_asked, usize::from(number) < PUBLISHERS_MAX);
-            assert_eq!(answer.try_recv().is_ok(), !is_asked);
+            assert_eq!(is_started, usize::from(number) < PUBLISHERS_MAX);
+            assert_eq!(result.try_recv().is_ok(), !is_started);
         }
     }
 }

@@ -21,17 +21,17 @@ const ISSUER_MAX: usize = 200;
 
 /// Why a certificate is not trusted.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum CertificateFault {
+pub enum CertificateProblem {
     /// The issuer is not in the system trust store.
     #[error("its issuer is unknown")]
     Issuer,
     /// Expired or not yet valid.
-    #[error("it is not valid today")]
+    #[error("it has expired or is not valid yet")]
     Time,
     /// Issued for a different name.
     #[error("it is for another name")]
     Name,
-    #[error("it has a fault")]
+    #[error("it is invalid")]
     Other,
 }
 
@@ -39,7 +39,7 @@ pub enum CertificateFault {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("{fault} (issued by {issuer})")]
 pub struct Untrusted {
-    pub fault: CertificateFault,
+    pub fault: CertificateProblem,
     /// The issuer named in the certificate.
     pub issuer: String,
 }
@@ -140,7 +140,7 @@ impl ServerCertVerifier for Verifier {
         verified.map_err(|error| {
             let fault = match error {
                 Error::InvalidCertificate(error) => fault(&error),
-                _ => CertificateFault::Other,
+                _ => CertificateProblem::Other,
             };
             let issuer = issuer_of(end_entity);
             let untrusted = OtherError(Arc::new(Untrusted { fault, issuer }));
@@ -173,16 +173,16 @@ impl ServerCertVerifier for Verifier {
     }
 }
 
-fn fault(error: &CertificateError) -> CertificateFault {
+fn fault(error: &CertificateError) -> CertificateProblem {
     match error {
-        CertificateError::UnknownIssuer => CertificateFault::Issuer,
+        CertificateError::UnknownIssuer => CertificateProblem::Issuer,
         CertificateError::Expired
         | CertificateError::ExpiredContext { .. }
         | CertificateError::NotValidYet
-        | CertificateError::NotValidYetContext { .. } => CertificateFault::Time,
+        | CertificateError::NotValidYetContext { .. } => CertificateProblem::Time,
         CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
-            CertificateFault::Name
+            CertificateProblem::Name
         }
-        _ => CertificateFault::Other,
+        _ => CertificateProblem::Other,
     }
 }

@@ -38,7 +38,7 @@ const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 const PRECHECK_WITHIN: Duration = Duration::from_secs(1);
 
 /// Request timeout, allowing for a long poll.
-const ANSWER_WITHIN: Duration = Duration::from_secs(HELD.as_secs() + 10);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(HELD.as_secs() + 10);
 
 /// Initial retry delay. Doubles with each failure.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
@@ -73,7 +73,7 @@ impl Hello {
 #[derive(Debug, thiserror::Error)]
 pub enum HttpsError {
     /// The host name could not be resolved.
-    #[error("the name {0} leads nowhere")]
+    #[error("cannot resolve {0}")]
     Name(String),
     #[error("the certificate of {name} is not trusted: {untrusted}")]
     Certificate {
@@ -82,10 +82,10 @@ pub enum HttpsError {
         untrusted: Untrusted,
     },
     /// Unexpected HTTP status.
-    #[error("the server answers with status {0}")]
+    #[error("the server responded with status {0}")]
     Status(StatusCode),
     /// The server responded, but is not a node.
-    #[error("{name} answers, but no node does (status {status})")]
+    #[error("{name} responded, but is not a node (status {status})")]
     NoNode {
         /// The server's host name.
         name: String,
@@ -129,10 +129,10 @@ impl Web {
         tokio::spawn(async move {
             // If either direction ends, drop both. The connection then sees its stream close.
             let ended = tokio::select! {
-                ended = up.carry_up(from_connection) => ended,
-                ended = down.carry_down(to_connection) => ended,
+                ended = up.upload(from_connection) => ended,
+                ended = down.download(to_connection) => ended,
             };
-            tracing::debug!(%address, ?ended, "a connection over HTTPS has ended");
+            tracing::debug!(%address, ?ended, "HTTPS connection closed");
         });
         Ok(stream)
     }
@@ -150,17 +150,17 @@ impl Web {
             return Ok(());
         };
         sockets
-            .try_for_each(|socket| self.rules.judge_socket(socket))
+            .try_for_each(|socket| self.rules.check_socket(socket))
             .map_err(|refusal| io::Error::new(io::ErrorKind::AddrNotAvailable, refusal))
     }
 
     /// Opens an HTTPS connection.
     pub(super) async fn connect(&self, address: &WebAddress) -> io::Result<Requests> {
-        Ok(self.connect_and_look(address).await?.0)
+        Ok(self.connect_with_issuer(address).await?.0)
     }
 
     /// Opens an HTTPS connection and also returns the issuer of the server's certificate.
-    pub(super) async fn connect_and_look(
+    pub(super) async fn connect_with_issuer(
         &self,
         address: &WebAddress,
     ) -> io::Result<(Requests, String)> {
@@ -195,7 +195,7 @@ impl Web {
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
         let mut last = unknown();
         for socket in found.map_err(|_| unknown())? {
-            if let Err(refusal) = self.rules.judge_socket(socket) {
+            if let Err(refusal) = self.rules.check_socket(socket) {
                 last = io::Error::new(io::ErrorKind::AddrNotAvailable, refusal);
                 continue;
             }
@@ -225,23 +225,23 @@ fn named(error: io::Error, name: &str) -> io::Error {
 /// Fetches the node's `Hello`.
 async fn greet(web: &Web, address: &WebAddress) -> io::Result<(Hello, Requests)> {
     let mut requests = web.connect(address).await?;
-    let answer = requests
+    let response = requests
         .send_request(request(Method::GET, address, PATH, None))
         .await
         .map_err(io::Error::other)?;
-    Ok((hello(answer, address).await?, requests))
+    Ok((hello(response, address).await?, requests))
 }
 
 /// Parses a `Hello` response. The body of any other response is never exposed.
-pub(super) async fn hello(answer: Response<Incoming>, address: &WebAddress) -> io::Result<Hello> {
-    let status = answer.status();
+pub(super) async fn hello(response: Response<Incoming>, address: &WebAddress) -> io::Result<Hello> {
+    let status = response.status();
     let no_node = || {
         io::Error::other(HttpsError::NoNode {
             name: address.name.clone(),
             status,
         })
     };
-    let body = Limited::new(answer.into_body(), SMALL_BODY_MAX)
+    let body = Limited::new(response.into_body(), SMALL_BODY_MAX)
         .collect()
         .await
         .map_err(|_| no_node())?;
@@ -329,16 +329,16 @@ struct Link {
 }
 
 impl Link {
-    async fn carry_up(mut self, mut pipe: ReadHalf<DuplexStream>) -> io::Result<()> {
+    async fn upload(mut self, mut pipe: ReadHalf<DuplexStream>) -> io::Result<()> {
         let (mut at, mut kept) = (0_u64, bytes::BytesMut::new());
         loop {
             let is_open = gather(&mut pipe, &mut kept).await?;
             if !kept.is_empty() {
                 let bytes = kept.split().freeze();
-                let answer = self.ask("up", at, Some(&bytes)).await?;
+                let response = self.send("up", at, Some(&bytes)).await?;
                 // Drain the body so that the connection can be reused.
-                let body = Limited::new(answer.into_body(), SMALL_BODY_MAX).collect();
-                match timeout(ANSWER_WITHIN, body).await {
+                let body = Limited::new(response.into_body(), SMALL_BODY_MAX).collect();
+                match timeout(REQUEST_TIMEOUT, body).await {
                     Ok(Ok(_)) => {}
                     Ok(Err(error)) if error.is::<LengthLimitError>() => {
                         return Err(io::Error::other(error));
@@ -353,12 +353,12 @@ impl Link {
         }
     }
 
-    async fn carry_down(mut self, mut pipe: WriteHalf<DuplexStream>) -> io::Result<()> {
+    async fn download(mut self, mut pipe: WriteHalf<DuplexStream>) -> io::Result<()> {
         let mut at = 0_u64;
         loop {
-            let (asked_at, asked) = (at, Instant::now());
-            let mut answer = self.ask("down", at, None).await?.into_body();
-            while let Some(frame) = timeout(ANSWER_WITHIN, answer.frame()).await.transpose() {
+            let (sent_offset, sent) = (at, Instant::now());
+            let mut response = self.send("down", at, None).await?.into_body();
+            while let Some(frame) = timeout(REQUEST_TIMEOUT, response.frame()).await.transpose() {
                 let Ok(Ok(frame)) = frame else {
                     // Interrupted. The next request resumes on a new connection.
                     self.requests = None;
@@ -369,33 +369,33 @@ impl Link {
                     at += bytes.len() as u64;
                 }
             }
-            if at == asked_at {
-                sleep_until(asked + EMPTY_POLL_INTERVAL).await;
+            if at == sent_offset {
+                sleep_until(sent + EMPTY_POLL_INTERVAL).await;
             }
         }
     }
 
     /// Sends a request, retrying until it succeeds or the node would have expired the session.
-    async fn ask(
+    async fn send(
         &mut self,
-        way: &str,
+        direction: &str,
         at: u64,
         bytes: Option<&Bytes>,
     ) -> io::Result<Response<Incoming>> {
-        let path = format!("{PATH}/{}/{way}?at={at}", self.session);
+        let path = format!("{PATH}/{}/{direction}?at={at}", self.session);
         let (begin, mut pause) = (Instant::now(), PAUSE_MIN);
         loop {
-            let asked = timeout(ANSWER_WITHIN, self.try_once(&path, bytes)).await;
-            let error = match asked.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
-                Ok(answer) if answer.status() == StatusCode::OK => return Ok(answer),
-                Ok(answer) if answer.status() == StatusCode::GONE => {
+            let sent = timeout(REQUEST_TIMEOUT, self.try_once(&path, bytes)).await;
+            let error = match sent.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
+                Ok(response) if response.status() == StatusCode::OK => return Ok(response),
+                Ok(response) if response.status() == StatusCode::GONE => {
                     return Err(io::ErrorKind::ConnectionReset.into());
                 }
-                Ok(answer) => io::Error::other(format!("status {}", answer.status())),
+                Ok(response) => io::Error::other(format!("status {}", response.status())),
                 Err(error) => error,
             };
             self.requests = None;
-            tracing::debug!(address = %self.address, %error, way, at, "a request is repeated");
+            tracing::debug!(address = %self.address, %error, direction, at, "retrying request");
             if begin.elapsed() > TCP_SILENCE_MAX {
                 return Err(error);
             }
@@ -418,12 +418,12 @@ impl Link {
         // positive.
         let boundary = format!("{:016x}", getrandom::u64().unwrap_or_default());
         let form = bytes.map(|bytes| (boundary.as_str(), form(&boundary, bytes)));
-        let answer = requests
+        let response = requests
             .send_request(request(Method::POST, &self.address, path, form))
             .await
             .map_err(io::Error::other)?;
         self.requests = Some(requests);
-        Ok(answer)
+        Ok(response)
     }
 }
 
@@ -445,7 +445,7 @@ mod tests {
             port: 443,
         };
         let dial = Web::new(DialRules::default().with_proxy(proxy)).dial(address);
-        let error = tokio::time::timeout(super::ANSWER_WITHIN, dial).await;
+        let error = tokio::time::timeout(super::REQUEST_TIMEOUT, dial).await;
         assert!(listener.accept().is_err(), "the proxy was asked");
         assert_eq!(
             error.unwrap().unwrap_err().kind(),

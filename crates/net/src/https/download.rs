@@ -30,7 +30,7 @@ pub async fn download(
     limit: u64,
     mut into: impl AsyncWrite + Unpin,
 ) -> io::Result<u64> {
-    let wrong = || io::Error::new(io::ErrorKind::InvalidInput, "no address of a file");
+    let wrong = || io::Error::new(io::ErrorKind::InvalidInput, "invalid file URL");
     let url: Uri = url.parse().map_err(|_| wrong())?;
     let address = WebAddress {
         name: url.host().ok_or_else(wrong)?.to_owned(),
@@ -43,7 +43,7 @@ pub async fn download(
         .filter_map(|range| range.parse().ok())
         .collect();
     let web = Web::new(DialRules::new(&everywhere, &[]).with_proxy(proxy));
-    let answer = timeout(SILENCE_MAX, async {
+    let response = timeout(SILENCE_MAX, async {
         let mut requests = web.connect(&address).await?;
         let request = request(Method::GET, &address, path, None);
         requests
@@ -51,11 +51,11 @@ pub async fn download(
             .await
             .map_err(io::Error::other)
     });
-    let answer = answer.await??;
-    if answer.status() != StatusCode::OK {
-        return Err(io::Error::other(HttpsError::Status(answer.status())));
+    let response = response.await??;
+    if response.status() != StatusCode::OK {
+        return Err(io::Error::other(HttpsError::Status(response.status())));
     }
-    let (mut body, mut written) = (answer.into_body(), 0);
+    let (mut body, mut written) = (response.into_body(), 0);
     let start = Instant::now();
     // Also enforce a minimum average rate, or a server could trickle bytes forever.
     let deadline = |written: u64| {

@@ -62,21 +62,21 @@ pub(super) struct Arrival {
     pub(super) from: IpAddr,
     pub(super) stream: SessionStream,
     /// Removes the session unless the connection is accepted.
-    pub(super) unwanted: Unwanted,
+    pub(super) guard: SessionGuard,
 }
 
 /// Guard that removes a session on drop.
 #[derive(Debug)]
-pub(super) struct Unwanted(Option<(Arc<Sessions>, u128)>);
+pub(super) struct SessionGuard(Option<(Arc<Sessions>, u128)>);
 
-impl Unwanted {
+impl SessionGuard {
     /// Disarms the guard. The session then lives for as long as it receives requests.
-    pub(super) fn wanted(mut self) {
+    pub(super) fn disarm(mut self) {
         self.0 = None;
     }
 }
 
-impl Drop for Unwanted {
+impl Drop for SessionGuard {
     fn drop(&mut self) {
         if let Some((sessions, number)) = self.0.take() {
             sessions.forget(number);
@@ -114,29 +114,29 @@ pub(super) fn listen(
 }
 
 async fn accept(listener: TcpListener, shared: Arc<Shared>) {
-    let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+    let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     let mut sweep = interval(SWEEP_EVERY);
     sweep.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         let accepted = async {
             // The semaphore is never closed.
-            let place = Arc::clone(&places).acquire_owned().await;
-            (place, listener.accept().await)
+            let permit = Arc::clone(&permits).acquire_owned().await;
+            (permit, listener.accept().await)
         };
         tokio::select! {
             () = shared.arrivals.closed() => return,
             _ = sweep.tick() => shared.sessions.sweep(),
-            (place, accepted) = accepted => match accepted {
+            (permit, accepted) = accepted => match accepted {
                 Ok((stream, from)) => {
                     let shared = Arc::clone(&shared);
                     tokio::spawn(async move {
                         admit(stream, from, &shared).await;
-                        drop(place);
+                        drop(permit);
                     });
                 }
                 Err(error) => {
                     // Probably out of file descriptors. Wait for some to be released.
-                    tracing::warn!(event = "https_not_accepted", %error, "a connection of the web server was not accepted");
+                    tracing::warn!(event = "https_not_accepted", %error, "failed to accept a connection from the web server");
                     tokio::time::sleep(SWEEP_EVERY).await;
                 }
             },
@@ -166,8 +166,8 @@ async fn serve(stream: TcpStream, from: IpAddr, shared: &Shared) {
     stream.set_write_timeout(Some(HEAD_WITHIN));
     let service = service_fn(move |request: Request<Incoming>| async move {
         let sender = shared.servers.sender(from, request.headers());
-        let answer = timeout(REQUEST_MAX, answer(request, sender, shared)).await;
-        Ok::<_, Infallible>(match answer {
+        let reply = timeout(REQUEST_MAX, handle(request, sender, shared)).await;
+        Ok::<_, Infallible>(match reply {
             Ok(Ok(response)) => response,
             Ok(Err(refused)) => refusal(refused, sender),
             Err(_) => text(StatusCode::REQUEST_TIMEOUT, "too slow"),
@@ -180,11 +180,11 @@ async fn serve(stream: TcpStream, from: IpAddr, shared: &Shared) {
         .serve_connection(TokioIo::new(Box::pin(stream)), service)
         .await;
     if let Err(error) = served {
-        tracing::debug!(%error, "a connection of the web server ended early");
+        tracing::debug!(%error, "connection from the web server failed");
     }
 }
 
-async fn answer(
+async fn handle(
     request: Request<Incoming>,
     sender: IpAddr,
     shared: &Shared,
@@ -198,19 +198,21 @@ async fn answer(
     };
     let mut parts = rest.trim_start_matches('/').split('/');
     let wanted = (parts.next(), parts.next(), parts.next());
-    let (number, way) = match wanted {
+    let (number, direction) = match wanted {
         (Some(""), None, None) if request.method() == Method::GET => {
-            return Ok(introduced(shared));
+            return Ok(hello_response(shared));
         }
         (Some(""), None, None) if request.method() == Method::POST => {
             let slot = acquire()?;
             return tokio::select! {
                 () = slot.evicted() => Err(Refused::Throttled),
-                response = tried(request, shared) => Ok(response),
+                response = test_response(request, shared) => Ok(response),
             };
         }
-        (Some(session), Some(way @ ("up" | "down")), None) if request.method() == Method::POST => {
-            (number_of(session), way)
+        (Some(session), Some(direction @ ("up" | "down")), None)
+            if request.method() == Method::POST =>
+        {
+            (number_of(session), direction)
         }
         _ => return Ok(text(StatusCode::NOT_FOUND, "nothing is here")),
     };
@@ -222,7 +224,7 @@ async fn answer(
     let (Some(number), Some(at)) = (number, at) else {
         return Ok(text(StatusCode::BAD_REQUEST, "no session or no place"));
     };
-    let is_upload = way == "up";
+    let is_upload = direction == "up";
     let (session, slot) = match shared.sessions.find(number) {
         Some(session) if session.is_established() => (session, None),
         _ => {
@@ -271,7 +273,7 @@ fn refusal(refused: Refused, sender: IpAddr) -> Response<Full<Bytes>> {
     text(status, refused.to_string())
 }
 
-fn introduced(shared: &Shared) -> Response<Full<Bytes>> {
+fn hello_response(shared: &Shared) -> Response<Full<Bytes>> {
     of_type(
         StatusCode::OK,
         "application/json",
@@ -281,7 +283,7 @@ fn introduced(shared: &Shared) -> Response<Full<Bytes>> {
 
 /// Discards the body and delays the response, so that `doctor` can test whether uploads and long
 /// polls get through.
-async fn tried(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
+async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
     let held = request
         .uri()
         .query()
@@ -295,7 +297,7 @@ async fn tried(request: Request<Incoming>, shared: &Shared) -> Response<Full<Byt
         }
     }
     sleep(held.min(HELD)).await;
-    introduced(shared)
+    hello_response(shared)
 }
 
 /// Unmasks the uploaded file and passes it to the session.
@@ -337,7 +339,7 @@ async fn open_session(
         let arrival = Arrival {
             from: sender,
             stream,
-            unwanted: Unwanted(Some((Arc::clone(&shared.sessions), number))),
+            guard: SessionGuard(Some((Arc::clone(&shared.sessions), number))),
         };
         // The receiver is dropped only when the node shuts down.
         shared
@@ -351,8 +353,8 @@ async fn open_session(
 
 /// Parses a session ID of 32 hexadecimal digits.
 fn number_of(session: &str) -> Option<u128> {
-    let is_whole = session.len() == 32 && session.bytes().all(|byte| byte.is_ascii_hexdigit());
-    is_whole.then(|| u128::from_str_radix(session, 16).ok())?
+    let is_valid = session.len() == 32 && session.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_valid.then(|| u128::from_str_radix(session, 16).ok())?
 }
 
 fn text(status: StatusCode, text: impl Into<Bytes>) -> Response<Full<Bytes>> {
@@ -360,9 +362,9 @@ fn text(status: StatusCode, text: impl Into<Bytes>) -> Response<Full<Bytes>> {
 }
 
 fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full<Bytes>> {
-    let mut answer = Response::new(Full::new(body));
-    *answer.status_mut() = status;
-    let headers = answer.headers_mut();
+    let mut reply = Response::new(Full::new(body));
+    *reply.status_mut() = status;
+    let headers = reply.headers_mut();
     headers.insert(CONTENT_TYPE, hyper::header::HeaderValue::from_static(kind));
     // Otherwise nginx buffers all but the smallest responses on disk.
     headers.insert(
@@ -374,5 +376,5 @@ fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full
         CACHE_CONTROL,
         hyper::header::HeaderValue::from_static("no-store, no-transform"),
     );
-    answer
+    reply
 }

@@ -364,7 +364,11 @@ mod tests {
         connection.write_all(b", Coesfeld").await.unwrap();
         assert_eq!(session.send(6).await.unwrap(), ", Coesfeld");
         assert_eq!(session.send(5).await, Err(Refused::Misplaced), "forgotten");
-        assert_eq!(session.send(17).await, Err(Refused::Misplaced), "not said");
+        assert_eq!(
+            session.send(17).await,
+            Err(Refused::Misplaced),
+            "not acknowledged"
+        );
         drop(connection);
         assert_eq!(session.send(6).await.unwrap(), ", Coesfeld");
         assert_eq!(session.send(16).await, Err(Refused::Ended));
@@ -393,7 +397,7 @@ mod tests {
         let sessions = Sessions::default();
         let connection = sessions.get(7, 0).unwrap().1.unwrap();
         sessions.sweep();
-        assert!(sessions.get(7, 100).is_ok(), "its connection stands");
+        assert!(sessions.get(7, 100).is_ok(), "its connection is open");
         drop(connection);
         sessions.sweep();
         assert_eq!(sessions.get(7, 100).err(), Some(Refused::Ended));

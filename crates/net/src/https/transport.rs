@@ -41,7 +41,7 @@ pub(crate) struct HttpTransport {
 #[derive(Debug)]
 struct Listener {
     address: Multiaddr,
-    is_told: bool,
+    is_reported: bool,
     arriving: mpsc::Receiver<Arrival>,
 }
 
@@ -68,7 +68,7 @@ impl HttpTransport {
                 address.ip(),
                 [Protocol::Tcp(address.port()), Protocol::Http],
             ),
-            is_told: false,
+            is_reported: false,
             arriving: listener::listen(socket, hello, self.servers.clone()),
         })
     }
@@ -109,7 +109,7 @@ impl Transport for HttpTransport {
         address: Multiaddr,
         _: DialOpts,
     ) -> Result<Self::Dial, TransportError<io::Error>> {
-        if let Err(refusal) = self.rules.judge(&address) {
+        if let Err(refusal) = self.rules.check(&address) {
             tracing::debug!(%refusal, "address not dialled");
             return Err(TransportError::MultiaddrNotSupported(address));
         }
@@ -136,7 +136,7 @@ impl Transport for HttpTransport {
         context: &mut Context<'_>,
     ) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
         for (id, listener) in &mut self.listeners {
-            if !std::mem::replace(&mut listener.is_told, true) {
+            if !std::mem::replace(&mut listener.is_reported, true) {
                 return Poll::Ready(TransportEvent::NewAddress {
                     listener_id: *id,
                     listen_addr: listener.address.clone(),
@@ -146,12 +146,12 @@ impl Transport for HttpTransport {
                 let Arrival {
                     from,
                     stream,
-                    unwanted,
+                    guard,
                 } = arrival;
                 return Poll::Ready(TransportEvent::Incoming {
                     listener_id: *id,
                     upgrade: async move {
-                        unwanted.wanted();
+                        guard.disarm();
                         Ok(Either::Right(Either::Right(stream)).compat())
                     }
                     .boxed(),

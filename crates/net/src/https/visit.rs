@@ -11,7 +11,7 @@ use crate::web_address::WebAddress;
 
 /// The kind of test request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Errand {
+pub enum TestRequest {
     /// Only identify the node.
     Greet,
     /// Upload a maximum-size body.
@@ -31,12 +31,12 @@ pub struct Visit {
 }
 
 /// Sends a test request.
-pub(crate) async fn visit(web: &Web, address: &WebAddress, errand: Errand) -> io::Result<Visit> {
-    let (mut requests, issuer) = web.connect_and_look(address).await?;
+pub(crate) async fn visit(web: &Web, address: &WebAddress, test: TestRequest) -> io::Result<Visit> {
+    let (mut requests, issuer) = web.connect_with_issuer(address).await?;
     let held = format!("{PATH}?held={}", HELD.as_secs());
-    let request = match errand {
-        Errand::Greet => request(Method::GET, address, PATH, None),
-        Errand::Upload => {
+    let request = match test {
+        TestRequest::Greet => request(Method::GET, address, PATH, None),
+        TestRequest::Upload => {
             let mut bytes = vec![0; BODY_MAX];
             // Use random data like real traffic, since a proxy may inspect it.
             getrandom::fill(&mut bytes).map_err(io::Error::other)?;
@@ -44,16 +44,16 @@ pub(crate) async fn visit(web: &Web, address: &WebAddress, errand: Errand) -> io
             let form = form(&boundary, &bytes);
             request(Method::POST, address, PATH, Some((&boundary, form)))
         }
-        Errand::Wait => request(Method::POST, address, &held, None),
+        TestRequest::Wait => request(Method::POST, address, &held, None),
     };
-    let answer = requests
+    let response = requests
         .send_request(request)
         .await
         .map_err(io::Error::other)?;
-    let date = answer.headers().get(DATE);
+    let date = response.headers().get(DATE);
     let date = date.and_then(|date| Some(date.to_str().ok()?.to_owned()));
     Ok(Visit {
-        hello: hello(answer, address).await?,
+        hello: hello(response, address).await?,
         issuer,
         date,
     })

@@ -14,13 +14,13 @@ use libp2p::swarm::{
 use libp2p::{Multiaddr, PeerId};
 
 use super::handler::{Bounds, Handler, HandlerEvent};
-use super::{Dialect, OpenError, OpenId, Spoken, StreamEvent};
+use super::{OpenError, OpenId, ProtocolEvent, StreamEvent, StreamKind};
 use crate::traffic::Traffic;
 
 /// The behaviour for one of our stream protocols.
 #[derive(Debug, Default)]
 pub struct Streams {
-    dialect: Dialect,
+    kind: StreamKind,
     /// Established connections per peer. The connection that the peer most recently established or
     /// used comes last.
     connections: BTreeMap<PeerId, Vec<ConnectionId>>,
@@ -31,15 +31,15 @@ pub struct Streams {
     bounds: Bounds,
     traffic: Traffic,
     next_id: u64,
-    actions: VecDeque<ToSwarm<Spoken, OpenId>>,
+    actions: VecDeque<ToSwarm<ProtocolEvent, OpenId>>,
 }
 
 impl Streams {
-    /// Creates a behaviour for `dialect` that records its bytes in `traffic`.
-    pub fn new(dialect: Dialect, traffic: Traffic) -> Self {
+    /// Creates a behaviour for `kind` that records its bytes in `traffic`.
+    pub fn new(kind: StreamKind, traffic: Traffic) -> Self {
         Self {
-            dialect,
-            bounds: Bounds::of(dialect),
+            kind,
+            bounds: Bounds::of(kind),
             traffic,
             ..Self::default()
         }
@@ -57,12 +57,12 @@ impl Streams {
     pub fn open(&mut self, peer: PeerId) -> Result<OpenId, OpenError> {
         let newest = self.connections.get(&peer).and_then(|all| all.last());
         let connection = *newest.ok_or(OpenError::NotConnected)?;
-        let under_way = self
+        let in_progress = self
             .opening
             .values()
             .filter(|other| **other == connection)
             .count();
-        if under_way >= self.bounds.opened {
+        if in_progress >= self.bounds.opened {
             return Err(OpenError::TooMany);
         }
         self.traffic.asked();
@@ -94,11 +94,12 @@ impl Streams {
         &self.traffic
     }
 
-    fn tell(&mut self, event: StreamEvent) {
-        self.actions.push_back(ToSwarm::GenerateEvent(Spoken {
-            dialect: self.dialect,
-            event,
-        }));
+    fn emit(&mut self, event: StreamEvent) {
+        self.actions
+            .push_back(ToSwarm::GenerateEvent(ProtocolEvent {
+                kind: self.kind,
+                event,
+            }));
     }
 
     fn closed(&mut self, peer: PeerId, connection: ConnectionId) {
@@ -115,7 +116,7 @@ impl Streams {
             .map(|(id, _)| id)
             .collect();
         for id in lost {
-            self.tell(StreamEvent::OpenFailed {
+            self.emit(StreamEvent::OpenFailed {
                 id,
                 error: OpenError::NotConnected,
             });
@@ -125,7 +126,7 @@ impl Streams {
 
 impl NetworkBehaviour for Streams {
     type ConnectionHandler = Handler;
-    type ToSwarm = Spoken;
+    type ToSwarm = ProtocolEvent;
 
     fn handle_established_inbound_connection(
         &mut self,
@@ -134,11 +135,7 @@ impl NetworkBehaviour for Streams {
         _local: &Multiaddr,
         _remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        Ok(Handler::new(
-            self.dialect,
-            self.bounds,
-            self.traffic.clone(),
-        ))
+        Ok(Handler::new(self.kind, self.bounds, self.traffic.clone()))
     }
 
     fn handle_established_outbound_connection(
@@ -149,11 +146,7 @@ impl NetworkBehaviour for Streams {
         _role: Endpoint,
         _port: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        Ok(Handler::new(
-            self.dialect,
-            self.bounds,
-            self.traffic.clone(),
-        ))
+        Ok(Handler::new(self.kind, self.bounds, self.traffic.clone()))
     }
 
     fn on_swarm_event(&mut self, event: FromSwarm) {
@@ -201,7 +194,7 @@ impl NetworkBehaviour for Streams {
                 StreamEvent::OpenFailed { id, error }
             }
         };
-        self.tell(event);
+        self.emit(event);
     }
 
     /// No waker is needed: the swarm polls this behaviour after each call into it, and the driver

@@ -16,7 +16,7 @@ use libp2p::swarm::{
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::PollSemaphore;
 
-use super::{Dialect, OpenError, OpenId, SyncStream};
+use super::{OpenError, OpenId, StreamKind, SyncStream};
 use crate::limits::{
     BUSY_FILE_STREAMS_MAX, BUSY_STREAMS_MAX, NEGOTIATION_MAX, OPENED_FILE_STREAMS_MAX,
     OPENED_STREAMS_MAX, SERVED_FILE_STREAMS_MAX, SERVED_STREAMS_MAX,
@@ -51,14 +51,14 @@ pub(super) struct Bounds {
 }
 
 impl Bounds {
-    pub(super) const fn of(dialect: Dialect) -> Self {
-        match dialect {
-            Dialect::Sync => Self {
+    pub(super) const fn of(kind: StreamKind) -> Self {
+        match kind {
+            StreamKind::Sync => Self {
                 served: SERVED_STREAMS_MAX,
                 busy: BUSY_STREAMS_MAX,
                 opened: OPENED_STREAMS_MAX,
             },
-            Dialect::Files => Self {
+            StreamKind::Files => Self {
                 served: SERVED_FILE_STREAMS_MAX,
                 busy: BUSY_FILE_STREAMS_MAX,
                 opened: OPENED_FILE_STREAMS_MAX,
@@ -69,33 +69,33 @@ impl Bounds {
 
 impl Default for Bounds {
     fn default() -> Self {
-        Self::of(Dialect::default())
+        Self::of(StreamKind::default())
     }
 }
 
 #[derive(Debug)]
 pub struct Handler {
-    dialect: Dialect,
+    kind: StreamKind,
     served: Arc<Semaphore>,
     busy: Arc<Semaphore>,
     opened: PollSemaphore,
     traffic: Traffic,
     /// Outbound streams waiting for a permit. They may have to wait because a response is often
     /// fully read before its stream closes. The behaviour bounds the length of this queue.
-    wishes: VecDeque<OpenId>,
+    pending_opens: VecDeque<OpenId>,
     /// Bounded, because every event that carries a stream holds a permit.
     events: VecDeque<HandlerEvent>,
 }
 
 impl Handler {
-    pub(super) fn new(dialect: Dialect, bounds: Bounds, traffic: Traffic) -> Self {
+    pub(super) fn new(kind: StreamKind, bounds: Bounds, traffic: Traffic) -> Self {
         Self {
-            dialect,
+            kind,
             traffic,
             served: Arc::new(Semaphore::new(bounds.served)),
             busy: Arc::new(Semaphore::new(bounds.busy)),
             opened: PollSemaphore::new(Arc::new(Semaphore::new(bounds.opened))),
-            wishes: VecDeque::new(),
+            pending_opens: VecDeque::new(),
             events: VecDeque::new(),
         }
     }
@@ -122,7 +122,7 @@ impl ConnectionHandler for Handler {
     type OutboundOpenInfo = Opening;
 
     fn listen_protocol(&self) -> SubstreamProtocol<Self::InboundProtocol> {
-        SubstreamProtocol::new(ReadyUpgrade::new(self.dialect.protocol()), ())
+        SubstreamProtocol::new(ReadyUpgrade::new(self.kind.protocol()), ())
             .with_timeout(NEGOTIATION_MAX)
     }
 
@@ -135,21 +135,20 @@ impl ConnectionHandler for Handler {
         if let Some(event) = self.events.pop_front() {
             return Poll::Ready(ConnectionHandlerEvent::NotifyBehaviour(event));
         }
-        if !self.wishes.is_empty()
+        if !self.pending_opens.is_empty()
             && let Poll::Ready(Some(counted)) = self.opened.poll_acquire(context)
-            && let Some(id) = self.wishes.pop_front()
+            && let Some(id) = self.pending_opens.pop_front()
         {
             let opening = Opening { id, counted };
-            let protocol =
-                SubstreamProtocol::new(ReadyUpgrade::new(self.dialect.protocol()), opening)
-                    .with_timeout(NEGOTIATION_MAX);
+            let protocol = SubstreamProtocol::new(ReadyUpgrade::new(self.kind.protocol()), opening)
+                .with_timeout(NEGOTIATION_MAX);
             return Poll::Ready(ConnectionHandlerEvent::OutboundSubstreamRequest { protocol });
         }
         Poll::Pending
     }
 
     fn on_behaviour_event(&mut self, id: OpenId) {
-        self.wishes.push_back(id);
+        self.pending_opens.push_back(id);
     }
 
     fn on_connection_event(

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::addresses::AddressSource;
-use crate::dial_failure::DialEnd;
+use crate::dial_failure::DialOutcome;
 use crate::dial_rules::DialRules;
 use crate::dialler::Dialler;
 use crate::peer_address::Contact;
@@ -22,7 +22,7 @@ fn dialler(contacts: u64) -> Dialler {
 }
 
 /// Returns the back-off after a dial that ends with `end`.
-fn pause(dialler: &mut Dialler, end: DialEnd, entropy: u64) -> Duration {
+fn pause(dialler: &mut Dialler, end: DialOutcome, entropy: u64) -> Duration {
     dialler.begun(numbered(0));
     dialler.failed(START, numbered(0), end, || entropy);
     dialler.retry_at(&numbered(0)) - START
@@ -37,7 +37,7 @@ fn backoff_doubles_up_to_cap() {
         let mut dialler = dialler(contacts);
         for seconds in pauses {
             // This entropy value yields the maximum jitter.
-            let longest = pause(&mut dialler, DialEnd::Failed(Vec::new()), seconds * 500);
+            let longest = pause(&mut dialler, DialOutcome::Failed(Vec::new()), seconds * 500);
             assert_eq!(longest, Duration::from_secs(seconds));
         }
     }
@@ -46,7 +46,7 @@ fn backoff_doubles_up_to_cap() {
 #[test]
 fn jitter_stays_within_bounds() {
     for entropy in (0..u64::MAX).step_by(usize::MAX / 999) {
-        let pause = pause(&mut dialler(1), DialEnd::Failed(Vec::new()), entropy);
+        let pause = pause(&mut dialler(1), DialOutcome::Failed(Vec::new()), entropy);
         assert!(pause >= Duration::from_millis(2500) && pause <= Duration::from_secs(5));
     }
 }
@@ -71,9 +71,9 @@ fn only_long_connection_resets_backoff() {
 fn abandoned_dial_is_not_counted() {
     let mut dialler = dialler(1);
     let five = Duration::from_secs(5);
-    assert_eq!(pause(&mut dialler, DialEnd::GivenUp, 0), five);
+    assert_eq!(pause(&mut dialler, DialOutcome::Aborted, 0), five);
     assert_eq!(
-        pause(&mut dialler, DialEnd::Failed(Vec::new()), 0),
+        pause(&mut dialler, DialOutcome::Failed(Vec::new()), 0),
         five / 2
     );
 }

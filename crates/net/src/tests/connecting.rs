@@ -8,10 +8,10 @@ use libp2p::swarm::{DialError, ListenError, SwarmEvent};
 use tokio::io::AsyncReadExt;
 use tokio::net::TcpSocket;
 
-use super::town::{Node, connect, port, run_for, settings, until};
+use super::swarms::{Node, connect, port, run_for, settings, until};
 use crate::dial_rules::Refusal;
 use crate::listening::ListenReason;
-use crate::reputation::{Sentence, Standing};
+use crate::reputation::{Penalty, Reputation};
 use crate::swarm::{DialRefused, StartError, build, dial, dial_rules};
 
 #[tokio::test]
@@ -198,10 +198,10 @@ async fn ban_applies_in_both_directions() {
     let address = connect(&mut uelzen, &mut hostile).await;
     let (good, bad) = (uelzen.id(), hostile.id());
 
-    let sentence = uelzen.swarm.behaviour_mut().penalise(bad, 49);
-    assert!(matches!(sentence, Sentence::Kept { .. }));
-    let sentence = uelzen.swarm.behaviour_mut().penalise(bad, 5);
-    assert!(matches!(sentence, Sentence::Refused { .. }));
+    let penalty = uelzen.swarm.behaviour_mut().penalise(bad, 49);
+    assert!(matches!(penalty, Penalty::Kept { .. }));
+    let penalty = uelzen.swarm.behaviour_mut().penalise(bad, 5);
+    assert!(matches!(penalty, Penalty::Banned { .. }));
     let mut closed = [false; 2];
     until(&mut [&mut uelzen, &mut hostile], |number, _, event| {
         if let SwarmEvent::ConnectionClosed { .. } = event {
@@ -216,7 +216,9 @@ async fn ban_applies_in_both_directions() {
         &mut [&mut uelzen, &mut hostile],
         |number, _, event| match event {
             SwarmEvent::IncomingConnectionError { error, .. } if number == 0 => Some(error),
-            SwarmEvent::ConnectionEstablished { .. } if number == 0 => unreachable!("let in"),
+            SwarmEvent::ConnectionEstablished { .. } if number == 0 => {
+                unreachable!("connection was accepted")
+            }
             _ => None,
         },
     )
@@ -242,10 +244,10 @@ async fn ban_survives_restart() {
         .unwrap();
     let records = uelzen.swarm.behaviour().limits.standing.records(now);
     drop(uelzen);
-    let mut standing = Standing::default();
+    let mut standing = Reputation::default();
     standing.restore(now, records);
     let (again, _) = build(&settings("Uelzen", &[]), standing).unwrap();
-    assert!(again.behaviour().limits.is_refused(&hostile));
+    assert!(again.behaviour().limits.is_banned(&hostile));
 }
 
 #[tokio::test]
@@ -259,9 +261,10 @@ async fn busy_port_fails_before_listening() {
     );
     let port = free.local_addr().unwrap().port();
     drop(free);
-    let Err(StartError::Listen(error)) =
-        build(&settings("Coesfeld", &[&quic, &busy]), Standing::default())
-    else {
+    let Err(StartError::Listen(error)) = build(
+        &settings("Coesfeld", &[&quic, &busy]),
+        Reputation::default(),
+    ) else {
         unreachable!("the port is busy");
     };
     assert!(matches!(error.reason, ListenReason::Busy));

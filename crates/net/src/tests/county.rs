@@ -7,25 +7,23 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{
-    Admission, Chain, Change, Delta, Head, Leaf, LeafTree, Ranked, Revision, Since, VerifiedUpdate,
+    Admission, Chain, Delta, Head, Leaf, LeafTree, Ranked, Revision, Since, VerifiedUpdate,
     seen_root,
 };
-use kreisnetz_identity::{
-    Class, Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp,
-    Verified,
-};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Verified};
 use kreisnetz_protocol::{
-    Answer, Config, DeltaFrames, Knowledge, NodeOwners, Reading, SmallDelta, StoreOutcome,
+    Config, DeltaFrames, Knowledge, NodeOwners, ResponseFrames, SmallDelta, StoreOutcome, StoreRead,
 };
+use kreisnetz_testkit::{START, network, put};
 use tokio::sync::{broadcast, mpsc};
 use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::town::{PATIENCE, settings};
+use super::swarms::{PATIENCE, settings};
 use crate::addresses::AddressSource;
 use crate::clock::Clock;
-use crate::driver::{DriverEnded, DriverSettings, start};
+use crate::driver::{DriverError, DriverSettings, start};
 use crate::exchange::FrameSink;
 use crate::frames::FrameError;
 use crate::handle::{NetworkEvent, NetworkHandle};
@@ -33,20 +31,17 @@ use crate::memory::NetworkMemory;
 use crate::peer_address::Contact;
 use crate::storing::{Examined, NoFiles, Source, StoreJob};
 
-/// Initial wall time of every test.
-const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
-
 /// The counties of the test network, all of them founders.
 const FOUNDERS: [&str; 4] = ["Uelzen", "Coesfeld", "Heidekreis", "Rostock"];
 
 #[derive(Debug, Default)]
-struct Shelf {
+struct MemoryStore {
     held: BTreeMap<PublisherId, (Verified<Head>, Vec<Leaf>)>,
     identities: BTreeMap<PublisherId, Arc<Identity>>,
     entries: BTreeMap<Digest, Vec<u8>>,
 }
 
-impl Shelf {
+impl MemoryStore {
     fn store(&mut self, delta: Delta) -> StoreOutcome {
         let held = match self.held.get(&delta.head.publisher) {
             Some((head, _)) if head.rank() >= delta.head.rank() => {
@@ -75,7 +70,7 @@ impl Shelf {
 
     fn frames(&self, publisher: &PublisherId, since: Since) -> Vec<Vec<u8>> {
         let Some((head, leaves)) = self.held.get(publisher) else {
-            return Answer::absent();
+            return ResponseFrames::absent();
         };
         let floor = if let Since::Held(seq) = since { seq } else { 0 };
         let leaves: Vec<Leaf> = leaves
@@ -94,18 +89,20 @@ impl Shelf {
 }
 
 #[derive(Clone, Default)]
-struct SharedShelf(Arc<Mutex<Shelf>>);
+struct SharedStore(Arc<Mutex<MemoryStore>>);
 
-impl Source for SharedShelf {
+impl Source for SharedStore {
     fn serve(
         &self,
-        reading: Reading,
+        reading: StoreRead,
         mut sink: FrameSink,
     ) -> BoxFuture<'static, Result<(), FrameError>> {
         let frames = match reading {
-            Reading::Delta { publisher, since } => self.0.lock().unwrap().frames(&publisher, since),
-            Reading::Batch(readings) => Answer::batch(readings, |_, _| None),
-            Reading::Loser { .. } | Reading::Witness { .. } => Answer::absent(),
+            StoreRead::Delta { publisher, since } => {
+                self.0.lock().unwrap().frames(&publisher, since)
+            }
+            StoreRead::Batch(reads) => ResponseFrames::batch(reads, |_, _| None),
+            StoreRead::Loser { .. } | StoreRead::Witness { .. } => ResponseFrames::absent(),
         };
         async move {
             for frame in frames {
@@ -117,25 +114,29 @@ impl Source for SharedShelf {
     }
 }
 
-impl SharedShelf {
+impl SharedStore {
     /// Runs jobs sequentially, like the storage thread. It is slow and has a queue of one, so that
     /// the driver sees backpressure.
     fn owner(&self) -> mpsc::Sender<StoreJob> {
         let (jobs, mut queue) = mpsc::channel(1);
-        let shelf = self.clone();
+        let memory_store = self.clone();
         tokio::spawn(async move {
             while let Some(job) = queue.recv().await {
                 tokio::time::sleep(Duration::from_millis(20)).await;
-                let mut shelf = shelf.0.lock().unwrap();
+                let mut memory_store = memory_store.0.lock().unwrap();
                 match job {
                     StoreJob::Identity { identity } => {
-                        shelf.identities.insert(identity.publisher(), identity);
+                        memory_store
+                            .identities
+                            .insert(identity.publisher(), identity);
                     }
                     StoreJob::Charter { .. }
                     | StoreJob::Conflict { .. }
                     | StoreJob::ForgetIdentity { .. } => {}
                     StoreJob::Examine { reply, .. } => drop(reply.send(Examined::default())),
-                    StoreJob::Catalog { delta, reply } => drop(reply.send(shelf.store(*delta))),
+                    StoreJob::Catalog { delta, reply } => {
+                        drop(reply.send(memory_store.store(*delta)))
+                    }
                 }
             }
         });
@@ -145,12 +146,12 @@ impl SharedShelf {
 
 pub(super) struct County {
     name: &'static str,
-    signer: Signer,
-    shelf: SharedShelf,
+    signer: Arc<Signer>,
+    memory_store: SharedStore,
     pub(super) handle: NetworkHandle,
     pub(super) events: broadcast::Receiver<NetworkEvent>,
     stop: CancellationToken,
-    running: JoinHandle<Result<NetworkMemory, DriverEnded>>,
+    running: JoinHandle<Result<NetworkMemory, DriverError>>,
 }
 
 impl County {
@@ -171,7 +172,7 @@ impl County {
         memory: NetworkMemory,
     ) -> Self {
         let signer = signer(name);
-        let shelf = SharedShelf::default();
+        let memory_store = SharedStore::default();
         let since = std::time::Instant::now();
         let mut drawn = 0;
         let settings = DriverSettings {
@@ -192,9 +193,9 @@ impl County {
                 drawn += 1;
                 drawn
             }),
-            store: shelf.owner(),
+            store: memory_store.owner(),
             files: Arc::new(NoFiles),
-            source: Arc::new(shelf.clone()),
+            source: Arc::new(memory_store.clone()),
         };
         let (handle, driver) = start(settings).unwrap();
         let events = handle.events().unwrap();
@@ -203,7 +204,7 @@ impl County {
         Self {
             name,
             signer,
-            shelf,
+            memory_store,
             handle,
             events,
             stop,
@@ -217,7 +218,7 @@ impl County {
 
     /// Returns the county's address once it is listening.
     pub(super) async fn contact(&self) -> Contact {
-        let id = super::town::peer_of(self.name);
+        let id = super::swarms::peer_of(self.name);
         let listening = async {
             loop {
                 let status = self.handle.status().await.unwrap();
@@ -246,14 +247,17 @@ impl County {
         bytes: usize,
         others: &[kreisnetz_catalog::FrontierItem],
     ) -> VerifiedUpdate {
-        let mut shelf = self.shelf.0.lock().unwrap();
+        let mut memory_store = self.memory_store.0.lock().unwrap();
         let own = self.publisher();
-        let (prev, held) = match shelf.held.get(&own) {
+        let (prev, held) = match memory_store.held.get(&own) {
             Some((head, leaves)) => (Some(head.clone()), leaves.clone()),
             None => (None, Vec::new()),
         };
         let held = LeafTree::new(&held);
-        let changes = slugs.iter().map(|slug| put(slug, bytes)).collect();
+        let changes = slugs
+            .iter()
+            .map(|slug| put(slug, &"x".repeat(bytes)))
+            .collect();
         let revision = Revision::after(prev.as_ref(), &held, changes, 0).unwrap();
         let others: Vec<_> = others
             .iter()
@@ -262,7 +266,7 @@ impl County {
             .collect();
         let update = revision.sign(&self.signer, START, seen_root(&others), &held, |_| None);
         let update = update.unwrap();
-        shelf.keep(&update);
+        memory_store.keep(&update);
         update
     }
 
@@ -307,20 +311,20 @@ impl County {
 
     /// Returns a publisher's stored live entries.
     pub(super) fn holds(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
-        let shelf = self.shelf.0.lock().unwrap();
-        let Some((_, leaves)) = shelf.held.get(publisher) else {
+        let memory_store = self.memory_store.0.lock().unwrap();
+        let Some((_, leaves)) = memory_store.held.get(publisher) else {
             return Vec::new();
         };
         leaves
             .iter()
             .filter_map(Leaf::entry)
-            .map(|(digest, _)| shelf.entries[&digest].clone())
+            .map(|(digest, _)| memory_store.entries[&digest].clone())
             .collect()
     }
 
     /// Returns the number of stored identities, excluding the county's own.
     pub(super) fn identities(&self) -> usize {
-        self.shelf.0.lock().unwrap().identities.len()
+        self.memory_store.0.lock().unwrap().identities.len()
     }
 
     /// Stops the network task and returns its persistent state.
@@ -334,7 +338,7 @@ impl County {
     }
 
     /// Drops the handle and waits for the task to exit.
-    pub(super) async fn let_go(self) -> NetworkMemory {
+    pub(super) async fn release(self) -> NetworkMemory {
         drop(self.handle);
         timeout(PATIENCE, self.running)
             .await
@@ -344,47 +348,11 @@ impl County {
     }
 }
 
-fn network() -> NetworkId {
-    NetworkId::derive("driver-tests", &[7; 16])
-}
-
 pub(super) fn admission() -> Admission {
     Admission::starting_from(FOUNDERS.map(|name| signer(name).publisher()))
 }
 
-fn signer(name: &str) -> Signer {
-    let number = FOUNDERS
-        .iter()
-        .position(|founder| *founder == name)
-        .unwrap();
-    let key = |purpose: u8| {
-        let mut seed = [purpose; 32];
-        seed[..8].copy_from_slice(&(number as u64).to_be_bytes());
-        SecretKey::from_seed(&seed)
-    };
-    let (root, ags) = (key(1), format!("03{number:03}").parse().ok());
-    let network = network();
-    let identity = Identity::create(network, Class::County, ags, name, &[&root], 1).unwrap();
-    Signer::delegate(Arc::new(identity), &[&root], key(2), FIRST_EPOCH).unwrap()
-}
-
-fn put(slug: &str, bytes: usize) -> Change {
-    #[derive(serde::Serialize)]
-    struct Small<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-        title: String,
-    }
-    let entry = kreisnetz_canonical::encode(&Small {
-        v: 1,
-        kind: "asset",
-        slug,
-        title: "x".repeat(bytes),
-    });
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind: "asset".into(),
-        entry,
-    }
+fn signer(name: &str) -> Arc<Signer> {
+    let number = FOUNDERS.iter().position(|founder| *founder == name);
+    kreisnetz_testkit::County::new(number.unwrap()).signer
 }

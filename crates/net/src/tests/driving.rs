@@ -7,7 +7,7 @@ use libp2p::swarm::SwarmEvent;
 use tokio::time::{Instant, timeout};
 
 use super::county::County;
-use super::town::{Node, PATIENCE, peer_of, run_for, topic, until};
+use super::swarms::{Node, PATIENCE, peer_of, run_for, topic, until};
 use crate::behaviour::Event;
 use crate::frames;
 use crate::handle::{Link, NetworkEvent};
@@ -169,7 +169,7 @@ async fn greets_after_simultaneous_dial() {
 #[tokio::test]
 async fn dropping_handle_stops_task() {
     let uelzen = County::start("Uelzen", Vec::new());
-    assert_eq!(uelzen.let_go().await, NetworkMemory::default());
+    assert_eq!(uelzen.release().await, NetworkMemory::default());
 }
 
 #[tokio::test]
@@ -191,15 +191,15 @@ async fn reports_peers_and_status() {
     let status = coesfeld.handle.status().await.unwrap();
     assert_eq!((status.connected, status.known, status.lag), (1, 1, 0));
     assert_eq!(
-        (status.reconciled_at, status.company.connected()),
+        (status.reconciled_at, status.connectivity.connected()),
         (None, 0)
     );
     let owners = [(peer_of("Uelzen"), uelzen.publisher())].into_iter();
     let admission = std::sync::Arc::new(super::county::admission());
-    let told = coesfeld.handle.set_admission(admission, owners.collect());
-    told.await.unwrap();
+    let events = coesfeld.handle.set_admission(admission, owners.collect());
+    events.await.unwrap();
     let status = coesfeld.handle.status().await.unwrap();
-    assert!(status.reconciled_at.is_some() && status.company.connected() == 1);
+    assert!(status.reconciled_at.is_some() && status.connectivity.connected() == 1);
     assert_eq!(coesfeld.handle.reconcile_now().await.unwrap(), 1);
 
     coesfeld.handle.refuse(peer_of("Uelzen")).await.unwrap();

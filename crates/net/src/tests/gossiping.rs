@@ -5,7 +5,7 @@ use std::time::Duration;
 use libp2p::gossipsub::{self, IdentTopic, MessageAcceptance};
 use libp2p::swarm::SwarmEvent;
 
-use super::town::{Node, connect, run_for, settings, topic, until};
+use super::swarms::{Node, connect, run_for, settings, topic, until};
 use crate::behaviour::{Announced, Event};
 
 fn gossip(event: SwarmEvent<Event>) -> Option<gossipsub::Event> {
@@ -62,7 +62,7 @@ async fn relays_only_after_verdict() {
         &mut [&mut uelzen, &mut coesfeld, &mut heidekreis],
         |_, _, event| {
             if let Some(gossipsub::Event::Subscribed { topic, .. }) = gossip(event)
-                && topic == super::town::topic().hash()
+                && topic == super::swarms::topic().hash()
             {
                 known += 1;
             }
@@ -105,7 +105,7 @@ async fn relays_only_after_verdict() {
     )
     .await;
     assert_eq!(heard.data, b"head of Uelzen");
-    assert_eq!(heard.source, None, "nobody is named");
+    assert_eq!(heard.source, None, "the message has no author");
     let again = uelzen
         .swarm
         .behaviour_mut()
@@ -174,7 +174,7 @@ async fn rejects_oversized_message() {
     let behaviour = uelzen.swarm.behaviour_mut();
     assert_eq!(
         behaviour.announce(&heads, vec![0; 66_000]),
-        Announced::Unfit
+        Announced::Rejected
     );
     assert_eq!(behaviour.announce(&heads, vec![0; 65_536]), Announced::Sent);
 }

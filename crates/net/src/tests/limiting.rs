@@ -14,7 +14,7 @@ use crate::clock::Clock;
 use crate::connection_limits::ConnectionLimits;
 use crate::dial_rules::DialRules;
 use crate::limits::GUESTS_MAX;
-use crate::reputation::Standing;
+use crate::reputation::Reputation;
 use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
@@ -22,7 +22,7 @@ const EXEMPT: &str = "127.0.0.0/8";
 /// Accepts 40 members and 5 guests, and limits all IP blocks but the exempt one.
 fn limits(exempt: &str, clock: Clock) -> ConnectionLimits {
     let rules = DialRules::new(&[exempt.parse().unwrap()], &[]);
-    ConnectionLimits::new(45, 40, usize::MAX, rules, Standing::default(), clock)
+    ConnectionLimits::new(45, 40, usize::MAX, rules, Reputation::default(), clock)
 }
 
 fn address(ip: &str) -> Multiaddr {
@@ -36,7 +36,7 @@ fn begins(limits: &mut ConnectionLimits, number: usize, remote: &Multiaddr) -> b
         .is_ok()
 }
 
-fn is_let_in(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId) -> bool {
+fn is_admitted(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId) -> bool {
     let remote = address(ip);
     limits
         .handle_established_inbound_connection(
@@ -50,8 +50,8 @@ fn is_let_in(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerI
 
 /// Simulates a completed handshake. Returns whether the peer was accepted.
 fn arrives(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId) -> bool {
-    let is_let_in = is_let_in(limits, ip, number, peer);
-    if is_let_in {
+    let is_admitted = is_admitted(limits, ip, number, peer);
+    if is_admitted {
         limits.on_swarm_event(FromSwarm::ConnectionEstablished(ConnectionEstablished {
             peer_id: peer,
             connection_id: ConnectionId::new_unchecked(number),
@@ -63,7 +63,7 @@ fn arrives(limits: &mut ConnectionLimits, ip: &str, number: usize, peer: PeerId)
             other_established: 0,
         }));
     }
-    is_let_in
+    is_admitted
 }
 
 /// Returns the peers evicted since the last call.
@@ -137,10 +137,10 @@ fn new_guest_evicts_idle_guest() {
     for number in 1..GUESTS_MAX {
         limits.active(&numbered(number as u64));
     }
-    assert!(is_let_in(&mut limits, "127.0.0.9", 91, numbered(91)));
+    assert!(is_admitted(&mut limits, "127.0.0.9", 91, numbered(91)));
     assert!(
         yielded(&mut limits).is_empty(),
-        "who is refused for another reason displaces nobody"
+        "a rejected peer evicts nobody"
     );
     assert!(comes(91, &mut limits));
     assert_eq!(yielded(&mut limits), [numbered(0)]);
@@ -169,7 +169,7 @@ fn evicts_guests_from_largest_block() {
     assert_eq!(yielded.len(), 20);
     assert!(
         yielded.iter().all(|peer| first.contains(peer)),
-        "no newcomer yields"
+        "no new guest is evicted"
     );
     assert_eq!(limits.guests().count(), GUESTS_MAX);
 }
@@ -273,8 +273,8 @@ fn retrying_member_evicts_oldest() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);
-        let is_let_in = arrives(&mut limits, "127.0.0.9", number, peer);
-        (is_let_in, yielded(&mut limits))
+        let is_admitted = arrives(&mut limits, "127.0.0.9", number, peer);
+        (is_admitted, yielded(&mut limits))
     };
     assert_eq!(comes(100, 50, peer(UELZEN)), (false, vec![]));
     assert_eq!(
@@ -287,7 +287,7 @@ fn retrying_member_evicts_oldest() {
     assert_eq!(
         comes(500, 54, peer(COESFELD)),
         (false, vec![]),
-        "it did well without for five minutes"
+        "the retry window has passed"
     );
     assert_eq!(comes(510, 55, peer(COESFELD)), (true, vec![numbered(1)]));
 }
@@ -304,5 +304,5 @@ fn full_node_keeps_slots_for_guests() {
         seconds.store(second, Ordering::Relaxed);
         arrives(&mut limits, "127.0.0.9", 200, peer(UELZEN));
     }
-    assert_eq!(yielded(&mut limits), [numbered(0)], "no guest yields");
+    assert_eq!(yielded(&mut limits), [numbered(0)], "no guest is evicted");
 }

@@ -36,14 +36,14 @@ fn two_nodes_that_bring_each_other_ten_thousand_entries_through_64_kib_do_not_bl
         .env(INNER, "1")
         .output()
         .unwrap();
-    let said = format!(
+    let printed = format!(
         "{}{}",
         String::from_utf8_lossy(&inner.stdout),
         String::from_utf8_lossy(&inner.stderr)
     );
     assert!(
-        inner.status.success() && said.contains("1 passed"),
-        "{said}"
+        inner.status.success() && printed.contains("1 passed"),
+        "{printed}"
     );
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use libp2p::swarm::SwarmEvent;
 use tokio::time::Instant;
 
-use super::town::{Node, PATIENCE, connect, run_for, until};
+use super::swarms::{Node, PATIENCE, connect, run_for, until};
 use crate::behaviour::Event;
 use crate::frames;
 use crate::limits::{BUSY_STREAMS_MAX, OPENED_STREAMS_MAX, SERVED_STREAMS_MAX};
@@ -62,24 +62,28 @@ async fn request_response_round_trip() {
         .open(uelzen.id())
         .unwrap();
     let (mut uelzen, mut coesfeld) = (keep_running(uelzen), keep_running(coesfeld));
-    let mut asking = opened(&mut coesfeld).await;
+    let mut requester = opened(&mut coesfeld).await;
     // The peer sees a new stream only once its first bytes arrive.
-    frames::write(&mut asking, b"frontier?", 100, soon())
+    frames::write(&mut requester, b"frontier?", 100, soon())
         .await
         .unwrap();
-    frames::finish(&mut asking, soon()).await.unwrap();
-    let mut answering = arrived(&mut uelzen).await;
-    let question = frames::read(&mut answering, 100, soon()).await.unwrap();
-    assert_eq!(question.unwrap(), b"frontier?");
-    frames::finished(&mut answering, soon()).await.unwrap();
-    let answer = vec![5; 200_000];
-    frames::write(&mut answering, &answer, 256 * 1024, soon())
+    frames::finish(&mut requester, soon()).await.unwrap();
+    let mut responder = arrived(&mut uelzen).await;
+    let request = frames::read(&mut responder, 100, soon()).await.unwrap();
+    assert_eq!(request.unwrap(), b"frontier?");
+    frames::finished(&mut responder, soon()).await.unwrap();
+    let response = vec![5; 200_000];
+    frames::write(&mut responder, &response, 256 * 1024, soon())
         .await
         .unwrap();
-    frames::finish(&mut answering, soon()).await.unwrap();
-    let received = frames::read(&mut asking, 256 * 1024, soon()).await.unwrap();
-    assert_eq!(received, Some(answer));
-    let end = frames::read(&mut asking, 256 * 1024, soon()).await.unwrap();
+    frames::finish(&mut responder, soon()).await.unwrap();
+    let received = frames::read(&mut requester, 256 * 1024, soon())
+        .await
+        .unwrap();
+    assert_eq!(received, Some(response));
+    let end = frames::read(&mut requester, 256 * 1024, soon())
+        .await
+        .unwrap();
     assert_eq!(end, None);
 }
 
@@ -138,16 +142,23 @@ async fn stream_flood_gets_busy_then_reset() {
         !matches!(frames::read(&mut nothing, 100, soon()).await, Ok(Some(_))),
         "reset or ended"
     );
-    for (stream, asking) in excess.into_iter().zip(&mut opened[SERVED_STREAMS_MAX..]) {
-        let answering = tokio::spawn(refuse(stream, b"BUSY", soon()));
-        frames::write(asking, b"delta?", 100, soon()).await.unwrap();
-        frames::finish(asking, soon()).await.unwrap();
+    for (stream, requester) in excess.into_iter().zip(&mut opened[SERVED_STREAMS_MAX..]) {
+        let responder = tokio::spawn(refuse(stream, b"BUSY", soon()));
+        frames::write(requester, b"delta?", 100, soon())
+            .await
+            .unwrap();
+        frames::finish(requester, soon()).await.unwrap();
         assert_eq!(
-            frames::read(asking, 100, soon()).await.unwrap().unwrap(),
+            frames::read(requester, 100, soon()).await.unwrap().unwrap(),
             b"BUSY"
         );
-        assert!(frames::read(asking, 100, soon()).await.unwrap().is_none());
-        answering.await.unwrap().unwrap();
+        assert!(
+            frames::read(requester, 100, soon())
+                .await
+                .unwrap()
+                .is_none()
+        );
+        responder.await.unwrap().unwrap();
     }
     drop(served.pop());
     drop(opened.drain(SERVED_STREAMS_MAX..));
@@ -176,18 +187,18 @@ async fn outbound_streams_wait_at_limit() {
         (held.len() == OPENED_STREAMS_MAX).then_some(())
     })
     .await;
-    let wish = coesfeld.swarm.behaviour_mut().streams.open(id).unwrap();
+    let open_id = coesfeld.swarm.behaviour_mut().streams.open(id).unwrap();
     run_for(
         &mut [&mut uelzen, &mut coesfeld],
         Duration::from_millis(100),
         |_, _, event| {
-            let is_told = matches!(
+            let is_reported = matches!(
                 event,
                 SwarmEvent::Behaviour(Event::Stream(
                     StreamEvent::Opened { .. } | StreamEvent::OpenFailed { .. }
                 ))
             );
-            assert!(!is_told, "as many are open as may be");
+            assert!(!is_reported, "the stream limit is reached");
         },
     )
     .await;
@@ -200,7 +211,7 @@ async fn outbound_streams_wait_at_limit() {
         },
     )
     .await;
-    assert_eq!(opened, wish, "it waited until another one was closed");
+    assert_eq!(opened, open_id, "it waited until another one was closed");
 }
 
 #[tokio::test]
@@ -208,7 +219,7 @@ async fn close_fails_pending_opens() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();
-    let wish = coesfeld.swarm.behaviour_mut().streams.open(id).unwrap();
+    let open_id = coesfeld.swarm.behaviour_mut().streams.open(id).unwrap();
     coesfeld.swarm.disconnect_peer_id(id).unwrap();
     let failed = until(
         &mut [&mut uelzen, &mut coesfeld],
@@ -219,7 +230,7 @@ async fn close_fails_pending_opens() {
         },
     )
     .await;
-    assert_eq!(failed, wish);
+    assert_eq!(failed, open_id);
     assert_eq!(
         coesfeld.swarm.behaviour_mut().streams.open(id),
         Err(OpenError::NotConnected)

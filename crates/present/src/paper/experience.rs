@@ -14,34 +14,34 @@ const ENDED_MAX: usize = 3;
 
 /// The section's bullet points and their sources.
 #[derive(Default)]
-pub(super) struct Quoted {
+pub(super) struct Quotations {
     pub(super) points: Vec<String>,
     pub(super) sources: Vec<String>,
 }
 
-pub(super) fn of(language: Language, solutions: &[(&str, &ShowData)]) -> Quoted {
-    let mut all = Quoted::default();
-    let mut silent = Vec::new();
+pub(super) fn of(language: Language, solutions: &[(&str, &ShowData)]) -> Quotations {
+    let mut all = Quotations::default();
+    let mut unreported = Vec::new();
     for (name, shown) in solutions {
         let points = all.about(language, shown, QUOTES_MAX / solutions.len());
         if points.is_empty() {
-            silent.push((*name).to_owned());
+            unreported.push((*name).to_owned());
         } else if solutions.len() == 1 {
             all.points = points;
         } else {
             all.points.push(format!("{name}: {}", points.join(" ")));
         }
     }
-    if !silent.is_empty() {
+    if !unreported.is_empty() {
         all.points.push(language.text(
             "paper-no-experience",
-            &args!["names" => listed(language, silent, usize::MAX)],
+            &args!["names" => listed(language, unreported, usize::MAX)],
         ));
     }
     all
 }
 
-impl Quoted {
+impl Quotations {
     fn about(&mut self, language: Language, shown: &ShowData, quotes: usize) -> Vec<String> {
         let mut points = Vec::new();
         for note in shown.findings().into_iter().take(quotes) {
@@ -68,7 +68,7 @@ impl Quoted {
             let course = [
                 line(&adopter.publisher.name),
                 adopters::stage(language, &adopter.stage, adopter.since, true),
-                adopters::ending(language, experience),
+                adopters::end_reason(language, experience),
             ];
             let lessons = experience
                 .lessons

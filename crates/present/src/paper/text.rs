@@ -147,7 +147,7 @@ fn origin(language: Language, entry: &Entry) -> Foreign {
 ///
 /// All figures come from that one source. Adding one county's one-off cost to another's yearly cost
 /// could exceed the total shown in the table.
-fn dearest(language: Language, shown: &ShowData) -> Option<(Foreign, &Costs)> {
+fn most_expensive(language: Language, shown: &ShowData) -> Option<(Foreign, &Costs)> {
     let highest = shown.costs.five_years?.max_cents;
     shown
         .all_adopters()
@@ -166,7 +166,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         (
             language.text("paper-title-one", &args!["name" => &name]),
             name,
-            dearest(language, shown),
+            most_expensive(language, shown),
         )
     } else {
         let names: Vec<&str> = solutions.iter().map(|(name, _)| *name).collect();
@@ -290,23 +290,23 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
 
 /// Lists each open point once, grouping points that apply to the same solutions.
 fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<String> {
-    let mut concerned: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
+    let mut affected: BTreeMap<OpenPoint, Vec<String>> = BTreeMap::new();
     for (item, name) in data.items.iter().zip(names) {
         for point in &item.open_points {
-            concerned.entry(*point).or_default().push(name.clone());
+            affected.entry(*point).or_default().push(name.clone());
         }
     }
-    if concerned.is_empty() {
+    if affected.is_empty() {
         return vec![language.say("open-none")];
     }
     if names.len() == 1 {
-        return concerned
+        return affected
             .into_keys()
             .map(|point| open_point(language, point))
             .collect();
     }
     let mut bullets: Vec<(String, Vec<String>)> = Vec::new();
-    for (point, some) in concerned {
+    for (point, some) in affected {
         let who = if some.len() == names.len() {
             language.say("paper-all")
         } else {

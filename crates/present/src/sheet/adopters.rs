@@ -1,7 +1,6 @@
 //! Table of an entry's adopters.
 
 use super::{Cell, Sheet};
-use crate::wording::text::line;
 use crate::wording::{adopters, costs, labels};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersData, Amount};
@@ -9,15 +8,12 @@ use kreisnetz_api::{AdoptersData, Amount};
 /// Builds a sheet with one row per county.
 #[must_use]
 pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
-    let cents =
-        |amount: Option<Amount>| amount.map_or(Cell::Empty, |amount| Cell::Cents(amount.cents));
+    let cents = |amount: Option<Amount>| Cell::cents(amount.map(|amount| amount.cents));
     Sheet::of(
         language,
         &data.items,
         &[
-            ("column-county", &|item| {
-                Cell::text(line(&item.publisher.name))
-            }),
+            ("column-county", &|item| Cell::foreign(&item.publisher.name)),
             ("column-stage", &|item| {
                 Cell::text(labels::stage(language, &item.stage))
             }),
@@ -47,10 +43,10 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                 Cell::optional(item.experience.contact.as_ref().map(labels::office))
             }),
             ("label-operating_model", &|item| {
-                Cell::optional(adopters::operated(language, &item.experience))
+                Cell::optional(adopters::operating_model(language, &item.experience))
             }),
             ("label-adoption-dates", &|item| {
-                Cell::text(adopters::course(language, &item.experience))
+                Cell::text(adopters::timeline(language, &item.experience))
             }),
             ("compare-unit_prices", &|item| {
                 Cell::text(costs::unit_prices(
@@ -58,9 +54,7 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                     &item.experience.costs.unit_prices,
                 ))
             }),
-            ("column-version", &|item| {
-                Cell::optional(item.version.as_ref().map(line))
-            }),
+            ("column-version", &|item| Cell::foreign(&item.version)),
         ],
     )
 }

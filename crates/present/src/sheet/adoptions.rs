@@ -14,32 +14,24 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
         &data.items,
         &[
             ("compare-title", &|item| Cell::text(&item.reference)),
-            ("column-county", &|item| {
-                Cell::text(line(&item.publisher.name))
-            }),
+            ("column-county", &|item| Cell::foreign(&item.publisher.name)),
             ("column-stage", &|item| {
                 Cell::text(labels::stage(language, &item.stage))
             }),
             ("column-since", &|item| {
                 item.since.map_or(Cell::Empty, Cell::Day)
             }),
-            ("sheet-year", &|item| {
-                item.cost.year_cents.map_or(Cell::Empty, Cell::Cents)
-            }),
-            ("sheet-once", &|item| {
-                item.cost.once_cents.map_or(Cell::Empty, Cell::Cents)
-            }),
+            ("sheet-year", &|item| Cell::cents(item.cost.year_cents)),
+            ("sheet-once", &|item| Cell::cents(item.cost.once_cents)),
             ("sheet-days", &|item| {
                 item.cost.effort_days.map_or(Cell::Empty, Cell::Number)
             }),
-            ("column-version", &|item| {
-                Cell::optional(item.version.as_ref().map(line))
-            }),
+            ("column-version", &|item| Cell::foreign(&item.version)),
             ("sheet-latest", &|item| {
                 let latest = notices::provider_state(language, item)
                     .or_else(|| item.latest_version.as_ref().map(line));
                 let parts = [latest, notices::silence(language, item)];
-                Cell::optional(Some(joined(parts, ", ")).filter(|text| !text.is_empty()))
+                Cell::text(joined(parts, ", "))
             }),
             ("column-confirm-by", &|item| {
                 item.confirm_by.map_or(Cell::Empty, Cell::Day)

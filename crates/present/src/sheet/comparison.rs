@@ -2,77 +2,51 @@
 
 use std::iter::once;
 
-use serde::Deserialize;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{CompareData, FactValue, Freshness, terminal};
 use serde_json::Value;
 
 use super::{Cell, Sheet, csv};
 use crate::wording::{comparison, costs, labels};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Amount, CompareData, Freshness, terminal};
 
 /// Builds a localised sheet. Amounts are numeric cells, with their reliability in the row below.
 #[must_use]
 pub fn sheet(data: &CompareData, language: Language) -> Sheet {
-    let references = data
-        .items
-        .iter()
-        .map(|item| terminal::line(&item.reference));
+    let items = || data.items.iter();
     let mut rows = Vec::new();
-    if data
-        .items
-        .iter()
-        .any(|item| item.freshness != Freshness::Current)
-    {
-        let cells = data
-            .items
-            .iter()
-            .map(|item| labels::freshness(language, item));
-        rows.push(
-            once(language.say("column-freshness"))
-                .chain(cells)
-                .map(Cell::text)
-                .collect(),
-        );
+    let mut push = |label: String, cells: Vec<Cell>| {
+        rows.push(once(Cell::text(label)).chain(cells).collect());
+    };
+    if items().any(|item| item.freshness != Freshness::Current) {
+        let cells = items().map(|item| Cell::text(labels::freshness(language, item)));
+        push(language.say("column-freshness"), cells.collect());
     }
-    for row in comparison::rows(data) {
-        let amounts: Vec<_> = row
-            .cells
-            .iter()
-            .map(|cell| Amount::deserialize(cell).ok())
-            .collect();
-        let cells = row
-            .cells
-            .iter()
-            .zip(&amounts)
-            .zip(comparison::cells(language, data, row))
-            .map(|((cell, amount), words)| match (amount, cell.as_u64()) {
-                (Some(amount), _) => Cell::Cents(amount.cents),
-                (_, Some(cents)) if row.key.ends_with("_cents") => Cell::Cents(cents),
-                (_, Some(number)) if !row.key.contains("days") => Cell::Number(number),
-                _ => Cell::text(words),
-            });
-        rows.push(
-            once(Cell::text(comparison::name(language, data, row)))
-                .chain(cells)
-                .collect(),
-        );
-        if amounts.iter().any(Option::is_some) {
-            let caveats = amounts
-                .iter()
-                .map(|amount| Cell::optional(amount.map(|amount| costs::caveat(language, amount))));
-            rows.push(
-                once(Cell::text(language.say("sheet-sureness")))
-                    .chain(caveats)
-                    .collect(),
-            );
+    for row in comparison::rows(language, data) {
+        let cell = |(value, text): (&Option<FactValue>, &String)| match value {
+            Some(FactValue::Amount(amount)) => Cell::Cents(amount.cents),
+            Some(FactValue::Cents(cents)) => Cell::Cents(*cents),
+            Some(FactValue::Number(number) | FactValue::Counties(number)) => Cell::Number(*number),
+            // Numbers of days keep their unit.
+            Some(FactValue::Json(json)) if !row.key.contains("days") => {
+                json.as_u64().map_or_else(|| Cell::text(text), Cell::Number)
+            }
+            _ => Cell::text(text),
+        };
+        let caveat = |value: &Option<FactValue>| match value {
+            Some(FactValue::Amount(amount)) => Cell::text(costs::caveat(language, *amount)),
+            _ => Cell::Empty,
+        };
+        let cells = row.values.iter().zip(&row.texts).map(cell).collect();
+        let caveats: Vec<_> = row.values.iter().map(caveat).collect();
+        push(row.label, cells);
+        if caveats.iter().any(|caveat| *caveat != Cell::Empty) {
+            push(language.say("sheet-sureness"), caveats);
         }
     }
-    Sheet {
-        headings: once(language.say("column-compared"))
-            .chain(references)
-            .collect(),
-        rows,
-    }
+    let headings = once(language.say("column-compared"))
+        .chain(items().map(|item| terminal::line(&item.reference)))
+        .collect();
+    Sheet { headings, rows }
 }
 
 /// Returns all rows as machine-readable CSV.
@@ -82,24 +56,17 @@ pub fn csv(data: &CompareData) -> String {
     let mut text = csv::line(once("row".to_owned()).chain(references), ",");
     if data.items.iter().any(|item| item.recalled) {
         let cells = data.items.iter().map(|item| item.recalled.to_string());
-        text.push_str(&csv::line(once("recalled".to_owned()).chain(cells), ","));
+        text += &csv::line(once("recalled".to_owned()).chain(cells), ",");
     }
     for row in &data.rows {
-        text.push_str(&csv::line(
-            once(row.key.clone()).chain(row.cells.iter().map(plain)),
-            ",",
-        ));
+        let cells = row.cells.iter().map(|cell| plain(cell.as_ref()));
+        text += &csv::line(once(row.key.clone()).chain(cells), ",");
     }
     text
 }
 
 /// Formats a cell for machine-readable output. List items are separated by semicolons.
 #[must_use]
-pub fn plain(cell: &Value) -> String {
-    match cell {
-        Value::Null => String::new(),
-        Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join("; "),
-        other => other.to_string(),
-    }
+pub fn plain(cell: Option<&FactValue>) -> String {
+    csv::plain(&cell.map_or(Value::Null, FactValue::to_json))
 }

@@ -2,7 +2,7 @@
 
 use super::csv;
 use kreisnetz_api::i18n::{Language, day};
-use kreisnetz_api::{Day, terminal};
+use kreisnetz_api::{Day, Foreign, terminal};
 
 /// The message key of a heading, and a function that returns an item's cell.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
@@ -39,6 +39,14 @@ impl Cell {
 
     pub(super) fn optional(text: Option<String>) -> Self {
         text.map_or(Self::Empty, Self::text)
+    }
+
+    pub(super) fn foreign<'a>(text: impl Into<Option<&'a Foreign>>) -> Self {
+        Self::text(text.into().map_or("", Foreign::as_untrusted))
+    }
+
+    pub(super) fn cents(cents: Option<u64>) -> Self {
+        cents.map_or(Self::Empty, Self::Cents)
     }
 
     /// Formats the cell as input for a spreadsheet that uses `language`.

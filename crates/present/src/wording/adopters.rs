@@ -17,39 +17,41 @@ pub fn in_use(language: Language, counts: AdoptionCounts, names: &[Foreign]) -> 
     if counts == AdoptionCounts::default() {
         return language.say("use-none");
     }
-    let counted =
-        |key, count: u64| (count > 0).then(|| language.text(key, &args!["count" => count]));
     let names = (!names.is_empty())
         .then(|| format!("({})", listed(language, names.iter().map(line), NAMES_MAX)));
     let running = joined(
-        [
-            counted("use-running", counts.confirmed + counts.unconfirmed),
-            names,
-        ],
+        [counted(language, "use-running", counts.running()), names],
         " ",
     );
-    joined(
-        [
-            Some(running),
-            counted("use-unconfirmed", counts.unconfirmed),
-            counted("use-on-the-way", counts.on_the_way),
-            counted("use-ended", counts.ended),
-        ],
-        ", ",
-    )
+    joined([running, other_counts(language, counts)], ", ")
+}
+
+/// Describes the adoptions that are unconfirmed, under way or ended.
+#[must_use]
+pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
+    let parts = [
+        counted(language, "use-unconfirmed", counts.unconfirmed),
+        counted(language, "use-on-the-way", counts.on_the_way),
+        counted(language, "use-ended", counts.ended),
+    ];
+    joined(parts, ", ")
+}
+
+fn counted(language: Language, key: &str, count: u64) -> Option<String> {
+    (count > 0).then(|| language.text(key, &args!["count" => count]))
 }
 
 /// Formats a stage with its start date, for example "in Betrieb seit 01.12.2022" for the current
 /// stage or "Einführung ab 01.06.2022" for a past one.
 #[must_use]
-pub fn stage(language: Language, stage: &str, since: Option<Day>, is_present: bool) -> String {
+pub fn stage(language: Language, stage: &str, since: Option<Day>, is_current: bool) -> String {
     let Some(since) = since else {
         return labels::stage(language, stage);
     };
     let key = match stage {
         "agreed" | "ended" => "course-on",
-        "operation" if is_present => "course-running",
-        _ if is_present => "course-since",
+        "operation" if is_current => "course-running",
+        _ if is_current => "course-since",
         _ => "course-from",
     };
     language.text(
@@ -60,7 +62,7 @@ pub fn stage(language: Language, stage: &str, since: Option<Day>, is_present: bo
 
 /// Lists all stages of an adoption with their dates, and why it ended.
 #[must_use]
-pub fn course(language: Language, experience: &Experience) -> String {
+pub fn timeline(language: Language, experience: &Experience) -> String {
     let stages = experience.stages.iter().map(|one| {
         stage(
             language,
@@ -69,12 +71,12 @@ pub fn course(language: Language, experience: &Experience) -> String {
             Some(one) == experience.stages.last(),
         )
     });
-    joined(stages.chain([ending(language, experience)]), ", ")
+    joined(stages.chain([end_reason(language, experience)]), ", ")
 }
 
 /// Describes why an adoption ended and what replaced it. Empty for an ongoing adoption.
 #[must_use]
-pub fn ending(language: Language, experience: &Experience) -> String {
+pub fn end_reason(language: Language, experience: &Experience) -> String {
     let successor = experience
         .replaced_by
         .as_ref()
@@ -85,7 +87,7 @@ pub fn ending(language: Language, experience: &Experience) -> String {
         .filter(|reason| *reason != "replaced" || successor.is_none());
     joined(
         [
-            reason.map(|reason| labels::spoken(&ENDED_REASON, language, reason)),
+            reason.map(|reason| labels::inline(&ENDED_REASON, language, reason)),
             successor,
         ],
         ", ",
@@ -94,8 +96,8 @@ pub fn ending(language: Language, experience: &Experience) -> String {
 
 /// Describes the adopter's operating model.
 #[must_use]
-pub fn operated(language: Language, experience: &Experience) -> Option<String> {
-    Some(labels::spoken(
+pub fn operating_model(language: Language, experience: &Experience) -> Option<String> {
+    Some(labels::inline(
         &OPERATING_MODEL,
         language,
         experience.operating_model.as_ref()?,
@@ -107,12 +109,12 @@ pub fn operated(language: Language, experience: &Experience) -> Option<String> {
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
     let mut lines = vec![joined(
         [
-            Some(course(language, experience)),
-            operated(language, experience),
+            Some(timeline(language, experience)),
+            operating_model(language, experience),
         ],
         "; ",
     )];
-    lines.extend(costs::of_one(language, &experience.costs));
+    lines.extend(costs::single_source(language, &experience.costs));
     lines.extend(
         experience
             .lessons

@@ -1,18 +1,13 @@
-//! The rows of a comparison.
+//! The rows of a comparison, shared by terminal, page and sheet.
 
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, Sureness};
 use kreisnetz_entries::vocabulary::{STATE, TOPIC};
-use serde::Deserialize;
-use serde_json::Value;
 
-use super::text::joined;
-use super::{adopters, costs, fields, labels};
-use kreisnetz_api::i18n::{Language, args, whole};
-use kreisnetz_api::{
-    AdoptionCounts, Amount, CompareData, CompareRow, CostRange, StatedRange, UnitPrice,
-};
+use super::{fields, labels, value};
 
 /// Rows omitted from human-readable comparisons of solutions, because other rows cover them.
-const FOR_PROGRAMS: [&str; 11] = [
+const MACHINE_ONLY: [&str; 11] = [
     "confirmed",
     "unconfirmed",
     "on_the_way",
@@ -26,100 +21,138 @@ const FOR_PROGRAMS: [&str; 11] = [
     "maintained_until",
 ];
 
+/// A localised row, with one value and one text for each entry.
+#[derive(Clone, Debug)]
+pub struct Row<'a> {
+    pub key: &'a str,
+    pub label: String,
+    pub values: &'a [Option<FactValue>],
+    pub texts: Vec<String>,
+    /// The value, if all solutions share it and it can be understood without the label.
+    pub common: Option<String>,
+}
+
 /// Returns the rows to show in human-readable output.
-pub fn rows(data: &CompareData) -> impl Iterator<Item = &CompareRow> {
-    let of_solutions = data.items.iter().all(kreisnetz_api::Entry::is_solution);
-    data.rows
-        .iter()
-        .filter(move |row| !(of_solutions && FOR_PROGRAMS.contains(&row.key.as_str())))
+#[must_use]
+pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
+    let are_solutions = data.items.iter().all(Entry::is_solution);
+    let rows = data.rows.iter();
+    rows.filter(|row| !(are_solutions && MACHINE_ONLY.contains(&row.key.as_str())))
+        .map(|row| {
+            let mut localised = Row::new(language, data, row);
+            if are_solutions && !row.differs {
+                localised.common = localised.standalone_text(language);
+            }
+            localised
+        })
+        .collect()
 }
 
-/// Returns the value of `row` if it is the same for all solutions and can be understood without the
-/// row's label.
-#[must_use]
-pub fn common(language: Language, data: &CompareData, row: &CompareRow) -> Option<String> {
-    let value = row
-        .cells
-        .first()
-        .filter(|value| !row.differs && *value != "unknown")?;
-    match row.key.as_str() {
-        _ if !data.items.iter().all(kreisnetz_api::Entry::is_solution) => None,
-        "state" => Some(labels::spoken(&STATE, language, value.as_str()?)),
-        "kind" | "type" | "topics" | "evidence" | "licence" | "privacy" | "accessibility" => {
-            Some(cell(language, data, row, value))
+impl<'a> Row<'a> {
+    fn new(language: Language, data: &CompareData, row: &'a CompareRow) -> Self {
+        let (key, field) = (row.key.as_str(), data.field(&row.key));
+        let label = match (field, TOPIC.term(key)) {
+            (Some((kind, field)), _) => fields::label(language, kind.name(), field),
+            (None, Some(topic)) => topic.label(language.tag()).to_owned(),
+            (None, None) => language.say(&format!("compare-{key}")),
+        };
+        let text = |(cell, entry): (&Option<FactValue>, &Entry)| match (cell, field) {
+            (None, _) if key == "used_by" => language.say("use-nobody"),
+            (None, _) => language.say("not-stated"),
+            (Some(FactValue::Json(json)), Some((_, field))) if key == "maintenance" => {
+                fields::phrase(language, key, field, &fields::maintenance(entry, json))
+            }
+            (Some(FactValue::Json(json)), Some((_, field))) => {
+                fields::phrase(language, key, field, json)
+            }
+            (Some(cell), _) => value::text(language, cell),
+        };
+        Self {
+            key,
+            label,
+            values: &row.cells,
+            texts: row.cells.iter().zip(&data.items).map(text).collect(),
+            common: None,
         }
-        _ => None,
+    }
+
+    fn standalone_text(&self, language: Language) -> Option<String> {
+        match (self.key, self.values.first()?.as_ref()?) {
+            (_, FactValue::State(state)) => Some(labels::inline(&STATE, language, state)),
+            (_, FactValue::Json(json)) if json == "unknown" => None,
+            ("kind" | "type" | "topics" | "evidence" | "licence", _)
+            | ("privacy" | "accessibility", _) => self.texts.first().cloned(),
+            _ => None,
+        }
+    }
+
+    /// Returns the column with the most adopters or the lowest five-year cost, and the message key
+    /// of its badge.
+    ///
+    /// Returns `None` if a figure is missing or estimated, or if there is no clear winner. The gap
+    /// to the runner-up must exceed 10% of the highest value.
+    #[must_use]
+    pub fn best(&self) -> Option<(usize, &'static str)> {
+        let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {
+            (_, FactValue::Adoptions(counts)) => Some([counts.running(); 2]),
+            ("five_years_range", FactValue::CostRange(sum)) => {
+                let is_firm = sum.sureness <= Sureness::Offer && !sum.at_least;
+                is_firm.then_some([sum.min_cents, sum.max_cents])
+            }
+            _ => None,
+        };
+        let mut values = (self.values.iter().zip(0..))
+            .map(|(cell, column)| Some((bounds(cell)?, column)))
+            .collect::<Option<Vec<_>>>()?;
+        values.sort_unstable();
+        let (lead, column, key) = match (self.key, values.as_slice()) {
+            ("in_use", [.., ([next, _], _), ([best, _], column)]) => {
+                (best - next, column, "web-compare-most")
+            }
+            (_, [([_, best], column), ([next, _], _), ..]) => {
+                (next.saturating_sub(*best), column, "web-compare-least")
+            }
+            _ => return None,
+        };
+        let highest = values.iter().map(|([_, max], _)| max).max()?;
+        (lead > highest / 10).then_some((*column, key))
     }
 }
 
-/// Returns the localised label of a row.
-#[must_use]
-pub fn name(language: Language, data: &CompareData, row: &CompareRow) -> String {
-    schema_of(data, row)
-        .and_then(|kind| Some(fields::one(language, kind, &row.key, &Value::Null)?.name))
-        .or_else(|| Some(TOPIC.term(&row.key)?.label(language.tag()).to_owned()))
-        .unwrap_or_else(|| language.say(&format!("compare-{}", row.key)))
-}
+#[cfg(test)]
+mod tests {
+    use kreisnetz_api::{CostRange, MissingCosts};
 
-/// Returns the localised cells of a row.
-#[must_use]
-pub fn cells(language: Language, data: &CompareData, row: &CompareRow) -> Vec<String> {
-    let worded = |(column, value)| match data.items.get(column) {
-        Some(entry) if row.key == "maintenance" => {
-            cell(language, data, row, &fields::maintenance(entry, value))
+    use super::*;
+
+    #[test]
+    fn best_needs_clear_lead_and_firm_costs() {
+        let range = |min_cents, max_cents, sureness| {
+            Some(FactValue::CostRange(CostRange {
+                min_cents,
+                max_cents,
+                sureness,
+                at_least: false,
+                missing: MissingCosts::default(),
+                sources: 2,
+            }))
+        };
+        for (cents, sureness, best) in [
+            (899, Sureness::Offer, Some(1)),
+            (900, Sureness::Settled, None),
+            (100, Sureness::PartlyEstimated, None),
+        ] {
+            let row = Row {
+                key: "five_years_range",
+                label: String::new(),
+                values: &[
+                    range(1000, 1000, Sureness::Settled),
+                    range(50, cents, sureness),
+                ],
+                texts: Vec::new(),
+                common: None,
+            };
+            assert_eq!(row.best().map(|(column, _)| column), best);
         }
-        _ => cell(language, data, row, value),
-    };
-    row.cells.iter().enumerate().map(worded).collect()
-}
-
-fn cell(language: Language, data: &CompareData, row: &CompareRow, cell: &Value) -> String {
-    if cell.is_null() {
-        return language.say(if row.key == "used_by" {
-            "use-nobody"
-        } else {
-            "not-stated"
-        });
-    }
-    schema_of(data, row)
-        .and_then(|kind| Some(fields::one(language, kind, &row.key, cell)?.text))
-        .or_else(|| figure(language, &row.key, cell))
-        .unwrap_or_else(|| plain(language, &row.key, cell))
-}
-
-/// Returns the entry kind whose schema defines the row's field, if any.
-fn schema_of<'a>(data: &'a CompareData, row: &CompareRow) -> Option<&'a str> {
-    match (data.items.first()?.kind.as_str(), row.key.as_str()) {
-        ("asset" | "service", "maintenance" | "privacy" | "accessibility") => Some("asset"),
-        ("asset" | "service" | "county" | "strategy" | "programme", _) => None,
-        (kind, _) => Some(kind),
-    }
-}
-
-fn figure(language: Language, key: &str, cell: &Value) -> Option<String> {
-    Some(match key {
-        "five_years" | "once" | "year" => {
-            costs::qualified(language, Amount::deserialize(cell).ok()?)
-        }
-        "five_years_range" | "once_range" | "year_range" => {
-            costs::qualified(language, CostRange::deserialize(cell).ok()?)
-        }
-        "unit_prices" => costs::unit_prices(language, &Vec::<UnitPrice>::deserialize(cell).ok()?),
-        "effort_days_range" => costs::days(language, StatedRange::deserialize(cell).ok()?),
-        "like_mine" => language.text("compared-counties", &args!["count" => cell.as_u64()?]),
-        "in_use" => adopters::in_use(language, AdoptionCounts::deserialize(cell).ok()?, &[]),
-        _ => return None,
-    })
-}
-
-fn plain(language: Language, key: &str, cell: &Value) -> String {
-    match (cell, cell.as_u64()) {
-        (_, Some(cents)) if key.ends_with("_cents") => labels::euros(language, cents),
-        (_, Some(number)) => whole(language, number),
-        (Value::Array(items), _) => {
-            joined(items.iter().map(|item| plain(language, key, item)), ", ")
-        }
-        (Value::String(text), _) => labels::value(language, key, text),
-        (other, _) => kreisnetz_api::terminal::line(&other.to_string()),
     }
 }

@@ -96,24 +96,25 @@ pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
 /// Formats an effort range, such as "12–24 Personentage".
 #[must_use]
 pub fn days(language: Language, range: StatedRange) -> String {
-    let ends = [
-        (range.min != range.max).then(|| whole(language, range.min)),
-        Some(whole(language, range.max)),
-    ];
-    language.text(
-        "cost-days",
-        &args!["amount" => joined(ends, "–"), "count" => range.max],
-    )
+    let args = args!["amount" => bounds(language, range), "count" => range.max];
+    language.text("cost-days", &args)
+}
+
+/// Formats a range without a unit, such as "12–24".
+#[must_use]
+pub fn bounds(language: Language, range: StatedRange) -> String {
+    let min = (range.min != range.max).then(|| whole(language, range.min));
+    joined([min, Some(whole(language, range.max))], "–")
 }
 
 /// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
 /// prices, then to the one-off cost. Empty if no costs are stated.
 #[must_use]
 pub fn brief(language: Language, costs: &CostSummary) -> String {
-    let said = |key, range| language.text(key, &args!["amount" => money(language, range)]);
+    let formatted = |key, range| language.text(key, &args!["amount" => money(language, range)]);
     match (costs.year, costs.once) {
-        (Some(year), _) => said("cost-year", year),
-        (None, Some(once)) if costs.unit_prices.is_empty() => said("cost-once", once),
+        (Some(year), _) => formatted("cost-year", year),
+        (None, Some(once)) if costs.unit_prices.is_empty() => formatted("cost-once", once),
         _ => unit_prices(language, &costs.unit_prices),
     }
 }
@@ -132,7 +133,7 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
 
 /// Like `summary`, but for a single publisher or adopter.
 #[must_use]
-pub fn of_one(language: Language, costs: &Costs) -> Vec<String> {
+pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =
         [costs.year, costs.once, costs.five_years].map(|amount| amount.map(CostRange::from));
     let effort = costs.effort_days.map(|days| StatedRange {
@@ -149,9 +150,9 @@ fn lines(
     prices: &[UnitPrice],
     effort: Option<StatedRange>,
 ) -> Vec<String> {
-    let said = |key, range: Option<CostRange>| range.map(|range| phrase(language, key, range));
+    let formatted = |key, range: Option<CostRange>| range.map(|range| phrase(language, key, range));
     let prices = (!prices.is_empty()).then(|| unit_prices(language, prices));
-    let yearly = match (said("cost-year", year), prices) {
+    let yearly = match (formatted("cost-year", year), prices) {
         (Some(year), Some(prices)) => Some(language.text(
             "cost-with-prices",
             &args!["year" => year, "prices" => prices],
@@ -160,16 +161,20 @@ fn lines(
     };
     let start = joined(
         [
-            said("cost-once", once),
+            formatted("cost-once", once),
             effort.map(|range| days(language, range)),
         ],
         ", ",
     );
-    [yearly, Some(start), said("cost-five-years", five_years)]
-        .into_iter()
-        .flatten()
-        .filter(|line| !line.is_empty())
-        .collect()
+    [
+        yearly,
+        Some(start),
+        formatted("cost-five-years", five_years),
+    ]
+    .into_iter()
+    .flatten()
+    .filter(|line| !line.is_empty())
+    .collect()
 }
 
 /// Describes the assumptions behind all amounts, such as "brutto, ohne eigenes Personal, für 48 424

@@ -1,49 +1,47 @@
 //! Text for an entry's overview and full details.
 
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STAGE, STATE};
+use kreisnetz_entries::schema;
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 
 use super::text::{joined, line, listed, quoted};
 use super::{Fact, adopters, costs, fields, findings, labels, related};
-use kreisnetz_api::i18n::{Language, args, day, day_of, size};
+use kreisnetz_api::i18n::{Language, args, day_of, size};
 use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
 
 /// Returns the byline, such as "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 #[must_use]
 pub fn origin(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;
-    let asset_type = data
-        .body
-        .get("type")
-        .and_then(|value| ASSET_TYPE.term(value.as_str()?));
-    let kind = joined(
-        [
-            Some(labels::kind(language, &entry.kind)),
-            asset_type.map(|term| format!("({})", term.label(language.tag()))),
-        ],
-        " ",
-    );
-    let by = if entry.mirror.is_some() || matches!(entry.kind.as_str(), "programme" | "actor") {
+    let asset_type = asset_type(language, data).map(|label| format!("({label})"));
+    let kind = joined([Some(labels::kind(language, &entry.kind)), asset_type], " ");
+    let schema = schema::named(&entry.kind);
+    let by = if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
         "origin-listed"
     } else {
         "origin-by"
     };
-    let states = if entry.kind == "adoption" {
-        &STAGE
-    } else {
-        &STATE
-    };
     let parts = [
         Some(language.text(by, &args!["kind" => kind, "name" => &entry.publisher.name])),
-        entry
-            .state
-            .as_ref()
-            .map(|state| labels::spoken(states, language, state)),
-        Some(language.text(
-            "origin-updated",
-            &args!["day" => day_of(language, entry.updated)],
-        )),
+        state(language, entry),
+        Some(labels::updated(language, entry.updated.day())),
     ];
     joined(parts, ", ")
+}
+
+/// Returns the label of an asset's type.
+#[must_use]
+pub fn asset_type(language: Language, data: &ShowData) -> Option<String> {
+    let term = ASSET_TYPE.term(data.body.get("type")?.as_str()?)?;
+    Some(term.label(language.tag()).to_owned())
+}
+
+/// Returns the in-sentence form of an entry's state or an adoption's stage.
+#[must_use]
+pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String> {
+    let state = entry.state.as_ref()?;
+    let is_stage = entry.kind == "adoption";
+    let vocabulary = if is_stage { &STAGE } else { &STATE };
+    Some(labels::inline(vocabulary, language, state))
 }
 
 /// Returns warnings for an entry that is withdrawn, outdated or had characters removed.
@@ -92,8 +90,7 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
 }
 
 /// Describes the confirmed copies, such as "5 confirmed copies (3 Jan 2027)".
-#[must_use]
-pub fn copies(language: Language, data: &ShowData) -> String {
+fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
         || language.say("show-copies-unknown"),
         |copies| {
@@ -111,19 +108,20 @@ pub fn copies(language: Language, data: &ShowData) -> String {
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
-    let mut facts = fields::selected(language, kind, &data.body, main_fields(kind));
-    facts.extend(use_and_costs(language, data));
+    let names = schema::named(kind).map_or(&[][..], |schema| schema.overview);
+    let mut facts = fields::selected(language, kind, &data.body, names);
+    facts.extend(usage_and_costs(language, data));
     facts.extend(results(language, data, Some(items)));
     for mut list in [
         related::measures(language, data, false),
         related::matches(language, data),
     ] {
-        let left_out = list.len().saturating_sub(items);
+        let omitted = list.len().saturating_sub(items);
         list.truncate(items);
-        count_in_heading(&mut list, items, left_out);
+        count_in_heading(&mut list, items, omitted);
         facts.extend(list);
     }
-    facts.extend(compared_with_us(language, data));
+    facts.extend(relative_size(language, data));
     if !data.similar_list.is_empty() {
         let names = data
             .similar_list
@@ -139,74 +137,9 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
 }
 
 /// Appends a count such as "1/3" to the heading of a truncated list.
-fn count_in_heading(facts: &mut [Fact], shown: usize, left_out: usize) {
-    for fact in facts.iter_mut().filter(|_| left_out > 0) {
-        fact.name
-            .push_str(&format!(" {shown}/{}", shown + left_out));
-    }
-}
-
-fn main_fields(kind: &str) -> &'static [&'static str] {
-    match kind {
-        "asset" => &["successor"],
-        "service" => &["audience", "channels", "uses"],
-        "county" => &["population", "area_km2", "rural_type", "programmes"],
-        "node" => &["nodes", "export_url"],
-        "strategy" => &["period", "approval", "goals"],
-        "training" => &[
-            "provider", "audience", "course", "fees", "dates", "material",
-        ],
-        "actor" => &["type", "seat", "since", "until"],
-        "participation" => &[
-            "question",
-            "period",
-            "methods",
-            "participants",
-            "results",
-            "outcome",
-        ],
-        "feedback" => &[
-            "about",
-            "reply_to",
-            "audience",
-            "responses",
-            "ratings",
-            "text",
-        ],
-        "pilot" => &[
-            "about",
-            "question",
-            "findings",
-            "recommendation",
-            "period",
-            "metrics",
-            "costs",
-        ],
-        "evaluation" => &[
-            "about",
-            "lessons",
-            "limitations",
-            "scores",
-            "period",
-            "commissioned_by",
-        ],
-        "adoption" => &[
-            "about",
-            "dates",
-            "ended_reason",
-            "replaced_by",
-            "operating_model",
-            "costs",
-            "effort_days",
-            "lessons",
-        ],
-        "support-offer" => &["forms", "about", "cost", "places", "laender", "valid_until"],
-        "support-request" => &["need", "forms", "about", "deadline", "matched"],
-        "programme" => &[
-            "funder", "target", "terms", "call", "period", "laender", "duties", "source",
-        ],
-        "vouch" => &["class", "ags", "methods", "expires"],
-        _ => &[],
+fn count_in_heading(facts: &mut [Fact], shown: usize, omitted: usize) {
+    for fact in facts.iter_mut().filter(|_| omitted > 0) {
+        fact.name.push_str(&format!(" {shown}/{}", shown + omitted));
     }
 }
 
@@ -258,7 +191,7 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
 pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let fact = |key, text| Fact::new(language, key, text);
-    let mut facts = use_and_costs(language, data);
+    let mut facts = usage_and_costs(language, data);
     facts.extend(results(language, data, None));
     facts.extend(contacts(language, data));
     facts.extend(
@@ -268,22 +201,11 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     );
     facts.push(fact(
         "heading-topics",
-        joined(
-            entry
-                .topics
-                .iter()
-                .map(|topic| labels::topic(language, topic)),
-            "; ",
-        ),
+        labels::topics(language, entry, "; "),
     ));
-    let mut body = data.body.clone();
-    body.entry("maintenance")
-        .and_modify(|given| *given = fields::maintenance(entry, given));
-    facts.extend(fields::all(language, &entry.kind, &body));
+    facts.extend(fields::all(language, &entry.kind, &fields::body(data)));
     if let Some(mirror) = &entry.mirror {
-        let as_of = mirror
-            .as_of
-            .map(|on| language.text("origin-updated", &args!["day" => day(language, on)]));
+        let as_of = mirror.as_of.map(|on| labels::updated(language, on));
         facts.push(fact(
             "compare-mirrored_from",
             joined([Some(line(&mirror.source)), as_of], ", "),
@@ -291,15 +213,12 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     }
     facts.extend(related::measures(language, data, true));
     facts.extend(related::matches(language, data));
-    facts.extend(related::twins(language, data));
-    facts.extend(compared_with_us(language, data));
+    facts.extend(related::equivalents(language, data));
+    facts.extend(relative_size(language, data));
     facts.extend(related::similar(language, data));
     facts.extend(files(language, data));
     for link in &data.links {
-        let label = link
-            .label
-            .as_ref()
-            .map_or_else(|| labels::term(&REL, language, &link.rel), line);
+        let label = labels::link(language, link);
         facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
     }
     facts.push(fact("show-signed", signed(language, data)));
@@ -307,7 +226,7 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-fn compared_with_us(language: Language, data: &ShowData) -> Option<Fact> {
+fn relative_size(language: Language, data: &ShowData) -> Option<Fact> {
     Some(Fact::new(
         language,
         "heading-size",
@@ -315,7 +234,7 @@ fn compared_with_us(language: Language, data: &ShowData) -> Option<Fact> {
     ))
 }
 
-fn use_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
+fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     if !data.entry.is_solution() && data.entry.adopters == AdoptionCounts::default() {
         return Vec::new();
     }
@@ -350,26 +269,23 @@ fn use_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns up to `most` findings, each followed by its limitations.
-fn results(language: Language, data: &ShowData, most: Option<usize>) -> Vec<Fact> {
-    let in_full = most.is_none();
+/// Returns up to `max` findings, each followed by its limitations.
+fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact> {
+    let in_full = max.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);
     let notes = data.findings();
     let mut facts = Vec::new();
     if notes.is_empty() && data.entry.is_solution() {
         facts.push(fact(language.say("finding-none")));
     }
-    for note in notes.iter().take(most.unwrap_or(usize::MAX)) {
+    for note in notes.iter().take(max.unwrap_or(usize::MAX)) {
         facts.push(Fact {
             see: in_full.then(|| note.reference.clone()),
             ..fact(findings::finding(language, note, usize::MAX))
         });
         facts.extend(findings::limits(language, note, usize::MAX).map(fact));
-        for reply in note.replies.iter().filter(|_| in_full) {
-            facts.push(fact(language.text(
-                "show-reply",
-                &args!["publisher" => &reply.publisher.name, "text" => &reply.text],
-            )));
+        if in_full {
+            facts.extend(findings::replies(language, note).map(fact));
         }
     }
     if notes.is_empty() && !in_full {
@@ -385,14 +301,14 @@ fn results(language: Language, data: &ShowData, most: Option<usize>) -> Vec<Fact
         let words = data
             .evidence
             .iter()
-            .map(|name| labels::value(language, "evidence", name));
+            .map(|name| labels::evidence(language, name));
         facts.push(fact(joined(words, ", ")));
     }
     if is_unproven(data) {
         facts.push(fact(language.say("finding-unproven")));
     }
-    if let Some(most) = most {
-        count_in_heading(&mut facts, most, notes.len().saturating_sub(most));
+    if let Some(max) = max {
+        count_in_heading(&mut facts, max, notes.len().saturating_sub(max));
     }
     facts
 }

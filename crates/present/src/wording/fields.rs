@@ -12,18 +12,8 @@ use serde_json::{Map, Value};
 use super::text::{capital, joined};
 use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_of, whole};
-use kreisnetz_api::{Day, Entry, PublisherKind, terminal};
+use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// Fields that are rendered elsewhere, by kind.
-const SAID_ELSEWHERE: [(&str, &[&str]); 4] = [
-    ("adoption", &["stage"]),
-    (
-        "asset",
-        &["type", "version", "files", "manifest", "same_as", "mirror"],
-    ),
-    ("county", &["short_name"]),
-    ("strategy", &["measures"]),
-];
 /// Fields with this upper bound are years, and are formatted without thousands separators.
 const YEAR_MAX: u64 = 2099;
 
@@ -31,10 +21,9 @@ const YEAR_MAX: u64 = 2099;
 #[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
+    let elsewhere = schema::named(kind).map_or(&[][..], |schema| schema.shown_elsewhere);
     for field in fields_of(kind) {
-        let is_elsewhere = SAID_ELSEWHERE
-            .iter()
-            .any(|(of, names)| *of == kind && names.contains(&field.name));
+        let is_elsewhere = elsewhere.contains(&field.name);
         let texts = match (field.shape, body.get(field.name).filter(|_| !is_elsewhere)) {
             (_, None) => continue,
             (Shape::List { of, .. }, Some(Value::Array(items))) if is_long(of) => items
@@ -70,7 +59,7 @@ pub fn selected(
 /// Formats one field. Returns `None` if `kind` has no such field.
 #[must_use]
 pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<Fact> {
-    let field = fields_of(kind).iter().find(|field| field.name == name)?;
+    let field = find(kind, name)?;
     Some(Fact {
         name: label(language, kind, field),
         text: phrase(language, name, field, given),
@@ -80,14 +69,34 @@ pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<
 
 /// Adjusts the `maintenance` field for display: `internal` reads as "by the county" only if a
 /// county made the asset.
-#[must_use]
-pub fn maintenance(entry: &Entry, given: &Value) -> Value {
-    let is_countys = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
+pub(super) fn maintenance(entry: &Entry, given: &Value) -> Value {
+    let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = given.clone();
-    if !is_countys && given["type"] == "internal" && given["by"].is_null() {
+    if !is_county_made && given["type"] == "internal" && given["by"].is_null() {
         field["type"] = "maker".into();
     }
     field
+}
+
+/// Returns the body of an entry, adjusted for display.
+#[must_use]
+pub fn body(data: &ShowData) -> Map<String, Value> {
+    let mut body = data.body.clone();
+    body.entry("maintenance")
+        .and_modify(|given| *given = maintenance(&data.entry, given));
+    body
+}
+
+/// Picks the best translation for the reader, returning its language tag and untrusted text.
+#[must_use]
+pub fn translated(language: Language, texts: &Value) -> Option<(&str, &str)> {
+    let rank = |tag: &str| (tag != language.tag(), tag != "de", tag != "en");
+    let (tag, text) = texts.as_object()?.iter().min_by_key(|(tag, _)| rank(tag))?;
+    Some((tag, text.as_str()?))
+}
+
+pub(super) fn find(kind: &str, name: &str) -> Option<&'static Field> {
+    fields_of(kind).iter().find(|field| field.name == name)
 }
 
 fn fields_of(kind: &str) -> &'static [Field] {
@@ -112,7 +121,8 @@ pub(super) fn name(field: &Field, language: Language) -> &'static str {
     }
 }
 
-fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> String {
+/// Formats a value and wraps it in the message `phrase-PATH`, if that exists.
+pub(super) fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> String {
     let text = value(language, field.name, &field.shape, given);
     if text.is_empty() {
         return text;
@@ -122,7 +132,7 @@ fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> Strin
     match given {
         Value::Number(number) => args.set("raw", number.as_u64().unwrap_or_default()),
         Value::String(word) => args.set("raw", word),
-        Value::Bool(is_so) => args.set("raw", is_so.to_string()),
+        Value::Bool(flag) => args.set("raw", flag.to_string()),
         _ => {}
     }
     language
@@ -144,14 +154,10 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value
         ),
         (
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-            Value::Object(map),
-        ) => text(
-            map.get(language.tag())
-                .or_else(|| map.get("de"))
-                .or_else(|| map.values().next()),
-        ),
+            Value::Object(_),
+        ) => terminal::line(translated(language, given).map_or("", |(_, text)| text.trim())),
         (Shape::Term(vocabulary), Value::String(word)) => {
-            labels::spoken(vocabulary, language, word)
+            labels::inline(vocabulary, language, word)
         }
         (Shape::Land, Value::String(code)) => labels::land(code),
         (Shape::Ags, Value::String(key)) => key
@@ -170,7 +176,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value
         (Shape::Date | Shape::FactDate, _) => {
             date(Some(given)).map_or_else(|| text(Some(given)), |on| day(language, on))
         }
-        (Shape::Bool, Value::Bool(is_so)) => language.say(if *is_so { "yes" } else { "no" }),
+        (Shape::Bool, Value::Bool(flag)) => language.say(if *flag { "yes" } else { "no" }),
         (Shape::Decimal, Value::String(number)) => terminal::line(&decimal_of(language, number)),
         (Shape::Uint { max: YEAR_MAX, .. }, Value::Number(year)) => year.to_string(),
         (Shape::Uint { .. }, Value::Number(number)) => number
@@ -217,7 +223,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
         ))
     };
     let parts = |keys: &[&str], separator| joined(keys.iter().map(|key| part(key)), separator);
-    let noted = |main: String, note: String| {
+    let annotated = |main: String, note: String| {
         if note.is_empty() {
             main
         } else {
@@ -230,7 +236,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
         "approval" => approval(language, &parts(&["body"], ""), &parts(&["date"], "")),
         "maintenance" if map.contains_key("by") => joined(
             [
-                Some(noted(
+                Some(annotated(
                     parts(&["by"], ""),
                     labels::term(&MAINTENANCE, language, &text(map.get("type"))),
                 )),
@@ -238,31 +244,31 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
             ],
             ", ",
         ),
-        "costs" => noted(
+        "costs" => annotated(
             parts(&["eur", "basis", "what"], " "),
             parts(&["confidence", "year"], ", "),
         ),
         "metrics" => joined(
             [
-                noted(parts(&["name"], ""), parts(&["unit"], "")),
+                annotated(parts(&["name"], ""), parts(&["unit"], "")),
                 parts(&["baseline", "actual", "target", "as_of"], ", "),
             ],
             " ",
         ),
-        "channels" => noted(parts(&["type", "url"], " "), parts(&["note"], "")),
-        "goals" => noted(parts(&["title"], ""), parts(&["topics"], "")),
-        "funder" => noted(parts(&["name", "ref"], ", "), parts(&["level"], "")),
-        "target" => noted(parts(&["text"], ""), parts(&["levels"], "")),
-        "population" => noted(parts(&["value", "date"], " "), parts(&["source"], "")),
-        "rural_type" => noted(parts(&["code"], ""), parts(&["scheme", "year"], " ")),
+        "channels" => annotated(parts(&["type", "url"], " "), parts(&["note"], "")),
+        "goals" => annotated(parts(&["title"], ""), parts(&["topics"], "")),
+        "funder" => annotated(parts(&["name", "ref"], ", "), parts(&["level"], "")),
+        "target" => annotated(parts(&["text"], ""), parts(&["levels"], "")),
+        "population" => annotated(parts(&["value", "date"], " "), parts(&["source"], "")),
+        "rural_type" => annotated(parts(&["code"], ""), parts(&["scheme", "year"], " ")),
         "programmes" => parts(&["role", "programme"], " "),
         _ => {
-            let mut said: Vec<_> = fields
+            let mut formatted: Vec<_> = fields
                 .iter()
                 .filter(|field| !matches!(field.shape, Shape::Signature))
                 .collect();
-            said.sort_by_key(|field| field.name != "type");
-            joined(said.iter().map(|field| part(field.name)), ", ")
+            formatted.sort_by_key(|field| field.name != "type");
+            joined(formatted.iter().map(|field| part(field.name)), ", ")
         }
     }
 }
@@ -304,12 +310,12 @@ mod tests {
 
     #[test]
     fn formats_fields_as_phrases() {
-        let said = |kind, name, given: Value| {
+        let formatted = |kind, name, given: Value| {
             let fact = one(Language::German, kind, name, &given).unwrap();
             format!("{}: {}", fact.name, fact.text).replace('\u{a0}', " ")
         };
         assert_eq!(
-            said(
+            formatted(
                 "asset",
                 "maintenance",
                 json!({ "type": "internal", "until": "2027-12-31" })
@@ -317,11 +323,11 @@ mod tests {
             "Wartung: durch den Kreis, bis 31.12.2027"
         );
         assert_eq!(
-            said("service", "channels", json!([{ "type": "phone" }])),
+            formatted("service", "channels", json!([{ "type": "phone" }])),
             "Erreichbar: telefonisch"
         );
         assert_eq!(
-            said(
+            formatted(
                 "strategy",
                 "approval",
                 json!({ "body": "Kreistag", "date": "2024-03-01" })
@@ -329,7 +335,7 @@ mod tests {
             "Beschluss: vom Kreistag beschlossen am 01.03.2024"
         );
         assert_eq!(
-            said(
+            formatted(
                 "strategy",
                 "approval",
                 json!({ "body": "Bürgerschaft", "date": "2024-03-01" })
@@ -337,7 +343,7 @@ mod tests {
             "Beschluss: von der Bürgerschaft beschlossen am 01.03.2024"
         );
         assert_eq!(
-            said(
+            formatted(
                 "programme",
                 "terms",
                 json!({ "max_eur": 500_000, "max_months": 1 })

@@ -1,6 +1,6 @@
 //! Text for evaluations, pilots and feedback.
 
-use kreisnetz_entries::vocabulary::{CRITERION, RECOMMENDATION};
+use kreisnetz_entries::vocabulary::{AUDIENCE, CRITERION, RECOMMENDATION};
 use serde_json::{Map, Value};
 
 use super::labels;
@@ -8,9 +8,9 @@ use super::text::{joined, line, quoted, shortened};
 use kreisnetz_api::JudgementNote;
 use kreisnetz_api::i18n::{Language, args};
 
-/// Formats a finding with its author, quoting up to `most` characters.
+/// Formats a finding with its author, quoting up to `max` characters.
 #[must_use]
-pub fn finding(language: Language, note: &JudgementNote, most: usize) -> String {
+pub fn finding(language: Language, note: &JudgementNote, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
         ("evaluation", Some(true)) => "finding-independent",
         ("evaluation", _) => "finding-dependent",
@@ -25,33 +25,41 @@ pub fn finding(language: Language, note: &JudgementNote, most: usize) -> String 
             .map(|state| labels::state(language, state)),
         note.recommendation
             .as_ref()
-            .map(|value| labels::spoken(&RECOMMENDATION, language, value)),
+            .map(|value| labels::inline(&RECOMMENDATION, language, value)),
     ];
     let result = [
-        note.text.as_ref().map(|text| quoted(language, text, most)),
+        note.text.as_ref().map(|text| quoted(language, text, max)),
         Some(scores(language, &note.scores)),
     ];
     joined([joined(source, ", "), joined(result, " ")], ": ")
 }
 
-/// Describes the scope of a finding: an evaluation's limitations (up to `most` characters), the
+/// Describes the scope of a finding: an evaluation's limitations (up to `max` characters), the
 /// number of feedback responses, or a pilot's period.
 #[must_use]
-pub fn limits(language: Language, note: &JudgementNote, most: usize) -> Option<String> {
+pub fn limits(language: Language, note: &JudgementNote, max: usize) -> Option<String> {
     if let Some(limits) = &note.limits {
         return Some(language.text(
             "finding-limits",
-            &args!["text" => shortened(line(limits).trim(), most)],
+            &args!["text" => shortened(line(limits).trim(), max)],
         ));
     }
     if let (Some(audience), Some(count)) = (&note.audience, note.responses) {
         return Some(language.text(
             "finding-responses",
-            &args!["count" => count, "audience" => labels::audience(language, audience)],
+            &args!["count" => count, "audience" => labels::term(&AUDIENCE, language, audience)],
         ));
     }
     let period = labels::period(language, Some(note.from?), note.until);
     Some(language.text("finding-period", &args!["period" => period]))
+}
+
+/// Formats the publisher's replies to a finding.
+pub fn replies(language: Language, note: &JudgementNote) -> impl Iterator<Item = String> {
+    note.replies.iter().map(move |reply| {
+        let args = args!["publisher" => &reply.publisher.name, "text" => &reply.text];
+        language.text("show-reply", &args)
+    })
 }
 
 /// Formats scores, such as "Wirkung 4 von 5, Aufwand 3 von 5".

@@ -3,6 +3,8 @@
 use kreisnetz_api::i18n::{Language, args, day_of};
 use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
+use super::Fact;
+
 /// Returns a title for a foreign head and lines describing its changes. `unsaved` is
 /// [`ForeignHeads::unsaved`].
 #[must_use]
@@ -56,8 +58,15 @@ pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
 }
 
-/// Returns the date and digest of one head of a conflict.
+/// Returns the date and digest of both heads of a conflict.
 #[must_use]
-pub fn conflicting(language: Language, head: &ConflictHead) -> String {
-    format!("{} {}", day_of(language, head.issued), head.digest)
+pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
+    let fact = |key, head: &ConflictHead| {
+        let text = format!("{} {}", day_of(language, head.issued), head.digest);
+        Fact::new(language, key, text)
+    };
+    [
+        fact("publisher-conflict-lower", lower),
+        fact("publisher-conflict-higher", higher),
+    ]
 }

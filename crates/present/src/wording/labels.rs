@@ -1,12 +1,11 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, args, day, day_of, decimal_of, pointed, whole};
-use kreisnetz_api::{Admission, ContactNote, Day, Entry, Freshness, Publisher, terminal};
+use kreisnetz_api::i18n::{Args, Language, args, day, day_of, pointed, whole};
+use kreisnetz_api::{Admission, ContactNote, Day, Entry, Freshness, Link, Publisher, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{
-    ASSET_TYPE, AUDIENCE, DUTY, FUNDER_LEVEL, MEASURE_STATE, OPERATING_MODEL, RURAL_TYPE, STAGE,
-    STATE, SUPPORT_FORM, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
+    REL, STAGE, STATE, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
 };
 
 use super::text::{joined, line};
@@ -118,59 +117,39 @@ pub fn amount(language: Language, cents: u64) -> String {
     }
 }
 
-/// Formats a value in the comparison row `field`. Values without a label are returned as is.
+/// Returns the label of a kind of evidence. Unknown kinds are returned as is.
 #[must_use]
-pub fn value(language: Language, field: &str, value: &str) -> String {
-    let vocabulary = match field {
-        "kind" => return kind(language, value),
-        "state" => return state(language, value),
-        "evidence" => {
-            return language
-                .try_text(&format!("evidence-{value}"), &Args::default())
-                .unwrap_or_else(|| terminal::line(value));
-        }
-        "updated" => {
-            return value
-                .parse()
-                .map_or_else(|_| terminal::line(value), |at| day_of(language, at));
-        }
-        "population_date" => {
-            return value
-                .parse()
-                .map_or_else(|_| terminal::line(value), |on| day(language, on));
-        }
-        "area_km2" | "density" | "feedback" => return terminal::line(&decimal_of(language, value)),
-        "same" => {
-            // Show only the county; the full reference would crowd out the other columns.
-            let (why, reference) = value.split_once(':').unwrap_or(("source", value));
-            return sameness(
-                language,
-                why,
-                reference.split('/').next().unwrap_or(reference),
-            );
-        }
-        "topics" => &TOPIC,
-        "type" => &ASSET_TYPE,
-        "operating_models" => &OPERATING_MODEL,
-        "rural_type" => &RURAL_TYPE,
-        "funder_level" => &FUNDER_LEVEL,
-        "transfer" | "open_source" => &DUTY,
-        "approved_on" => {
-            return value
-                .parse()
-                .map_or_else(|_| terminal::line(value), |on| day(language, on));
-        }
-        "period" | "call" => return interval(language, value),
-        field if TOPIC.term(field).is_some() => return counted(language, value),
-        _ => return terminal::line(value),
-    };
-    term(vocabulary, language, value)
+pub fn evidence(language: Language, name: &str) -> String {
+    language
+        .try_text(&format!("evidence-{name}"), &Args::default())
+        .unwrap_or_else(|| terminal::line(name))
 }
 
-/// Formats a `from/until` date interval, omitting open ends.
-fn interval(language: Language, value: &str) -> String {
-    let (from, until) = value.split_once('/').unwrap_or_default();
-    period(language, from.parse().ok(), until.parse().ok())
+/// Joins the labels of an entry's topics.
+#[must_use]
+pub fn topics(language: Language, entry: &Entry, separator: &str) -> String {
+    let labels = entry.topics.iter().map(|value| topic(language, value));
+    joined(labels, separator)
+}
+
+/// Returns the label of a link, falling back to its relation type.
+#[must_use]
+pub fn link(language: Language, link: &Link) -> String {
+    (link.label.as_ref()).map_or_else(|| term(&REL, language, &link.rel), line)
+}
+
+/// Names the source of a mirrored entry. Empty for other entries.
+#[must_use]
+pub fn mirror(language: Language, entry: &Entry) -> String {
+    entry.mirror.as_ref().map_or_else(String::new, |mirror| {
+        language.text("mirror-mark", &args!["source" => &mirror.source])
+    })
+}
+
+/// Formats the day of the last change, such as "Stand 18.12.2026".
+#[must_use]
+pub fn updated(language: Language, on: Day) -> String {
+    language.text("origin-updated", &args!["day" => day(language, on)])
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
@@ -185,29 +164,6 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
     let [from, until] =
         [from, until].map(|end| end.map(|end| day(language, end)).unwrap_or_default());
     language.text(key, &args!["from" => from, "until" => until])
-}
-
-/// Formats a strategy's number of goals or measures in a topic, given as `goals:2` or `running:1`.
-fn counted(language: Language, value: &str) -> String {
-    let named = value.split_once(':').and_then(|(what, count)| {
-        let key = if what == "goals" {
-            "compare-goals".to_owned()
-        } else {
-            format!("compare-measures_{what}")
-        };
-        Some(format!(
-            "{} {}",
-            language.try_text(&key, &Args::default())?,
-            terminal::line(count)
-        ))
-    });
-    named.unwrap_or_else(|| terminal::line(value))
-}
-
-/// Returns the label of a measure's state.
-#[must_use]
-pub fn measure_state(language: Language, value: &str) -> String {
-    term(&MEASURE_STATE, language, value)
 }
 
 /// Returns the label of a method for comparing check digits.
@@ -225,18 +181,6 @@ pub fn land(code: &str) -> String {
     found.map_or_else(|| terminal::line(code), |county| county.land().to_owned())
 }
 
-/// Returns the label of a form of support.
-#[must_use]
-pub fn support_form(language: Language, value: &str) -> String {
-    term(&SUPPORT_FORM, language, value)
-}
-
-/// Returns the label of a feedback audience.
-#[must_use]
-pub fn audience(language: Language, value: &str) -> String {
-    term(&AUDIENCE, language, value)
-}
-
 /// Returns the label of a vocabulary value. Unknown values are returned as is.
 #[must_use]
 pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
@@ -248,7 +192,7 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
 
 /// Returns the in-sentence form of a vocabulary value, such as "telefonisch" for "Telefon".
 #[must_use]
-pub fn spoken(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
+pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     language
         .try_text(
             &format!("spoken-{}-{value}", vocabulary.name),
@@ -271,6 +215,6 @@ pub fn office(contact: &ContactNote) -> String {
 
 /// Formats an equivalent entry or URL with the reason from [`SameNote::why`](kreisnetz_api::SameNote::why).
 #[must_use]
-pub fn sameness(language: Language, why: &str, what: &str) -> String {
+pub fn equivalent(language: Language, why: &str, what: &str) -> String {
     language.text(&format!("same-{why}"), &args!["what" => what])
 }

@@ -1,9 +1,11 @@
 //! Text for notices about the support and succession of adopted entries.
 
-use super::labels;
 use super::text::line;
+use super::{adopters, labels};
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{AdoptionItem, Day, InboxItem, InboxKind, SearchHit};
+use kreisnetz_api::{
+    AdoptionCounts, AdoptionItem, Day, Freshness, InboxItem, InboxKind, SearchHit,
+};
 
 /// Maximum number of email addresses in a notice. `adopters` lists all of them.
 const MAILBOXES_MAX: usize = 20;
@@ -45,6 +47,18 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
         language.text("other-users", &args!["mailboxes" => mailboxes.join(", ")])
     };
     Some(format!("{sentence} {users}"))
+}
+
+/// Returns the badges of a search hit: its age, the end of its support, and its adopters.
+pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
+    let entry = &hit.entry;
+    let is_adopted = entry.adopters != AdoptionCounts::default();
+    let badges = [
+        (entry.freshness != Freshness::Current).then(|| labels::freshness(language, entry)),
+        unsupported(language, hit),
+        is_adopted.then(|| adopters::in_use(language, entry.adopters, &[])),
+    ];
+    badges.into_iter().flatten()
 }
 
 /// Returns the badge for a hit that is discontinued or no longer maintained.

@@ -1,5 +1,7 @@
 //! Text for related items: measures, matching support, equivalent entries and similar counties.
 
+use kreisnetz_entries::vocabulary::{MEASURE_STATE, SUPPORT_FORM};
+
 use super::text::{joined, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, decimal};
@@ -14,7 +16,7 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     for measure in &data.measures_list {
         let notes = [
             refs.then(|| kreisnetz_api::terminal::line(&measure.id)),
-            Some(labels::measure_state(language, &measure.state)),
+            Some(labels::term(&MEASURE_STATE, language, &measure.state)),
             measure
                 .budget_cents
                 .map(|cents| labels::euros(language, cents)),
@@ -62,7 +64,7 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
                 found
                     .forms
                     .iter()
-                    .map(|form| labels::support_form(language, form)),
+                    .map(|form| labels::term(&SUPPORT_FORM, language, form)),
             );
             parts.push(labels::period(language, None, found.until));
             fact(joined(parts, ", ")).see(&found.reference)
@@ -72,7 +74,7 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
 
 /// Returns equivalent entries and URLs, each with the reason.
 #[must_use]
-pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
+pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     data.same_list
         .iter()
         .map(|note| {
@@ -86,7 +88,7 @@ pub fn twins(language: Language, data: &ShowData) -> Vec<Fact> {
                 ..Fact::new(
                     language,
                     "show-same",
-                    labels::sameness(language, note.why(), what),
+                    labels::equivalent(language, note.why(), what),
                 )
             }
         })

@@ -22,11 +22,11 @@ pub fn joined<T: Into<Option<String>>>(
     parts.join(separator)
 }
 
-/// Formats "A, B and C", or "A, B and 5 more" if there are more than `most` names.
-pub fn listed(language: Language, names: impl IntoIterator<Item = String>, most: usize) -> String {
+/// Formats "A, B and C", or "A, B and 5 more" if there are more than `max` names.
+pub fn listed(language: Language, names: impl IntoIterator<Item = String>, max: usize) -> String {
     let mut names: Vec<String> = names.into_iter().collect();
-    if names.len() > most {
-        let more = names.split_off(most.saturating_sub(1)).len();
+    if names.len() > max {
+        let more = names.split_off(max.saturating_sub(1)).len();
         names.push(language.text("list-more", &args!["count" => more]));
     }
     let last = names.pop().unwrap_or_default();
@@ -39,25 +39,25 @@ pub fn listed(language: Language, names: impl IntoIterator<Item = String>, most:
     )
 }
 
-/// Truncates `text` to `most` characters at a word boundary, appending "…".
+/// Truncates `text` to `max` characters at a word boundary, appending "…".
 #[must_use]
-pub fn shortened(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
+pub fn shortened(text: &str, max: usize) -> String {
+    if text.chars().count() <= max {
         return text.to_owned();
     }
-    let start: String = text.chars().take(most.saturating_sub(2)).collect();
+    let start: String = text.chars().take(max.saturating_sub(2)).collect();
     let words = start
         .rsplit_once(' ')
         .map_or(start.as_str(), |(words, _)| words);
     format!("{words} …")
 }
 
-/// Quotes untrusted text, truncated to `most` characters.
+/// Quotes untrusted text, truncated to `max` characters.
 #[must_use]
-pub fn quoted(language: Language, text: &Foreign, most: usize) -> String {
+pub fn quoted(language: Language, text: &Foreign, max: usize) -> String {
     language.text(
         "quotation",
-        &args!["text" => shortened(line(text).trim(), most)],
+        &args!["text" => shortened(line(text).trim(), max)],
     )
 }
 

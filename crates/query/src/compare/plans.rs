@@ -1,16 +1,17 @@
 //! Comparison cells for strategies and programmes, with a field-by-field fallback for other kinds.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
+use kreisnetz_api::FactValue::{self, Cents, Day, Json, Number, Period, State, Tally};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::schema;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::vocabulary::{MEASURE_STATE, TOPIC};
-use serde_json::Value;
+use kreisnetz_entries::vocabulary::{DUTY, FUNDER_LEVEL, MEASURE_STATE, TOPIC};
+use kreisnetz_entries::{Slug, schema};
+use kreisnetz_identity::PublisherId;
 
-use super::super::QueryView;
-use super::{Cells, list, text};
+use super::{Cells, count, term, terms, texts};
+use crate::QueryView;
 
 /// Row keys for the number of measures in each state, in vocabulary order.
 const BY_STATE: [&str; 4] = [
@@ -22,226 +23,128 @@ const BY_STATE: [&str; 4] = [
 
 impl QueryView {
     pub(super) fn strategy_cells(&self, entry: &Entry, others: &[&Entry]) -> Cells {
-        let none = TreeMap::default();
-        let body = entry.body().unwrap_or(&none);
-        let measures: Vec<&TreeMap> = body
-            .items("measures")
-            .iter()
-            .filter_map(Tree::as_map)
-            .collect();
-        let goals = body.items("goals").iter().filter_map(Tree::as_map);
-        let topics: std::collections::BTreeSet<&str> = goals
-            .clone()
-            .flat_map(|goal| goal.texts("topics"))
-            .collect();
-        let budgets: Vec<u64> = measures
-            .iter()
-            .filter_map(|measure| measure.uint("budget"))
-            .collect();
-        let shared: Vec<String> = carried(entry)
-            .into_iter()
-            .filter(|to| others.iter().any(|other| carried(other).contains(to)))
-            .map(|(publisher, slug)| self.name_of(&publisher, &slug))
-            .collect();
-        let mut cells: Cells = vec![
-            ("state", text(entry.state())),
-            ("period", text(period(body))),
-            (
-                "approved_by",
-                text(
-                    body.map("approval")
-                        .and_then(|approval| approval.text("body")),
-                ),
-            ),
-            (
-                "approved_on",
-                text(
-                    body.map("approval")
-                        .and_then(|approval| approval.text("date")),
-                ),
-            ),
-            ("topics", list(topics.into_iter().map(str::to_owned))),
-            ("goals", Value::from(body.items("goals").len())),
-            ("measures", Value::from(measures.len())),
+        let (goals, measures) = (tables(entry, "goals"), tables(entry, "measures"));
+        let topics: BTreeSet<_> = goals.iter().flat_map(|goal| goal.texts("topics")).collect();
+        let budgets = measures.iter().filter_map(|measure| measure.uint("budget"));
+        let theirs: BTreeSet<_> = others.iter().flat_map(|it| measure_refs(it)).collect();
+        let shared = measure_refs(entry).into_iter();
+        let shared = (shared.filter(|target| theirs.contains(target)))
+            .map(|(publisher, slug)| self.name_of(&publisher, &slug));
+        let approval = table(entry, "approval");
+        let approved_by = approval.and_then(|approval| approval.text("body"));
+        let mut cells = vec![
+            ("state", state(entry)),
+            ("period", period(table(entry, "period"), "from", "until")),
+            ("approved_by", approved_by.map(FactValue::text)),
+            ("approved_on", date(approval, "date").map(Day)),
+            ("topics", terms(&TOPIC, topics)),
+            ("goals", count(goals.len())),
+            ("measures", count(measures.len())),
         ];
-        let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
-        for measure in &measures {
-            *counts
-                .entry(measure.text("state").unwrap_or_default())
-                .or_default() += 1;
+        for (key, state) in BY_STATE.into_iter().zip(MEASURE_STATE.values()) {
+            cells.push((key, count(count_in_state(&measures, state))));
         }
-        cells.extend(
-            BY_STATE
-                .into_iter()
-                .zip(MEASURE_STATE.values())
-                .map(|(row, state)| {
-                    (
-                        row,
-                        Value::from(counts.get(state).copied().unwrap_or_default()),
-                    )
-                }),
-        );
-        let goals: Vec<&TreeMap> = body
-            .items("goals")
-            .iter()
-            .filter_map(Tree::as_map)
-            .collect();
-        cells.extend(
-            TOPIC
-                .values()
-                .map(|topic| (topic, of_topic(topic, &goals, &measures))),
-        );
-        cells.push((
-            "budget_cents",
-            if budgets.is_empty() {
-                Value::Null
-            } else {
-                Value::from(budgets.iter().sum::<u64>())
-            },
-        ));
-        cells.push(("shared", list(shared)));
+        for topic in TOPIC.values() {
+            cells.push((topic, topic_tallies(topic, &goals, &measures)));
+        }
+        cells.push(("budget_cents", budgets.reduce(|a, b| a + b).map(Cents)));
+        cells.push(("shared", texts(shared)));
         cells
     }
 
     pub(super) fn programme_cells(&self, entry: &Entry, lang: &str) -> Cells {
-        let none = TreeMap::default();
-        let body = entry.body().unwrap_or(&none);
-        let (funder, terms) = (
-            body.map("funder").unwrap_or(&none),
-            body.map("terms").unwrap_or(&none),
-        );
-        let (target, duties) = (
-            body.map("target").unwrap_or(&none),
-            body.map("duties").unwrap_or(&none),
-        );
-        let named = funder.text("name").map(str::to_owned);
-        let by_ref = || {
-            funder
-                .map("ref")
-                .and_then(EntryRef::of)
-                .map(|to| self.target_of(&to))
-        };
-        let best = |tree: Option<&Tree>| {
-            tree.and_then(LangMap::of)
-                .and_then(|words| words.best(lang).map(|(_, words)| words.to_owned()))
-        };
-        let number = |key: &str| terms.uint(key).map_or(Value::Null, Value::from);
+        let text = |name, key| table(entry, name)?.text(key);
+        let number = |key| table(entry, "terms")?.uint(key);
+        let translated = |tree: &Tree| Some(LangMap::of(tree)?.best(lang)?.1.to_owned());
+        let funder = text("funder", "name").map(str::to_owned).or_else(|| {
+            let reference = EntryRef::of(table(entry, "funder")?.map("ref")?)?;
+            Some(self.target_of(&reference))
+        });
+        let target = table(entry, "target").and_then(|target| translated(target.get("text")?));
+        let focus = entry.body().into_iter().flat_map(|it| it.items("focus"));
         vec![
-            ("funder", text(named.or_else(by_ref))),
-            ("funder_level", text(funder.text("level"))),
-            ("target", text(best(target.get("text")))),
-            ("max_cents", number("max_eur")),
-            ("max_months", number("max_months")),
-            ("projects", number("projects")),
-            ("total_cents", number("total_eur")),
-            ("own_share_percent", number("own_share_percent")),
-            ("period", text(period(body))),
-            (
-                "focus",
-                list(
-                    body.items("focus")
-                        .iter()
-                        .filter_map(|item| best(Some(item))),
-                ),
-            ),
-            ("transfer", text(duties.text("transfer"))),
-            ("open_source", text(duties.text("open_source"))),
-            ("state", text(entry.state())),
-            (
-                "call",
-                text(
-                    body.map("call")
-                        .map(|call| between(call.text("opens"), call.text("closes"))),
-                ),
-            ),
+            ("funder", funder.map(FactValue::text)),
+            ("funder_level", term(&FUNDER_LEVEL, text("funder", "level"))),
+            ("target", target.map(FactValue::text)),
+            ("max_cents", number("max_eur").map(Cents)),
+            ("max_months", number("max_months").map(Number)),
+            ("projects", number("projects").map(Number)),
+            ("total_cents", number("total_eur").map(Cents)),
+            ("own_share_percent", number("own_share_percent").map(Number)),
+            ("period", period(table(entry, "period"), "from", "until")),
+            ("focus", texts(focus.filter_map(translated))),
+            ("transfer", term(&DUTY, text("duties", "transfer"))),
+            ("open_source", term(&DUTY, text("duties", "open_source"))),
+            ("state", state(entry)),
+            ("call", period(table(entry, "call"), "opens", "closes")),
         ]
     }
 
     /// Returns one row per field, in schema order.
     pub(super) fn field_cells(&self, entry: &Entry) -> Cells {
-        let none = TreeMap::default();
-        let body = entry.body().unwrap_or(&none);
-        let shown = self.body(body);
-        let mut cells: Cells = vec![
-            ("state", text(entry.state())),
-            ("topics", list(entry.topics().map(str::to_owned))),
+        let mut body = entry.body().map(|body| self.body(body)).unwrap_or_default();
+        let mut cells = vec![
+            ("state", state(entry)),
+            ("topics", terms(&TOPIC, entry.topics())),
         ];
-        let fields = entry
-            .kind()
-            .map(|kind| schema::of(kind).body)
-            .unwrap_or_default();
+        let fields = entry.kind().map_or(&[][..], |kind| schema::of(kind).body);
         // `stage` is already shown in the `state` row.
-        cells.extend(
-            fields
-                .iter()
-                .filter(|field| field.name != "stage")
-                .map(|field| {
-                    (
-                        field.name,
-                        shown.get(field.name).cloned().unwrap_or(Value::Null),
-                    )
-                }),
-        );
+        for field in fields.iter().filter(|field| field.name != "stage") {
+            cells.push((field.name, body.remove(field.name).map(Json)));
+        }
         cells
     }
 }
 
-/// Counts the goals for `topic` and their measures by state, e.g. `goals:2`, `running:1`.
-fn of_topic(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Value {
+/// Counts the goals for `topic`, and their measures by state.
+fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Option<FactValue> {
     let goals: Vec<&str> = goals
         .iter()
         .filter(|goal| goal.texts("topics").any(|of| of == topic))
         .filter_map(|goal| goal.text("id"))
         .collect();
-    if goals.is_empty() {
-        return Value::Null;
-    }
-    let serving: Vec<&&TreeMap> = measures
-        .iter()
-        .filter(|measure| measure.texts("goals").any(|goal| goals.contains(&goal)))
-        .collect();
-    let in_state = |state| {
-        (
-            state,
-            serving
-                .iter()
-                .filter(|measure| measure.text("state") == Some(state))
-                .count(),
-        )
-    };
-    let counts = [("goals", goals.len())]
+    let mut measures = measures.to_vec();
+    measures.retain(|measure| measure.texts("goals").any(|goal| goals.contains(&goal)));
+    let states = MEASURE_STATE.values();
+    let tallies = [("goals", goals.len())]
         .into_iter()
-        .chain(MEASURE_STATE.values().map(in_state));
-    list(
-        counts
-            .filter(|(_, count)| *count > 0)
-            .map(|(what, count)| format!("{what}:{count}")),
-    )
+        .chain(states.map(|state| (state, count_in_state(&measures, state))))
+        .filter(|(_, count)| *count > 0);
+    FactValue::list(tallies.map(|(what, count)| Tally(what.to_owned(), count as u64)))
 }
 
-fn carried(
-    entry: &Entry,
-) -> std::collections::BTreeSet<(kreisnetz_identity::PublisherId, kreisnetz_entries::Slug)> {
-    let measures = entry
-        .body()
-        .map(|body| body.items("measures"))
-        .unwrap_or_default();
-    let refs = measures
-        .iter()
-        .filter_map(Tree::as_map)
-        .flat_map(|measure| measure.items("refs"));
-    refs.filter_map(Tree::as_map)
-        .filter_map(EntryRef::of)
+fn count_in_state(measures: &[&TreeMap], state: &str) -> usize {
+    let states = measures.iter().filter_map(|measure| measure.text("state"));
+    states.filter(|other| *other == state).count()
+}
+
+/// Returns the entries that implement a strategy's measures.
+fn measure_refs(entry: &Entry) -> BTreeSet<(PublisherId, Slug)> {
+    tables(entry, "measures")
+        .into_iter()
+        .flat_map(|measure| measure.items("refs"))
+        .filter_map(|item| EntryRef::of(item.as_map()?))
         .map(|to| (to.publisher(), to.slug().clone()))
         .collect()
 }
 
-fn period(body: &TreeMap) -> Option<String> {
-    let period = body.map("period")?;
-    Some(between(period.text("from"), period.text("until")))
+fn table<'a>(entry: &'a Entry, key: &str) -> Option<&'a TreeMap> {
+    entry.body()?.map(key)
 }
 
-/// Formats an ISO 8601-1 interval, using `..` for a missing bound.
-fn between(from: Option<&str>, until: Option<&str>) -> String {
-    format!("{}/{}", from.unwrap_or(".."), until.unwrap_or(".."))
+fn tables<'a>(entry: &'a Entry, key: &str) -> Vec<&'a TreeMap> {
+    let items = entry.body().map(|body| body.items(key)).unwrap_or_default();
+    items.iter().filter_map(Tree::as_map).collect()
+}
+
+fn state(entry: &Entry) -> Option<FactValue> {
+    Some(State(entry.state()?.to_owned()))
+}
+
+fn date(table: Option<&TreeMap>, key: &str) -> Option<kreisnetz_api::Day> {
+    table?.text(key)?.parse().ok()
+}
+
+fn period(table: Option<&TreeMap>, from: &str, until: &str) -> Option<FactValue> {
+    table.map(|_| Period(date(table, from), date(table, until)))
 }

@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersRequest, CompareRequest, ShowRequest, StatedRange};
 use kreisnetz_catalog::Change;
-use kreisnetz_cli::render;
+use kreisnetz_cli::commands;
 use kreisnetz_cli::render::screen::Screen;
 use serde_json::{Value, json};
 
@@ -80,9 +80,9 @@ fn all_views_show_cost_range() {
         })
         .unwrap();
     let texts = [
-        render::show::text(&shown, &screen),
-        render::search::text(&found, &screen),
-        render::adopters::text(&adopters, &screen),
+        commands::show::text(&shown, &screen),
+        commands::search::text(&found, &screen),
+        commands::adopters::text(&adopters, &screen),
     ];
     for text in texts {
         assert!(text.contains(both), "{text}");
@@ -121,13 +121,10 @@ fn all_views_show_cost_range() {
         .find(|row| row.key == "adopters_year_cents")
         .unwrap();
     assert_eq!(
-        row.cells,
-        [
-            json!({ "min": 390_000, "max": 510_000, "counties": 2 }),
-            Value::Null
-        ]
+        json!(row.cells),
+        json!([{ "min": 390_000, "max": 510_000, "counties": 2 }, null])
     );
-    let text = render::compare::text(&compared, &screen);
+    let text = commands::compare::text(&compared, &screen);
     assert!(
         text.contains("3\u{a0}900–5\u{a0}100\u{a0}€ (abgerechnet)"),
         "{text}"

@@ -6,8 +6,8 @@ use kreisnetz_api::{
     Answer, CompareRequest, OpenPoint, PaperData, PaperRequest, ShowData, ShowRequest,
 };
 use kreisnetz_catalog::Change;
+use kreisnetz_cli::commands::{compare, show};
 use kreisnetz_cli::render::screen::Screen;
-use kreisnetz_cli::render::{compare, show};
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::{costs, related};

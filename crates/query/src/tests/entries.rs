@@ -328,11 +328,7 @@ fn put_tree(slug: &str, mut root: TreeMap) -> Change {
     root.insert("issued", Tree::from(CREATED));
     root.insert("modified", Tree::from(CREATED));
     let kind = root.text("kind").unwrap().to_owned();
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind,
-        entry: Tree::Map(root).encode(),
-    }
+    kreisnetz_testkit::put_encoded(slug, &kind, Tree::Map(root).encode())
 }
 
 pub(super) fn tree(value: &Value) -> Tree {

@@ -165,7 +165,7 @@ fn own_operation_counts_as_evidence() {
             lang: Some("de".to_owned()),
             diff: false,
         };
-        kreisnetz_cli::render::show::text(&world.catalogs(3).show(&request).unwrap(), &screen)
+        kreisnetz_cli::commands::show::text(&world.catalogs(3).show(&request).unwrap(), &screen)
     };
     world.publish(COESFELD, vec![service_on("hilfe", &kuubu, "operation")]);
     world.publish(UELZEN, vec![service_on("hilfe", &kuubu, "planned")]);
@@ -232,7 +232,7 @@ fn yearly_cost_uses_latest_actual() {
         .iter()
         .find(|row| row.key == "year_cents")
         .unwrap();
-    assert_eq!(row.cells, [json!(500_000), Value::Null]);
+    assert_eq!(json!(row.cells), json!([500_000, null]));
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn compares_assets_row_by_row() {
         data.rows
             .iter()
             .find(|row| row.key == key)
-            .map(|row| row.cells.clone())
+            .map(|row| Vec::from_iter(row.cells.iter().map(|cell| json!(cell))))
     };
     assert_eq!(row("confirmed"), Some(vec![json!(1), json!(0)]));
     assert_eq!(row("year_cents"), None, "neither publisher states it");

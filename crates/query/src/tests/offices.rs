@@ -30,7 +30,7 @@ fn text(answer: &Answer<ShowData>) -> String {
         accessible: false,
         now,
     };
-    kreisnetz_cli::render::show::all(answer, &screen)
+    kreisnetz_cli::commands::show::all(answer, &screen)
 }
 
 #[test]

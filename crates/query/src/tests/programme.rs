@@ -479,7 +479,7 @@ fn compares_strategies_by_topic() {
             .rows
             .iter()
             .find(|row| row.key == key)
-            .map(|row| row.cells.clone())
+            .map(|row| Vec::from_iter(row.cells.iter().map(|cell| json!(cell))))
     };
     assert_eq!(
         row("mobility"),
@@ -496,7 +496,7 @@ fn compares_strategies_by_topic() {
         ])
     );
     assert_eq!(row("agriculture"), None, "what neither plans is no row");
-    let text = kreisnetz_cli::render::compare::text(&answer, &screen(Language::German));
+    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
     assert!(
         text.contains("Mobilität und Verkehr") && text.contains("Ziele 2, laufend 2, umgesetzt 1"),
         "{text}"
@@ -527,7 +527,7 @@ fn county_figures_cite_sources() {
                 lang: None,
             })
             .unwrap();
-        kreisnetz_cli::render::compare::text(
+        kreisnetz_cli::commands::compare::text(
             &answer,
             &Screen {
                 is_terminal,
@@ -595,7 +595,9 @@ fn compares_programme_terms() {
             .find(|row| row.key == key)
             .unwrap()
             .cells
-            .clone()
+            .iter()
+            .map(|cell| json!(cell))
+            .collect::<Vec<_>>()
     };
     assert_eq!(row("projects"), [7, 13, 11, 16, 73, 13].map(Value::from));
     assert_eq!(
@@ -610,7 +612,7 @@ fn compares_programme_terms() {
         ]
     );
     assert_eq!(row("max_cents")[4], Value::Null);
-    let text = kreisnetz_cli::render::compare::text(&answer, &screen(Language::German));
+    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
     assert!(text.contains("1\u{a0}000\u{a0}000\u{a0}€"), "{text}");
     assert!(text.contains("keine Angabe"), "{text}");
 }
@@ -649,7 +651,7 @@ fn show_is_localised() {
             lang: Some(language.tag().to_owned()),
             diff: false,
         };
-        kreisnetz_cli::render::show::text(
+        kreisnetz_cli::commands::show::text(
             &world.catalogs(3).show(&request).unwrap(),
             &screen(language),
         )
@@ -713,7 +715,7 @@ fn field_comparison_needs_same_kind() {
         .map(|row| row.key.as_str())
         .collect();
     assert_eq!(differs, ["valid_until"]);
-    let text = kreisnetz_cli::render::compare::text(&answer, &screen(Language::German));
+    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
     assert!(
         text.contains("30.06.2027") && text.contains("Beratung") && text.contains("Formen"),
         "{text}"

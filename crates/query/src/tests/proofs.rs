@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{DigitsState, FileState, ShowRequest};
-use kreisnetz_catalog::{Change, Proof, ProvenClaim, Sight};
+use kreisnetz_catalog::{Proof, ProvenClaim, Sight};
 use kreisnetz_store::WitnessKept;
 
 use super::world::{COESFELD, DAY, DUELMEN, LUECHOW, START, UELZEN, World};
@@ -121,13 +121,7 @@ fn ignores_witness_of_earlier_head() {
 #[test]
 fn proves_withdrawal_and_absence() {
     let mut world = world();
-    world.publish(
-        UELZEN,
-        vec![Change::Withdraw {
-            slug: "kuubu".parse().unwrap(),
-            reason: "recall".into(),
-        }],
-    );
+    world.withdraw(UELZEN, "kuubu", "recall");
     let catalogs = world.catalogs(9);
     let claim = |reference: &str| {
         Proof::verify(&catalogs.proof(reference).unwrap(), None)
@@ -188,9 +182,9 @@ async fn replaced_keys_are_marked_and_uncounted() {
     let bytes = world.catalogs(9).proof("uelzen/kuubu").unwrap();
     let superseded = async |world: &World| {
         let (_kept, home) = world.killed();
-        let node = StoppedNode::open(&home, &Config::default(), START);
+        let node = StoppedNode::open(&home, &Config::default(), START).unwrap();
         let mut shown = proof_report::verify("x", &bytes, None, "en").shown.unwrap();
-        crate::mark_superseded(&mut shown, &node.unwrap())
+        crate::mark_superseded(&mut shown, async |request| node.query(&request))
             .await
             .unwrap();
         (shown.signed.superseded, shown.witnesses[0].superseded)

@@ -6,7 +6,7 @@ use kreisnetz_api::{
     Admission, AdoptersRequest, AdoptionsRequest, Foreign, Freshness, SearchRequest, ShowRequest,
     Source,
 };
-use kreisnetz_catalog::{Change, Leaf, merkle_root, parse_head};
+use kreisnetz_catalog::{Leaf, merkle_root, parse_head};
 use serde_json::json;
 
 use super::entries::{adoption, asset, kuubu, put};
@@ -205,13 +205,7 @@ fn bad_references_give_specific_errors() {
         (ErrorCode::NotFound, "uelzen")
     );
 
-    world.publish(
-        UELZEN,
-        vec![Change::Withdraw {
-            slug: "kuubu".parse().unwrap(),
-            reason: "replaced".to_owned(),
-        }],
-    );
+    world.withdraw(UELZEN, "kuubu", "replaced");
     let withdrawn = show(&world.catalogs(3), "uelzen/kuubu").unwrap_err();
     assert_eq!(
         (withdrawn.slug(), withdrawn.context()["reason"].as_str()),
@@ -517,13 +511,7 @@ fn adoptions_report_costs_and_updates() {
         (true, Some("2.2.0".into()))
     );
 
-    world.publish(
-        UELZEN,
-        vec![Change::Withdraw {
-            slug: "kuubu".parse().unwrap(),
-            reason: "recall".to_owned(),
-        }],
-    );
+    world.withdraw(UELZEN, "kuubu", "recall");
     assert_eq!(
         list(&world, false)[0].provider_state.as_deref(),
         Some("recalled")
@@ -661,13 +649,7 @@ fn invalid_entry_is_shown_but_not_searched() {
 #[test]
 fn raw_leaves_reproduce_head_root() {
     let mut world = World::with_kuubu();
-    world.publish(
-        UELZEN,
-        vec![Change::Withdraw {
-            slug: "kuubu".parse().unwrap(),
-            reason: "mistake".to_owned(),
-        }],
-    );
+    world.withdraw(UELZEN, "kuubu", "mistake");
     world.publish(UELZEN, vec![asset("anderes", "Ein anderer Baustein", "1")]);
     let catalogs = world.catalogs(3);
     let head = parse_head(&catalogs.head_bytes("uelzen").unwrap()).unwrap();
@@ -677,7 +659,7 @@ fn raw_leaves_reproduce_head_root() {
         merkle_root(leaves.iter().map(Leaf::encode)),
         head.claims().root
     );
-    let inception = catalogs.signed_bytes("uelzen", crate::SignedBytes::Inception);
+    let inception = catalogs.inception_bytes("uelzen");
     let identity =
         kreisnetz_identity::Identity::verify(&inception.unwrap(), world.charter.network());
     assert_eq!(identity.unwrap().publisher(), world.id(UELZEN));

@@ -8,9 +8,8 @@ use kreisnetz_api::{
 use kreisnetz_identity::Timestamp;
 
 use super::entries::{adoption, asset, kuubu};
-use super::standing::{VIEW, status, warnings};
+use super::standing::{running, status, warnings};
 use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World, at, references, search};
-use crate::SignedBytes;
 use kreisnetz_home::system::clock::midnight;
 
 fn publisher(world: &World, county: &str) -> PublisherData {
@@ -44,8 +43,8 @@ fn conflict_is_reported_without_hiding_entries() {
 
     let catalogs = world.catalogs(1);
     assert_eq!(references(&search(&catalogs, "Ehrenamt")).len(), 2);
-    assert!(warnings(&status(&world, &catalogs, Some(&VIEW))).is_empty());
-    let bytes = |county| catalogs.signed_bytes(county, SignedBytes::Conflict);
+    assert!(warnings(&status(&world, &catalogs, Some(&running()))).is_empty());
+    let bytes = |county| catalogs.conflict_bytes(county);
     assert_eq!(bytes("uelzen").unwrap(), conflict.encode());
     assert_eq!(bytes("coesfeld").unwrap_err().slug(), ErrorCode::NotFound);
 }
@@ -140,7 +139,7 @@ fn foreign_head_warns_until_acknowledged() {
         vec![asset("falle", "Falle", "1")],
         Timestamp::from_seconds(u64::MAX),
     );
-    let alarmed = status(&world, &world.catalogs(0), Some(&VIEW));
+    let alarmed = status(&world, &world.catalogs(0), Some(&running()));
     assert_eq!(
         (alarmed.state, warnings(&alarmed)),
         (NodeState::Degraded, vec!["foreign_head"])
@@ -152,7 +151,7 @@ fn foreign_head_warns_until_acknowledged() {
     assert_eq!(warnings(&stopped), ["stopped", "foreign_head"]);
 
     assert!(world.store.acknowledge(1).unwrap());
-    assert!(warnings(&status(&world, &world.catalogs(0), Some(&VIEW))).is_empty());
+    assert!(warnings(&status(&world, &world.catalogs(0), Some(&running()))).is_empty());
 }
 
 #[test]
@@ -160,7 +159,7 @@ fn higher_own_epoch_means_moved() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, Vec::new());
     world.recover(COESFELD, 0);
-    let moved = status(&world, &world.catalogs(0), Some(&VIEW));
+    let moved = status(&world, &world.catalogs(0), Some(&running()));
     assert_eq!(
         (moved.state, warnings(&moved)),
         (NodeState::NotReady, vec!["moved"])

@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareRequest, SaidBy, ShowRequest};
 use kreisnetz_catalog::Change;
-use kreisnetz_cli::render;
+use kreisnetz_cli::commands;
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_entries::tree::Tree;
 use serde_json::json;
@@ -108,7 +108,7 @@ fn shared_repository_links_both_entries() {
         accessible: false,
         now,
     };
-    let text = render::search::text(&search(&catalogs, "kuubu"), &screen);
+    let text = commands::search::text(&search(&catalogs, "kuubu"), &screen);
     assert!(
         text.contains("auch veröffentlicht von Lüchow-Dannenberg (nennt denselben Quelltext)\n"),
         "{text}"
@@ -135,10 +135,10 @@ fn shared_repository_links_both_entries() {
         .find(|row| row.key == "same")
         .unwrap();
     assert_eq!(
-        row.cells,
-        [json!(["source:luechow-dannenberg/kuubu"]), json!(null)]
+        json!(row.cells),
+        json!([["source:luechow-dannenberg/kuubu"], null])
     );
-    let text = render::compare::text(&compared, &screen);
+    let text = commands::compare::text(&compared, &screen);
     assert!(text.contains("luechow-dannenberg (nennt"), "{text}");
 }
 

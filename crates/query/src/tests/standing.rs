@@ -1,53 +1,57 @@
 //! `status`, and queries against a stopped node.
 
+use std::collections::BTreeMap;
+use std::time::Duration;
+
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Level, NodeState, PeersRequest, SearchRequest, Source, StatusData, StatusRequest, Unreached,
+    Level, NodeState, PeersRequest, SearchRequest, Source, StatusData, StatusRequest,
 };
 use kreisnetz_catalog::admission::Policy;
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::dialler::Unreached;
+use kreisnetz_net::handle::{Connectivity, NetworkStatus};
+use libp2p::PeerId;
 
 use super::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
-use crate::{
-    ChangedSettings, NetworkView, QuerySettings, QueryView, StatusContext, Thresholds, open_stopped,
-};
-use crate::{Reading as _, StoppedNode};
+use crate::StoppedNode;
+use crate::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds, open_stopped};
 use kreisnetz_home::config::{Config, Share};
 use kreisnetz_home::{Home, HomeLock, Space};
 
-pub(super) const VIEW: NetworkView = NetworkView {
-    uptime_seconds: 3600,
-    connected: 2,
-    connected_members: 2,
-    known: 5,
-    lonely_seconds: 0,
-    unreached: Vec::new(),
-    proxy: None,
-    left_out: 0,
-    held_by: Some(2),
-    reconciled_at: Some(START),
-    clock: None,
-    traffic: kreisnetz_api::TrafficStatus {
-        requests: 7,
-        stream_sent_bytes: 900,
-        stream_received_bytes: 4_000,
-        gossip_sent_bytes: 415,
-        gossip_received_bytes: 830,
-    },
-    failed: Vec::new(),
-    lost_files: Vec::new(),
-    is_erasure_overdue: false,
-    space: Space::Plenty,
-    changed_settings: Some(ChangedSettings {
-        to_reload: Vec::new(),
-        to_restart: Vec::new(),
-    }),
-};
+/// A healthy node with two connected members.
+pub(super) fn running() -> RuntimeStatus {
+    RuntimeStatus {
+        uptime_seconds: 3600,
+        network: NetworkStatus {
+            connected: 2,
+            known: 5,
+            connectivity: Connectivity::new(2, Duration::from_secs(3600), BTreeMap::new()),
+            reconciled_at: Some(START),
+            ..NetworkStatus::default()
+        },
+        held_by: Some(2),
+        failed: Vec::new(),
+        lost_files: Vec::new(),
+        is_erasure_overdue: false,
+        space: Space::Plenty,
+        changed_settings: Some(ChangedSettings::default()),
+    }
+}
+
+/// A node that has had no peers for `seconds`.
+fn isolated(seconds: u64) -> RuntimeStatus {
+    let mut node = running();
+    node.network.connected = 0;
+    node.network.connectivity = Connectivity::new(0, Duration::from_secs(seconds), BTreeMap::new());
+    node
+}
 
 pub(super) fn status(
     world: &World,
     catalogs: &QueryView,
-    node: Option<&NetworkView>,
+    node: Option<&RuntimeStatus>,
 ) -> StatusData {
     let thresholds = Thresholds {
         disk_free_min: Share::Percent(0),
@@ -79,7 +83,7 @@ pub(super) fn warnings(status: &StatusData) -> Vec<&str> {
 #[test]
 fn readiness_depends_on_peers() {
     let world = World::with_kuubu();
-    let ready = status(&world, &world.catalogs(0), Some(&VIEW));
+    let ready = status(&world, &world.catalogs(0), Some(&running()));
     assert_eq!((ready.state, warnings(&ready)), (NodeState::Ready, vec![]));
     assert_eq!(
         (
@@ -99,45 +103,31 @@ fn readiness_depends_on_peers() {
     );
     assert!(ready.store.bytes > 0 && ready.store.free_bytes.is_some());
 
-    let lonely = NetworkView {
-        connected: 0,
-        connected_members: 0,
-        lonely_seconds: 120,
-        ..VIEW
-    };
     let status_of = |node| status(&world, &world.catalogs(0), Some(&node));
-    assert_eq!(warnings(&status_of(lonely.clone())), ["no_peers"]);
-    assert_eq!(
-        status_of(NetworkView {
-            lonely_seconds: 119,
-            ..lonely
-        })
-        .state,
-        NodeState::Ready
-    );
+    assert_eq!(warnings(&status_of(isolated(120))), ["no_peers"]);
+    assert_eq!(status_of(isolated(119)).state, NodeState::Ready);
 }
 
 #[test]
 fn missing_peers_warning_names_cause_and_remedy() {
     let world = World::with_kuubu();
     let reason = |address: Option<&str>, reason: &str| Unreached {
-        address: address.map(Into::into),
-        reason: reason.into(),
+        peer: PeerId::from_bytes(&[0, 0]).unwrap(),
+        address: address.map(|address| address.parse().unwrap()),
+        failure: DialFailure::ALL
+            .into_iter()
+            .find(|failure| failure.as_str() == reason)
+            .unwrap(),
     };
     let unreached = vec![
-        reason(Some("84.10.0.1:4480"), "refused"),
+        reason(Some("/ip4/84.10.0.1/tcp/4480"), "refused"),
         reason(None, "no_address"),
         reason(None, "no_address"),
     ];
     let told = |unreached: &[Unreached], proxy: Option<&str>| {
-        let alone = NetworkView {
-            connected: 0,
-            connected_members: 0,
-            lonely_seconds: 120,
-            unreached: unreached.to_vec(),
-            proxy: proxy.map(str::to_owned),
-            ..VIEW
-        };
+        let mut alone = isolated(120);
+        alone.network.unreached = unreached.to_vec();
+        alone.network.proxy = proxy.map(str::to_owned);
         let checks = status(&world, &world.catalogs(0), Some(&alone)).checks;
         let check = checks.into_iter().find(|check| check.id == "no_peers");
         let check = check.unwrap();
@@ -150,7 +140,7 @@ fn missing_peers_warning_names_cause_and_remedy() {
     );
     assert!(hint.starts_with("kreisnetz doctor"), "{hint}");
 
-    let web = Some("https://kreisnetz.landkreis-uelzen.de");
+    let web = Some("/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https");
     for (cause, remedy) in [
         ("proxy_password", "proxy.password_file"),
         ("proxy_refused", "ask the data centre"),
@@ -183,7 +173,8 @@ fn warns_of_few_copies() {
                 .store
                 .remember(&key, &copies::encode(&audits))
                 .unwrap();
-            warnings(&status(&world, &world.catalogs(days), Some(&VIEW))).contains(&"few_copies")
+            warnings(&status(&world, &world.catalogs(days), Some(&running())))
+                .contains(&"few_copies")
         };
         assert!(!is_warned(&[UELZEN], 0), "stewards need a moment");
         assert!(is_warned(&[UELZEN], 1));
@@ -198,14 +189,15 @@ fn warns_of_few_copies() {
 #[test]
 fn warns_of_lag_and_silence() {
     let mut world = World::with_kuubu();
-    let late = status(&world, &world.catalogs(2), Some(&VIEW));
+    let late = status(&world, &world.catalogs(2), Some(&running()));
     assert_eq!(
         (late.state, warnings(&late)),
         (NodeState::Degraded, vec!["lag"])
     );
-    let fresh = |days| NetworkView {
-        reconciled_at: Some(START.plus(days * DAY)),
-        ..VIEW
+    let fresh = |days| {
+        let mut node = running();
+        node.network.reconciled_at = Some(START.plus(days * DAY));
+        node
     };
     world.publish(COESFELD, Vec::new());
     let after = |days| status(&world, &world.catalogs(days), Some(&fresh(days)));
@@ -216,7 +208,7 @@ fn warns_of_lag_and_silence() {
 #[test]
 fn warns_if_not_admitted() {
     let world = World::new(COESFELD, &[UELZEN]);
-    let status = status(&world, &world.catalogs(0), Some(&VIEW));
+    let status = status(&world, &world.catalogs(0), Some(&running()));
     assert_eq!(
         (warnings(&status), status.members.pending),
         (vec!["not_admitted"], 1)
@@ -229,15 +221,7 @@ fn stopped_node_answers_from_store() {
     let home = world.home();
     let network = world.charter.clone();
     let now = START.plus(2 * DAY);
-    let open = |home: &Home| {
-        open_stopped(
-            home,
-            network.clone(),
-            Policy::default(),
-            QuerySettings::default(),
-            now,
-        )
-    };
+    let open = |home: &Home| open_stopped(home, network.clone(), Policy::default(), now);
     assert_eq!(
         open(&home).unwrap_err().slug(),
         ErrorCode::HomeInUse,
@@ -285,15 +269,7 @@ fn no_repair_while_home_is_locked() {
     let world = World::with_kuubu();
     let (_kept, killed) = world.killed();
     let lock = HomeLock::acquire(&killed).unwrap();
-    let open = || {
-        open_stopped(
-            &killed,
-            world.charter.clone(),
-            Policy::default(),
-            QuerySettings::default(),
-            START,
-        )
-    };
+    let open = || open_stopped(&killed, world.charter.clone(), Policy::default(), START);
     assert_eq!(open().unwrap_err().slug(), ErrorCode::HomeInUse);
     drop(lock);
     open().unwrap();
@@ -303,14 +279,7 @@ fn no_repair_while_home_is_locked() {
 fn starting_node_aborts_lazy_index_build() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
-    let catalogs = open_stopped(
-        &home,
-        world.charter.clone(),
-        Policy::default(),
-        QuerySettings::default(),
-        START,
-    )
-    .unwrap();
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert_eq!(warnings(&status(&world, &catalogs, None)), ["stopped"]);
     let _starting = HomeLock::acquire(&home).unwrap();
     assert_eq!(
@@ -324,14 +293,7 @@ fn ignores_stale_index() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     drop(kreisnetz_search::Index::open_or_create(&home.index()).unwrap());
-    let catalogs = open_stopped(
-        &home,
-        world.charter.clone(),
-        Policy::default(),
-        QuerySettings::default(),
-        START,
-    )
-    .unwrap();
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
 
     let reader = world.store.reader();
@@ -341,14 +303,7 @@ fn ignores_stale_index() {
         .unwrap()
         .commit(reader.sequence().unwrap())
         .unwrap();
-    let catalogs = open_stopped(
-        &home,
-        world.charter.clone(),
-        Policy::default(),
-        QuerySettings::default(),
-        START,
-    )
-    .unwrap();
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert!(
         references(&search(&catalogs, "Ehrenamt")).is_empty(),
         "an index at the store's number is taken as it is"
@@ -361,15 +316,9 @@ fn rejects_foreign_or_uninitialised_home() {
     let (_kept, home) = world.killed();
     let other = kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "other");
     assert_eq!(
-        open_stopped(
-            &home,
-            other.into(),
-            Policy::default(),
-            QuerySettings::default(),
-            START
-        )
-        .unwrap_err()
-        .slug(),
+        open_stopped(&home, other.into(), Policy::default(), START)
+            .unwrap_err()
+            .slug(),
         ErrorCode::NetworkMismatch
     );
     let empty = tempfile::tempdir().unwrap();
@@ -377,35 +326,28 @@ fn rejects_foreign_or_uninitialised_home() {
         &Home::new(empty.path()),
         world.charter.clone(),
         Policy::default(),
-        QuerySettings::default(),
         START,
     );
     assert_eq!(nobody.unwrap_err().slug(), ErrorCode::NotInitialised);
 }
 
-#[tokio::test]
-async fn stopped_node_serves_queries() {
+#[test]
+fn stopped_node_serves_queries() {
     let world = World::with_kuubu();
     let (_kept, home) = world.killed();
     let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();
     let found = stopped
-        .ask(SearchRequest {
+        .query(&SearchRequest {
             q: "Ehrenamt".to_owned(),
             ..Default::default()
         })
-        .await
         .unwrap();
     assert_eq!(references(&found), ["uelzen/kuubu"]);
     assert_eq!(
-        stopped
-            .ask(StatusRequest::default())
-            .await
-            .unwrap()
-            .data
-            .state,
+        stopped.query(&StatusRequest::default()).unwrap().data.state,
         NodeState::NotReady
     );
-    let peers = stopped.ask(PeersRequest {}).await.unwrap_err();
+    let peers = stopped.query(&PeersRequest {}).unwrap_err();
     assert_eq!(
         (peers.slug(), peers.exit()),
         (ErrorCode::NodeNotRunning, 11)
@@ -415,9 +357,9 @@ async fn stopped_node_serves_queries() {
 #[test]
 fn lost_files_and_missing_key_are_errors() {
     let world = World::with_kuubu();
-    let view = NetworkView {
+    let view = RuntimeStatus {
         lost_files: vec!["store.redb".to_owned()],
-        ..VIEW
+        ..running()
     };
     std::fs::remove_dir_all(world.home().keys()).unwrap();
     let status = status(&world, &world.catalogs(0), Some(&view));

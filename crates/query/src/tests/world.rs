@@ -6,17 +6,18 @@ use std::sync::Arc;
 use kreisnetz_api::{Answer, Moment, SearchData, SearchRequest, Source};
 use kreisnetz_catalog::{
     Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
-    VerifiedWitness, parse_head, seen_root, verify_head,
+    VerifiedWitness, seen_root,
 };
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{
-    Ags, Class, Digest, FIRST_EPOCH, Identity, PublisherId, SecretKey, Signer, Timestamp, Verified,
-    cose, next_epoch,
+    Digest, FIRST_EPOCH, PublisherId, Signer, Timestamp, Verified, next_epoch,
 };
 use kreisnetz_store::{Publication, Store};
+pub(super) use kreisnetz_testkit::DAY;
+use kreisnetz_testkit::{charter, identity, prefixed_key, sign_head, withdraw};
 use tempfile::TempDir;
 
-use crate::{QuerySettings, QueryView};
+use crate::QueryView;
 use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::derive;
@@ -26,8 +27,6 @@ use kreisnetz_replica::index::{IndexView, index_in_memory};
 pub(super) const CREATED: &str = "2026-11-20";
 /// Noon on `CREATED`.
 pub(super) const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
-/// One day, in seconds.
-pub(super) const DAY: u64 = 24 * 60 * 60;
 
 pub(super) const UELZEN: &str = "03360";
 pub(super) const COESFELD: &str = "05558";
@@ -64,7 +63,7 @@ impl World {
         let founders = founders
             .iter()
             .map(|ags| Arc::clone(publishers[ags].identity()));
-        let charter = founded_by(&founders.collect::<Vec<_>>());
+        let charter = Arc::new(charter("testnet", &Vec::from_iter(founders), 1));
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let mut store = Store::create(&home.store(), network()).unwrap();
@@ -160,9 +159,9 @@ impl World {
     pub(super) fn recover(&mut self, ags: &'static str, days: u64) {
         let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
         let epoch = next_epoch(now, Some(old.epoch()));
-        let identity = Arc::clone(old.identity());
-        let signer = Signer::delegate(identity, &[&key_of(ags, 1)], key_of(ags, 3), epoch);
-        self.publishers.insert(ags, signer.unwrap());
+        let [root, key] = [1, 3].map(|purpose| prefixed_key(ags.as_bytes(), purpose));
+        let signer = kreisnetz_testkit::signer(old.identity(), &root, key, epoch);
+        self.publishers.insert(ags, signer);
         let revision = Revision::first_of_epoch(self.leaves(ags).leaves(), Vec::new());
         let update = self.sign(ags, revision.unwrap(), now);
         self.store.put(&update).unwrap();
@@ -180,13 +179,7 @@ impl World {
     }
 
     pub(super) fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
-        self.publish(
-            ags,
-            vec![Change::Withdraw {
-                slug: slug.parse().unwrap(),
-                reason: reason.to_owned(),
-            }],
-        );
+        self.publish(ags, vec![withdraw(slug, reason)]);
     }
 
     /// Marks inbox messages as read, as the running node would.
@@ -201,7 +194,7 @@ impl World {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
         rival.seen_root = Digest::of(b"elsewhere");
-        let conflict = Conflict::of(&newest, &signed(&rival, &self.publishers[ags])).unwrap();
+        let conflict = Conflict::of(&newest, &sign_head(&rival, &self.publishers[ags])).unwrap();
         assert!(self.store.put_conflict(&conflict).unwrap());
         conflict
     }
@@ -214,7 +207,7 @@ impl World {
         let item = FrontierItem::of(&self.head(about).unwrap());
         let mut head = Head::first(signer, START.plus(days * DAY));
         head.seen_root = seen_root(&[item]);
-        VerifiedWitness::of(signed(&head, signer), &[item], &item.publisher).unwrap()
+        VerifiedWitness::of(sign_head(&head, signer), &[item], &item.publisher).unwrap()
     }
 
     /// Returns a reference to the entry's current version.
@@ -246,7 +239,6 @@ impl World {
             Default::default(),
             &mut derived,
         );
-        let settings = QuerySettings::default();
         let searcher =
             index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
         QueryView {
@@ -255,7 +247,6 @@ impl World {
             blobs: self.home().blobs().into(),
             derived: Arc::new(derived),
             membership: Arc::new(membership),
-            settings,
             now,
             as_of: moment_of(now),
             source: Source::Node,
@@ -302,43 +293,13 @@ pub(super) fn network() -> kreisnetz_identity::NetworkId {
     kreisnetz_identity::NetworkId::derive("probe", &salt)
 }
 
-fn key_of(ags: &str, purpose: u8) -> SecretKey {
-    let mut seed = [purpose; 32];
-    seed[..ags.len()].copy_from_slice(ags.as_bytes());
-    SecretKey::from_seed(&seed)
-}
-
-fn signed(head: &Head, signer: &Signer) -> Verified<Head> {
-    let head = parse_head(&cose::sign1(head, signer.key())).unwrap();
-    verify_head(head, signer.identity()).unwrap()
-}
-
 fn signer(ags: &str) -> Signer {
-    let (root, key) = (key_of(ags, 1), key_of(ags, 2));
+    let [root, key] = [1, 2].map(|purpose| prefixed_key(ags.as_bytes(), purpose));
+    let ags = ags.trim_end_matches('b');
     let name = match ags {
         SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
-        _ => format!("Probe {}", ags.trim_end_matches('b')),
+        _ => format!("Probe {ags}"),
     };
-    let ags: Ags = ags.trim_end_matches('b').parse().unwrap();
-    let class = if ags.is_municipality() {
-        Class::Municipality
-    } else {
-        Class::County
-    };
-    let identity = Identity::create(network(), class, Some(ags), &name, &[&root], 1).unwrap();
-    Signer::delegate(Arc::new(identity), &[&root], key, FIRST_EPOCH).unwrap()
-}
-
-/// Founds a test network. The first founder is its trustee; the others become former trustees.
-fn founded_by(founders: &[Arc<kreisnetz_identity::Identity>]) -> Arc<kreisnetz_catalog::Chain> {
-    let mut terms = kreisnetz_catalog::Terms {
-        name: "testnet".to_owned(),
-        former_trustees: founders[1..].iter().map(|it| it.publisher()).collect(),
-        ..Default::default()
-    };
-    terms.add_trustee(kreisnetz_catalog::Trustee {
-        identity: Arc::clone(&founders[0]),
-        addresses: Vec::new(),
-    });
-    Arc::new(kreisnetz_catalog::Chain::found(founders[0].network(), terms).unwrap())
+    let identity = identity(network(), ags, &name, &root);
+    kreisnetz_testkit::signer(&identity, &root, key, FIRST_EPOCH)
 }

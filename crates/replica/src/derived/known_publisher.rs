@@ -7,6 +7,7 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use kreisnetz_api::DISPUTED_INFIX;
+use kreisnetz_catalog::SILENT_AFTER_SECONDS;
 use kreisnetz_catalog::{Conflict, FrontierItem, Head};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
@@ -17,8 +18,6 @@ use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified}
 use super::{Postdated, Received};
 use kreisnetz_home::system::clock::day_of;
 
-/// A publisher counts as silent once its latest head is older than this.
-pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of heads whose dates are kept for one publisher.
 pub(super) const ISSUED_MAX: usize = 64;
 

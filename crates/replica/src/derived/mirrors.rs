@@ -5,11 +5,12 @@
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::SILENT_AFTER_SECONDS;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_store::Reader;
 
 use super::follow::conforming;
-use super::{Derived, MembershipView, Repository, SILENT_AFTER_SECONDS, Subject};
+use super::{Derived, MembershipView, Repository, Subject};
 use kreisnetz_home::system::clock::day_of;
 
 /// Returns the entry that supersedes `mirror`, choosing the earliest issued if there are several.

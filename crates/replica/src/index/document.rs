@@ -2,19 +2,17 @@
 
 mod family;
 mod labels;
-mod programme;
-
-pub use programme::last_day;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::tz::TimeZone;
 use kreisnetz_api::facets::{MIN_ADOPTERS, OTHER_KINDS};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::county::CountyType;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::schema::licence;
+use kreisnetz_entries::schema::{Schema, licence};
 use kreisnetz_identity::{Class, Timestamp};
 use kreisnetz_search::{Document, LocalText};
 
@@ -111,7 +109,7 @@ pub(crate) fn document(
             .flat_map(links::of)
             .chain(funding(entry).iter().map(links::funded_by))
             .collect(),
-        expires: programme::expires(entry),
+        expires: expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
         was_in_use: adopters.has_unconfirmed,
@@ -178,108 +176,39 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
         "lang",
         languages(entry).into_iter().map(str::to_owned).collect(),
     );
-    let has = |there: bool| {
-        if there {
-            vec![hidden::YES.to_owned()]
-        } else {
-            Vec::new()
-        }
-    };
-    if let Some(asset) = entry.asset() {
-        add(
-            "licence",
-            asset.licence().map(str::to_owned).into_iter().collect(),
-        );
+    let (asset, service) = (entry.asset(), entry.service());
+    let known_licence = asset
+        .and_then(|asset| asset.licence())
+        .filter(|licence| licence::is_known(licence));
+    if let Some(licence) = known_licence {
         add(
             "licence_family",
-            asset
-                .licence()
-                .filter(|licence| licence::is_known(licence))
-                .map(|licence| licence::family(licence).name().to_owned())
-                .into_iter()
-                .collect(),
-        );
-        add(
-            "type",
-            asset.asset_type().map(str::to_owned).into_iter().collect(),
-        );
-        add(
-            "operating_model",
-            asset
-                .operating_models()
-                .into_iter()
-                .map(str::to_owned)
-                .collect(),
-        );
-        add(
-            "privacy",
-            asset.privacy().map(str::to_owned).into_iter().collect(),
-        );
-        add(
-            "standard",
-            asset.standards().into_iter().map(str::to_owned).collect(),
-        );
-        add(
-            "leika",
-            asset.leika().into_iter().map(str::to_owned).collect(),
-        );
-        add("has_files", has(asset.manifest().is_some()));
-        add("has_cost", has(!asset.costs().is_empty()));
-    }
-    if let Some(service) = entry.service() {
-        add(
-            "operating_model",
-            service
-                .operating_model()
-                .map(str::to_owned)
-                .into_iter()
-                .collect(),
-        );
-        add(
-            "channel",
-            service
-                .channels()
-                .map(|(channel, _)| channel.to_owned())
-                .collect(),
-        );
-        add(
-            "leika",
-            service.leika().into_iter().map(str::to_owned).collect(),
-        );
-        add(
-            "ozg",
-            service.ozg().into_iter().map(str::to_owned).collect(),
-        );
-        add(
-            "audience",
-            service.audience().into_iter().map(str::to_owned).collect(),
-        );
-        add("has_cost", has(!service.fees().is_empty()));
-    }
-    if let Some(county) = entry.county() {
-        add(
-            "population_class",
-            county
-                .population()
-                .map(|(people, _)| population_class(people).to_owned())
-                .into_iter()
-                .collect(),
+            vec![licence::family(licence).name().to_owned()],
         );
     }
-    judging(entry, &mut add);
-    programme::add_facets(entry, &mut add);
+    if entry.manifest().is_some() && entry.schema().is_some_and(Schema::has_files) {
+        add("has_files", vec![hidden::YES.to_owned()]);
+    }
+    if asset.is_some_and(|asset| !asset.costs().is_empty())
+        || service.is_some_and(|service| !service.fees().is_empty())
+    {
+        add("has_cost", vec![hidden::YES.to_owned()]);
+    }
+    for (name, values) in entry.facets() {
+        add(name, values);
+    }
     facets
 }
 
-/// Returns the size bracket for a county's population.
-fn population_class(people: u64) -> &'static str {
-    match people {
-        0..50_000 => "below-50000",
-        50_000..100_000 => "50000-99999",
-        100_000..200_000 => "100000-199999",
-        200_000..500_000 => "200000-499999",
-        _ => "from-500000",
-    }
+/// Returns the Unix timestamp of the last second of the entry's last day in UTC.
+fn expires(entry: &Entry) -> Option<i64> {
+    let next = entry
+        .last_day()?
+        .tomorrow()
+        .ok()?
+        .to_zoned(TimeZone::UTC)
+        .ok()?;
+    Some(next.timestamp().as_second() - 1)
 }
 
 /// Returns the publisher's term in the `level` vocabulary.
@@ -295,56 +224,6 @@ fn level(publisher: &KnownPublisher) -> &'static str {
             "city"
         }
         Class::County => "county",
-    }
-}
-
-/// Adds the facets of evaluations, pilots, feedback and adoptions.
-fn judging(entry: &Entry, add: &mut impl FnMut(&str, Vec<String>)) {
-    let owned = |values: Vec<&str>| values.into_iter().map(str::to_owned).collect::<Vec<_>>();
-    if let Some(evaluation) = entry.evaluation() {
-        add(
-            "type",
-            owned(evaluation.evaluation_type().into_iter().collect()),
-        );
-        add(
-            "criterion",
-            owned(
-                evaluation
-                    .scores()
-                    .map(|(criterion, _)| criterion)
-                    .collect(),
-            ),
-        );
-    }
-    if let Some(pilot) = entry.pilot() {
-        add(
-            "recommendation",
-            owned(pilot.recommendation().into_iter().collect()),
-        );
-        add("method", owned(pilot.methods()));
-    }
-    if let Some(feedback) = entry.feedback() {
-        add("audience", owned(feedback.audience().into_iter().collect()));
-        add(
-            "criterion",
-            owned(feedback.ratings().map(|(criterion, _)| criterion).collect()),
-        );
-        let scores: BTreeSet<u64> = feedback.ratings().map(|(_, score)| score).collect();
-        add(
-            "score",
-            scores.into_iter().map(|score| score.to_string()).collect(),
-        );
-    }
-    if let Some(adoption) = entry.adoption() {
-        add("stage", vec![adoption.stage().to_owned()]);
-        add(
-            "operating_model",
-            owned(adoption.operating_model().into_iter().collect()),
-        );
-        add(
-            "connection",
-            owned(adoption.connection().into_iter().collect()),
-        );
     }
 }
 

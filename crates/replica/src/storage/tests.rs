@@ -7,12 +7,13 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Change, Delta, FrontierItem, Head, Ranked, Since};
-use kreisnetz_identity::{
-    Class, Identity, NetworkId, SecretKey, Signer, Timestamp, Verified, cose,
+use kreisnetz_catalog::{
+    Chain, Change, Delta, FrontierItem, Head, Ranked, Since, VerifiedWitness, seen_root,
 };
+use kreisnetz_identity::{Signer, Timestamp, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Publication, Store, publish};
+use kreisnetz_store::Store;
+use kreisnetz_testkit::{County, DAY, charter, network, put, sign_head};
 use tempfile::TempDir;
 
 use super::{Import, PublishOrder, Signed, StorageHandle, StoreView, WitnessTaken, open};
@@ -21,38 +22,23 @@ use kreisnetz_home::system::clock::Clock;
 mod erasure;
 
 const NOW: Timestamp = Timestamp::from_seconds(1_800_000_000);
-const UELZEN: u8 = 1;
-const COESFELD: u8 = 2;
+const UELZEN: usize = 1;
+const COESFELD: usize = 2;
 
-fn network() -> NetworkId {
-    NetworkId::derive("forks", &[7; 16])
+/// Signs the next head on another machine and returns the complete catalog.
+fn sign(county: &mut County, changes: Vec<Change>, issued: Timestamp) -> Box<Delta> {
+    county.publish_at(changes, issued);
+    Box::new(county.delta(Since::Nothing))
 }
 
-fn signer(county: u8, epoch: u8) -> Signer {
-    let root = SecretKey::from_seed(&[county; 32]);
-    let ags = format!("03{county:03}").parse().ok();
-    let identity = Identity::create(network(), Class::County, ags, "Kreis", &[&root], 1).unwrap();
-    let key = SecretKey::from_seed(&[16 * county + epoch; 32]);
-    Signer::delegate(Arc::new(identity), &[&root], key, epoch.into()).unwrap()
+/// Returns a first catalog with one entry, signed on another machine.
+fn catalog(mut county: County, slug: &str) -> Box<Delta> {
+    sign(&mut county, vec![put(slug, slug)], NOW)
 }
 
-fn put(slug: &str) -> Change {
-    #[derive(serde::Serialize)]
-    struct Entry<'a> {
-        v: u64,
-        kind: &'a str,
-        slug: &'a str,
-    }
-    let entry = Entry {
-        v: 1,
-        kind: "asset",
-        slug,
-    };
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind: "asset".into(),
-        entry: kreisnetz_canonical::encode(&entry),
-    }
+fn first_charter() -> Arc<Chain> {
+    let founders = [UELZEN, COESFELD].map(|number| County::new(number).identity().clone());
+    Arc::new(charter("testnet", &founders, 1))
 }
 
 fn create_store(path: &Path, signer: &Signer) -> Store {
@@ -60,46 +46,6 @@ fn create_store(path: &Path, signer: &Signer) -> Store {
     store.put_identity(signer.identity()).unwrap();
     store.set_own(&signer.publisher()).unwrap();
     store
-}
-
-/// Another machine with a signing key.
-struct Machine {
-    signer: Signer,
-    store: Store,
-    _folder: TempDir,
-}
-
-impl Machine {
-    fn new(signer: Signer) -> Self {
-        let folder = TempDir::new().unwrap();
-        let store = create_store(&folder.path().join("store.redb"), &signer);
-        Self {
-            signer,
-            store,
-            _folder: folder,
-        }
-    }
-
-    /// Publishes an entry and returns the complete catalog.
-    fn publish(&mut self, slug: &str, seen: Vec<FrontierItem>) -> Box<Delta> {
-        let publication = Publication {
-            changes: vec![put(slug)],
-            issued: NOW,
-            seen,
-        };
-        publish(&mut self.store, &self.signer, publication).unwrap();
-        let serving = self
-            .store
-            .reader()
-            .delta_of(self.signer.identity(), Since::Nothing);
-        let serving = serving.unwrap().unwrap();
-        Box::new(Delta {
-            head: serving.head().clone(),
-            since: Since::Nothing,
-            leaves: serving.leaves().to_vec(),
-            entries: serving.map(Result::unwrap).collect(),
-        })
-    }
 }
 
 /// Uelzen's node, which knows Coesfeld's identity.
@@ -112,13 +58,12 @@ struct Node {
 impl Node {
     async fn start() -> Self {
         let folder = TempDir::new().unwrap();
-        let (own, other) = (signer(UELZEN, 1), signer(COESFELD, 1));
+        let (own, other) = (County::new(UELZEN).signer, County::new(COESFELD));
         let home = crate::test_home::test_home(folder.path(), "uelzen", None);
         std::fs::remove_file(home.store()).unwrap();
         drop(create_store(&home.store(), &own));
         home.write_signer(&own).unwrap();
-        let founders = [&own, &other].map(|founder| Arc::clone(founder.identity()));
-        let charter = crate::test_home::founded_by(&founders);
+        let charter = first_charter();
         let (storage, view) =
             open(&home, charter, Policy::default(), Clock::Standing(NOW)).unwrap();
         let (storage, _) = storage.start().unwrap();
@@ -145,7 +90,7 @@ impl Node {
         let based_on = self.head().as_ref().map(Ranked::rank);
         self.storage
             .publish(PublishOrder {
-                changes: vec![put(slug)],
+                changes: vec![put(slug, slug)],
                 based_on,
             })
             .await
@@ -160,7 +105,7 @@ impl Node {
 async fn merges_fork_once_and_raises_alarm() {
     let node = Node::start().await;
     let own = node.publish("rufbus").await.unwrap().head;
-    let foreign = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
+    let foreign = catalog(County::new(UELZEN), "kuubu");
     let mut changes = node.view.fork_changes();
     changes.mark_unchanged();
 
@@ -189,10 +134,9 @@ async fn merges_fork_once_and_raises_alarm() {
 async fn merges_own_catalog_from_bundle() {
     let node = Node::start().await;
     node.publish("rufbus").await.unwrap();
-    let own = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
-    let mut coesfeld = Machine::new(signer(COESFELD, 1));
-    let update = coesfeld
-        .publish("mobil", Vec::new())
+    let own = catalog(County::new(UELZEN), "kuubu");
+    let coesfeld = County::new(COESFELD);
+    let update = catalog(coesfeld.clone(), "mobil")
         .verify(&[], |_| None)
         .unwrap();
     let identity = Arc::clone(coesfeld.signer.identity());
@@ -205,7 +149,7 @@ async fn merges_own_catalog_from_bundle() {
 #[tokio::test]
 async fn bare_foreign_head_raises_alarm() {
     let node = Node::start().await;
-    let foreign = Machine::new(signer(UELZEN, 1)).publish("kuubu", Vec::new());
+    let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
     assert!(examined.is_unmerged);
     assert_eq!(node.alarm(), 1);
@@ -215,7 +159,7 @@ async fn bare_foreign_head_raises_alarm() {
 async fn signs_nothing_after_a_move() {
     let node = Node::start().await;
     node.publish("rufbus").await.unwrap();
-    let recovered = Machine::new(signer(UELZEN, 2)).publish("kuubu", Vec::new());
+    let recovered = catalog(County::new(UELZEN).in_epoch(2), "kuubu");
     assert!(matches!(
         node.storage.put(recovered).await,
         Ok(StoreOutcome::Stored(_))
@@ -229,13 +173,12 @@ async fn signs_nothing_after_a_move() {
 #[tokio::test]
 async fn max_seq_requires_recovery() {
     let node = Node::start().await;
-    let mut thief = Machine::new(signer(UELZEN, 1));
-    let mut delta = thief.publish("kuubu", Vec::new());
+    let thief = County::new(UELZEN);
+    let mut delta = catalog(thief.clone(), "kuubu");
     let mut head = Head::clone(&delta.head);
     (head.seq, head.prev) = (u64::MAX, Some(delta.head.digest()));
     head.issued = Timestamp::from_seconds(u64::MAX);
-    let head = kreisnetz_catalog::parse_head(&cose::sign1(&head, thief.signer.key())).unwrap();
-    delta.head = kreisnetz_catalog::verify_head(head, thief.signer.identity()).unwrap();
+    delta.head = sign_head(&head, &thief.signer);
     assert!(matches!(
         node.storage.put(delta).await,
         Ok(StoreOutcome::Stored(_))
@@ -248,14 +191,12 @@ async fn max_seq_requires_recovery() {
 
 #[tokio::test]
 async fn postdated_head_uses_receipt_time() {
-    const DAY: u64 = 24 * 60 * 60;
     let node = Node::start().await;
-    let mut coesfeld = Machine::new(signer(COESFELD, 1));
-    let mut delta = coesfeld.publish("kuubu", Vec::new());
+    let coesfeld = County::new(COESFELD);
+    let mut delta = catalog(coesfeld.clone(), "kuubu");
     let mut head = Head::clone(&delta.head);
     head.issued = Timestamp::from_seconds(u64::MAX);
-    let head = kreisnetz_catalog::parse_head(&cose::sign1(&head, coesfeld.signer.key())).unwrap();
-    delta.head = kreisnetz_catalog::verify_head(head, coesfeld.signer.identity()).unwrap();
+    delta.head = sign_head(&head, &coesfeld.signer);
     assert!(matches!(
         node.storage.put(delta).await,
         Ok(StoreOutcome::Stored(_))
@@ -274,8 +215,7 @@ async fn postdated_head_uses_receipt_time() {
 #[tokio::test]
 async fn keeps_other_publishers_losers_and_conflicts() {
     let node = Node::start().await;
-    let mut forks =
-        ["kuubu", "mobil"].map(|slug| Machine::new(signer(COESFELD, 1)).publish(slug, Vec::new()));
+    let mut forks = ["kuubu", "mobil"].map(|slug| catalog(County::new(COESFELD), slug));
     forks.sort_by_key(|delta| delta.head.rank());
     let loser = forks[0].head.clone();
     let mut changes = node.view.fork_changes();
@@ -320,10 +260,14 @@ async fn ignores_witness_from_former_epoch() {
     let node = Node::start().await;
     let head = node.publish("rufbus").await.unwrap().head;
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {
-        let mut coesfeld = Machine::new(signer(COESFELD, epoch));
-        let catalog = coesfeld.publish("mobil", vec![FrontierItem::of(&head)]);
-        let witness = coesfeld.store.reader().witness(&head.publisher).unwrap();
-        (catalog, witness.unwrap().encode())
+        let (mut coesfeld, seen) = (
+            County::new(COESFELD).in_epoch(epoch),
+            [FrontierItem::of(&head)],
+        );
+        let revision = coesfeld.revise(vec![put("mobil", "mobil")], 0);
+        let signed = coesfeld.sign(revision, NOW, seen_root(&seen));
+        let witness = VerifiedWitness::of(signed, &seen, &head.publisher).unwrap();
+        (Box::new(coesfeld.delta(Since::Nothing)), witness.encode())
     });
     node.storage.put(catalog).await.unwrap();
     assert_eq!(

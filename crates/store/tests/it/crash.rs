@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use kreisnetz_identity::Digest;
 use kreisnetz_store::Store;
+use kreisnetz_testkit::{network, put, slug, withdraw};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
 use crate::disk::{Image, Machine};
-use crate::persons::{assert_whole, network, put, slug, uelzen, withdraw};
+use crate::fixtures::{assert_whole, uelzen};
 
 /// Digests of acknowledged heads by sequence number. These numbers must never be reused.
 type Told = BTreeMap<u64, Digest>;
@@ -25,7 +26,7 @@ fn run(machine: &Machine, store: &mut Store) -> Told {
             &"Anmeldung ".repeat(40 * number as usize),
         )];
         if number > 1 && number.is_multiple_of(3) {
-            changes.push(withdraw(&format!("dienst-{}", number - 1)));
+            changes.push(withdraw(&format!("dienst-{}", number - 1), "mistake"));
         }
         let published = uelzen().publish(store, changes).unwrap();
         told.insert(published.seq, published.digest());

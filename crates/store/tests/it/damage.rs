@@ -5,11 +5,12 @@ use std::path::Path;
 use kreisnetz_catalog::{Head, Since};
 use kreisnetz_identity::{Digest, cose};
 use kreisnetz_store::{ReadError, Reader, Store};
+use kreisnetz_testkit::{START, entry, network, put};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
 use crate::disk::Machine;
-use crate::persons::{County, NOW, coesfeld, entry, network, put, uelzen};
+use crate::fixtures::{County, coesfeld, uelzen};
 
 const FLIPS: u64 = 150;
 
@@ -142,7 +143,7 @@ fn rejects_head_with_wrong_signer() {
         .unwrap();
     drop(store);
     let other = uelzen.whole(&[], vec![put("radweg", "Karte")], 1, &[]);
-    let forged = cose::sign1(&Head::first(&coesfeld.signer, NOW), uelzen.signer.key());
+    let forged = cose::sign1(&Head::first(&coesfeld.signer, START), uelzen.signer.key());
     for head in [other.head().bytes(), &forged] {
         overwrite::<&[u8; 32]>(&path, "heads_1", coesfeld.id().as_bytes(), head);
         let store = Store::open(&path).unwrap();

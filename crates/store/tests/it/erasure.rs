@@ -9,17 +9,15 @@ use kreisnetz_store::{
     Changes, PublishError, QUARANTINE_SECONDS, QUARANTINE_SLACK_SECONDS, Repair, SNAPSHOTS_MAX,
     Store, repair,
 };
+use kreisnetz_testkit::{DAY, START, entry, network, put, slug, withdraw};
 use tempfile::TempDir;
 
-use crate::persons::{
-    County, DAY, NOW, assert_whole, coesfeld, delta, entry, network, put, slug, store_of, uelzen,
-    withdraw, withdraw_for,
-};
+use crate::fixtures::{County, assert_whole, coesfeld, delta, store_of, uelzen};
 
 const MARKER: &str = "Erika Mustermann";
 
 fn erase(name: &str) -> Change {
-    withdraw_for(name, "personal-data")
+    withdraw(name, "personal-data")
 }
 
 fn digest(name: &str, text: &str) -> Digest {
@@ -55,7 +53,7 @@ impl Holder {
         for county in [uelzen(), coesfeld()] {
             store.put_identity(county.identity()).unwrap();
         }
-        store.set_time(NOW);
+        store.set_time(START);
         Self {
             store,
             origin: store_of(&[]),
@@ -123,7 +121,7 @@ fn erasure_hides_now_and_destroys_later() {
     holder.pin("kuubu", MARKER);
     assert!(!holder.has("kuubu", MARKER));
 
-    assert!(!holder.sweep(NOW.plus(QUARANTINE_SECONDS - 1)));
+    assert!(!holder.sweep(START.plus(QUARANTINE_SECONDS - 1)));
     let reader = holder.store.reader().clone();
     let (_, head) = reader.snapshots(&uelzen().id()).unwrap()[0];
     let snapshot = reader.snapshot(uelzen().identity(), &head).unwrap();
@@ -131,7 +129,7 @@ fn erasure_hides_now_and_destroys_later() {
     assert!(before.entries().contains_key(&digest("kuubu", &second)));
     assert!(holder.marker_is_on_disk());
 
-    assert!(holder.sweep(NOW.plus(QUARANTINE_SECONDS)));
+    assert!(holder.sweep(START.plus(QUARANTINE_SECONDS)));
     assert!(!holder.marker_is_on_disk());
     assert_eq!(reader.snapshots(&uelzen().id()).unwrap(), []);
     holder.receive(vec![put("radweg", "1")]);
@@ -143,11 +141,11 @@ fn later_reason_erases_too() {
     let mut holder = Holder::new();
     holder.receive(vec![put("kuubu", MARKER)]);
     holder.pin("kuubu", MARKER);
-    holder.receive(vec![withdraw("kuubu")]);
+    holder.receive(vec![withdraw("kuubu", "mistake")]);
     assert!(holder.has("kuubu", MARKER));
-    holder.receive(vec![withdraw_for("kuubu", "legal")]);
+    holder.receive(vec![withdraw("kuubu", "legal")]);
     assert!(!holder.has("kuubu", MARKER));
-    assert!(holder.sweep(NOW.plus(QUARANTINE_SECONDS)));
+    assert!(holder.sweep(START.plus(QUARANTINE_SECONDS)));
     assert!(!holder.marker_is_on_disk());
 }
 
@@ -162,14 +160,14 @@ fn erasure_spares_other_publishers() {
         coesfeld().publish(&mut copier, vec![change]).unwrap();
         holder.take(catalog(&copier, &coesfeld()));
     }
-    assert!(holder.sweep(NOW.plus(QUARANTINE_SECONDS)));
+    assert!(holder.sweep(START.plus(QUARANTINE_SECONDS)));
     assert!(holder.has("kuubu", "1") && holder.has("kuubu", "2"));
 }
 
 #[test]
 fn erasure_flood_is_bounded() {
     let mut holder = Holder::new();
-    let times = (0..40).map(|step| NOW.plus(step * step * 600));
+    let times = (0..40).map(|step| START.plus(step * step * 600));
     let times = Vec::from_iter(times);
     for (number, time) in times.iter().enumerate() {
         holder.store.set_time(*time);
@@ -177,7 +175,7 @@ fn erasure_flood_is_bounded() {
         holder.receive(vec![erase(&format!("e{number}"))]);
     }
     let snapshots = holder.store.reader().snapshots(&uelzen().id()).unwrap();
-    assert_eq!((snapshots.len(), snapshots[0].0), (SNAPSHOTS_MAX, NOW));
+    assert_eq!((snapshots.len(), snapshots[0].0), (SNAPSHOTS_MAX, START));
     let mut rewrites = times[..10].to_vec();
     rewrites.retain(|time| holder.sweep(time.plus(QUARANTINE_SECONDS)));
     assert_eq!(rewrites.len(), 2);
@@ -186,13 +184,13 @@ fn erasure_flood_is_bounded() {
 
 #[test]
 fn wrong_receipt_time_restarts_quarantine() {
-    for received in [Timestamp::from_seconds(DAY), NOW.plus(3650 * DAY)] {
+    for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
         let mut holder = Holder::new();
         holder.store.set_time(received);
         holder.receive(vec![put("kuubu", MARKER)]);
         holder.receive(vec![erase("kuubu")]);
-        assert!(!holder.sweep(NOW));
-        assert!(holder.sweep(NOW.plus(QUARANTINE_SECONDS)));
+        assert!(!holder.sweep(START));
+        assert!(holder.sweep(START.plus(QUARANTINE_SECONDS)));
         assert!(!holder.marker_is_on_disk());
     }
 }
@@ -209,10 +207,10 @@ fn loser_omits_erased_entry() {
     let loser = holder.store.reader().loser(uelzen().identity(), &head);
     let loser = delta(loser.unwrap().unwrap());
     assert_eq!(loser.entries, [entry("bus", "1")]);
-    assert!(holder.sweep(NOW.plus(QUARANTINE_SECONDS)));
+    assert!(holder.sweep(START.plus(QUARANTINE_SECONDS)));
     assert!(!holder.marker_is_on_disk());
 
-    let merged = repair(&mut owner, &uelzen().signer, loser, NOW, Vec::new());
+    let merged = repair(&mut owner, &uelzen().signer, loser, START, Vec::new());
     assert!(matches!(merged, Ok(Repair::Signed(_))));
     assert_eq!(catalog(&owner, &uelzen()).entries.len(), 2);
 }
@@ -222,7 +220,7 @@ fn erased_entry_never_becomes_a_draft() {
     let mut owner = machine(&uelzen(), &[put("kuubu", "1"), erase("kuubu")]);
     let clone = machine(&uelzen(), &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen());
-    repair(&mut owner, &uelzen().signer, foreign, NOW, Vec::new()).unwrap();
+    repair(&mut owner, &uelzen().signer, foreign, START, Vec::new()).unwrap();
     assert_eq!(owner.reader().lost_entries().unwrap(), []);
     assert_eq!(
         owner.reader().entry(&digest("kuubu", MARKER)).unwrap(),
@@ -239,7 +237,7 @@ fn blocked_entry_is_destroyed_permanently() {
     let watermark = reader.sequence().unwrap();
     holder.block("kuubu");
     assert!(holder.marker_is_on_disk(), "redb leaves the bytes behind");
-    assert!(holder.sweep(NOW));
+    assert!(holder.sweep(START));
     let Ok(Changes::Since(changes)) = reader.changes_since(watermark, 9) else {
         panic!("the log has the change");
     };
@@ -266,7 +264,7 @@ fn block_ends_a_quarantine() {
     holder.receive(vec![put("kuubu", MARKER)]);
     holder.receive(vec![erase("kuubu")]);
     holder.block("kuubu");
-    assert!(holder.sweep(NOW));
+    assert!(holder.sweep(START));
     assert!(!holder.marker_is_on_disk());
 }
 
@@ -281,11 +279,13 @@ fn owner_keeps_publishing_after_block() {
     uelzen.publish(&mut owner, vec![put("bus", "1")]).unwrap();
     let clone = machine(&uelzen, &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen);
-    let merged = repair(&mut owner, &uelzen.signer, foreign, NOW, Vec::new());
+    let merged = repair(&mut owner, &uelzen.signer, foreign, START, Vec::new());
     assert!(matches!(merged, Ok(Repair::Signed(_))));
     assert_eq!(owner.reader().lost_entries().unwrap(), []);
     assert_eq!(catalog(&owner, &uelzen).entries, [entry("bus", "1")]);
-    uelzen.publish(&mut owner, vec![withdraw("kuubu")]).unwrap();
+    uelzen
+        .publish(&mut owner, vec![withdraw("kuubu", "mistake")])
+        .unwrap();
     assert!(owner.acknowledge(1).unwrap());
     assert_eq!(assert_whole(owner.reader(), &uelzen.id()), 4);
     assert_eq!(owner.delete_catalog(&uelzen.id()).unwrap(), None);
@@ -319,7 +319,7 @@ fn delete_catalog_then_pull_again() {
     holder.receive(vec![put("a", "2"), erase("b")]);
     let slugs = holder.store.delete_catalog(&uelzen().id()).unwrap();
     assert_eq!(slugs.unwrap().len(), 3);
-    assert!(holder.sweep(NOW));
+    assert!(holder.sweep(START));
     assert!(!holder.marker_is_on_disk());
     let figures = holder.store.reader().figures().unwrap();
     assert_eq!(
@@ -339,7 +339,7 @@ fn interrupted_rewrite_is_retried() {
     drop(holder.store);
     holder.store = Store::open(&holder.path).unwrap();
     let serving = holder.store.reader().delta(&uelzen().id(), Since::Nothing);
-    assert!(holder.sweep(NOW));
+    assert!(holder.sweep(START));
     assert!(!holder.marker_is_on_disk());
     assert_eq!(
         delta(serving.unwrap().unwrap()).entries,
@@ -349,5 +349,5 @@ fn interrupted_rewrite_is_retried() {
     holder.receive(vec![put("rad", "1")]);
     drop(holder.store);
     holder.store = Store::open(&holder.path).unwrap();
-    assert!(holder.has("rad", "1") && !holder.sweep(NOW));
+    assert!(holder.has("rad", "1") && !holder.sweep(START));
 }

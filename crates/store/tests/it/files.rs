@@ -3,8 +3,9 @@
 use std::process::Command;
 
 use kreisnetz_store::{OpenError, Reader, Store};
+use kreisnetz_testkit::{network, put};
 
-use crate::persons::{assert_whole, network, put, uelzen};
+use crate::fixtures::{assert_whole, uelzen};
 
 /// Environment variable that passes the home directory to the child process.
 const VICTIM: &str = "KREISNETZ_STORE_VICTIM";
@@ -114,6 +115,27 @@ fn invalid_file_is_rejected_unmodified() {
         );
         assert_eq!(std::fs::read(home.store()).unwrap(), bytes);
     }
+}
+
+#[test]
+fn counts_entries_without_stored_total() {
+    let home = Home::new();
+    let mut store = home.create();
+    uelzen().publish(&mut store, vec![put("a", "1")]).unwrap();
+    drop(store);
+    let database = redb::Database::open(home.store()).unwrap();
+    let transaction = database.begin_write().unwrap();
+    let meta = redb::TableDefinition::<&str, &[u8]>::new("meta_1");
+    let mut meta = transaction.open_table(meta).unwrap();
+    assert!(meta.remove("references").unwrap().is_some());
+    drop(meta);
+    transaction.commit().unwrap();
+    drop(database);
+
+    let mut store = Store::open(&home.store()).unwrap();
+    assert_eq!(store.reader().entry_count().unwrap(), 1);
+    uelzen().publish(&mut store, vec![put("b", "1")]).unwrap();
+    assert_eq!(store.reader().entry_count().unwrap(), 2);
 }
 
 #[test]

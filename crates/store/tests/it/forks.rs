@@ -5,8 +5,9 @@ use kreisnetz_identity::Digest;
 use kreisnetz_store::{
     LOSER_SECONDS, LOSERS_MAX, PublishError, Repair, Store, examine, recover, repair,
 };
+use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
-use crate::persons::{NOW, assert_whole, delta, entry, put, slug, store_of, uelzen, withdraw_for};
+use crate::fixtures::{assert_whole, delta, store_of, uelzen};
 
 /// Returns a store in which Uelzen has published `kuubu`, followed by one head per change.
 fn machine(changes: &[Change]) -> Store {
@@ -28,7 +29,7 @@ fn catalog(store: &Store) -> Delta {
 }
 
 fn merge(store: &mut Store, foreign: Delta) -> Repair {
-    repair(store, &uelzen().signer, foreign, NOW, Vec::new()).unwrap()
+    repair(store, &uelzen().signer, foreign, START, Vec::new()).unwrap()
 }
 
 fn replicate(from: &Store, to: &mut Store) {
@@ -52,7 +53,7 @@ fn descendant_leaves_no_loser() {
         put("b", "1"),
         put("a", "2"),
         put("kuubu", "2"),
-        withdraw_for("a", "recall"),
+        withdraw("a", "recall"),
     ];
     let mut peer = store_of(&[&uelzen()]);
     replicate(&machine(&changes[..2]), &mut peer);
@@ -62,7 +63,7 @@ fn descendant_leaves_no_loser() {
 
 #[test]
 fn recall_survives_a_restored_snapshot() {
-    let lost = machine(&[withdraw_for("kuubu", "recall")]);
+    let lost = machine(&[withdraw("kuubu", "recall")]);
     let mut restored = machine(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
     let mut peer = store_of(&[&uelzen()]);
     replicate(&lost, &mut peer);
@@ -71,7 +72,7 @@ fn recall_survives_a_restored_snapshot() {
         .reader()
         .loser(uelzen().identity(), &catalog(&lost).head.digest());
     let loser = delta(loser.unwrap().unwrap());
-    let examined = examine(&mut restored, &uelzen().signer, &loser.head, NOW).unwrap();
+    let examined = examine(&mut restored, &uelzen().signer, &loser.head, START).unwrap();
     assert!(examined.is_unmerged && examined.conflict.is_some());
     assert!(matches!(
         merge(&mut restored, loser.clone()),
@@ -136,7 +137,7 @@ fn clones_converge() {
 fn own_earlier_head_raises_no_alarm() {
     let (earlier, mut store) = (catalog(&machine(&[])), machine(&[put("a", "1")]));
     assert!(
-        !examine(&mut store, &uelzen().signer, &earlier.head, NOW)
+        !examine(&mut store, &uelzen().signer, &earlier.head, START)
             .unwrap()
             .is_unmerged
     );
@@ -147,7 +148,7 @@ fn own_earlier_head_raises_no_alarm() {
 #[test]
 fn recovery_restores_the_trusted_catalog() {
     let mut store = machine(&[]);
-    let thief = machine(&[withdraw_for("kuubu", "legal"), put("malware", "1")]);
+    let thief = machine(&[withdraw("kuubu", "legal"), put("malware", "1")]);
     assert!(matches!(
         merge(&mut store, catalog(&thief)),
         Repair::Adopted(_)
@@ -177,7 +178,7 @@ fn recovery_restores_the_trusted_catalog() {
         uelzen().in_epoch(2),
     );
     assert!(
-        recover(&mut store, &uelzen().signer, &trusted, Vec::new(), NOW).is_err(),
+        recover(&mut store, &uelzen().signer, &trusted, Vec::new(), START).is_err(),
         "same epoch"
     );
     let erased = store
@@ -189,7 +190,7 @@ fn recovery_restores_the_trusted_catalog() {
         &owner.signer,
         &trusted,
         vec![erased.unwrap()],
-        NOW,
+        START,
     )
     .unwrap();
     assert_eq!(describe(&catalog(&store).leaves), ["kuubu", "radweg"]);
@@ -199,7 +200,7 @@ fn recovery_restores_the_trusted_catalog() {
         &mut store,
         &owner.signer,
         catalog(&machine(&[put("x", "1")])),
-        NOW,
+        START,
         Vec::new(),
     );
     assert!(
@@ -229,7 +230,7 @@ fn flood_of_foreign_heads_is_bounded() {
     for seq in 2..100 {
         let head = uelzen().sign(|head| (head.seq, head.prev) = (seq, Some(Digest::default())));
         assert!(
-            examine(&mut store, &uelzen().signer, &head, NOW)
+            examine(&mut store, &uelzen().signer, &head, START)
                 .unwrap()
                 .is_unmerged
         );
@@ -243,7 +244,7 @@ fn losers_are_few_and_expire() {
     for seq in 1..10 {
         peer.put(&uelzen().whole(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
             .unwrap();
-        peer.expire_losers(NOW.plus(seq)).unwrap();
+        peer.expire_losers(START.plus(seq)).unwrap();
     }
     let mut kept: Vec<u64> = peer
         .reader()
@@ -254,8 +255,8 @@ fn losers_are_few_and_expire() {
         .collect();
     kept.sort_unstable();
     assert_eq!((kept.len(), kept[0]), (LOSERS_MAX, 5));
-    assert!(!peer.expire_losers(NOW.plus(LOSER_SECONDS)).unwrap());
-    assert!(peer.expire_losers(NOW.plus(9 + LOSER_SECONDS)).unwrap());
+    assert!(!peer.expire_losers(START.plus(LOSER_SECONDS)).unwrap());
+    assert!(peer.expire_losers(START.plus(9 + LOSER_SECONDS)).unwrap());
     assert_eq!(peer.reader().losers().unwrap(), []);
 }
 
@@ -283,7 +284,7 @@ fn keeps_highest_conflict_of_current_epoch() {
 
 #[test]
 fn merged_predecessor_cannot_revive_recall() {
-    let recall = [withdraw_for("kuubu", "recall")];
+    let recall = [withdraw("kuubu", "recall")];
     let fixed = machine(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = machine(&[]);
     assert!(matches!(

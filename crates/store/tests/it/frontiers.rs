@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use kreisnetz_catalog::{FrontierItem, Position, Sight, Witness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::{OWN_FRONTIERS_MAX, Store};
+use kreisnetz_testkit::{START, network, put};
 use proptest::prelude::*;
 
-use crate::persons::{NOW, coesfeld, network, put, store_of, uelzen};
+use crate::fixtures::{coesfeld, store_of, uelzen};
 
 fn item(publisher: u8, seq: u64) -> FrontierItem {
     FrontierItem {
@@ -28,7 +29,7 @@ const fn at(seq: u64) -> Position {
 
 fn sees(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
     uelzen()
-        .publish_at(store, Vec::new(), NOW, seen)
+        .publish_at(store, Vec::new(), START, seen)
         .unwrap()
         .seq
 }

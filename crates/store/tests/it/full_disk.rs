@@ -1,9 +1,10 @@
 //! A full disk or a single I/O error at every step of a series of publications.
 
 use kreisnetz_store::{OpenError, PublishError, StorageFault, Store};
+use kreisnetz_testkit::{network, put};
 
 use crate::disk::{Failure, Machine};
-use crate::persons::{assert_whole, network, put, uelzen};
+use crate::fixtures::{assert_whole, uelzen};
 
 fn home() -> Vec<u8> {
     let machine = Machine::default();

@@ -1,8 +1,9 @@
 //! The change log, as read by an index.
 
 use kreisnetz_store::{CHANGES_MAX, Changes, Store};
+use kreisnetz_testkit::{put, slug, withdraw};
 
-use crate::persons::{County, put, slug, store_of, uelzen, withdraw};
+use crate::fixtures::{County, store_of, uelzen};
 
 fn slugs_since(store: &Store, watermark: u64) -> Vec<(u64, String)> {
     match store.reader().changes_since(watermark, 100).unwrap() {
@@ -29,9 +30,9 @@ fn returns_changes_since_watermark() {
     store
         .put(&uelzen.whole(
             first.leaves(),
-            vec![withdraw("radweg")],
+            vec![withdraw("radweg", "mistake")],
             2,
-            &[crate::persons::entry("kuubu", "Nachnutzung")],
+            &[kreisnetz_testkit::entry("kuubu", "Nachnutzung")],
         ))
         .unwrap();
     assert_eq!(

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::Digest;
 use kreisnetz_store::{KeptVersion, Store};
+use kreisnetz_testkit::{entry, put, slug, withdraw};
 
-use crate::persons::{County, entry, put, slug, store_of, uelzen, withdraw};
+use crate::fixtures::{County, store_of, uelzen};
 
 fn kuubu(text: &str) -> (Digest, Vec<u8>) {
     let bytes = entry("kuubu", text);
@@ -61,7 +62,7 @@ fn withdrawn_entry_survives_until_unpinned() {
     let mut store = store_with_kuubu(&uelzen, true);
     let held = store.reader().leaves(&uelzen.id()).unwrap();
     store
-        .put(&uelzen.whole(&held, vec![withdraw("kuubu")], 3, &[]))
+        .put(&uelzen.whole(&held, vec![withdraw("kuubu", "mistake")], 3, &[]))
         .unwrap();
     assert_eq!(store.reader().entry(&digest).unwrap(), Some(bytes));
     assert!(

@@ -3,10 +3,11 @@
 use kreisnetz_catalog::{Leaf, VerifiedUpdate};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::{LOSER_SECONDS, PutError, Refusal};
+use kreisnetz_testkit::{put, withdraw};
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::persons::{assert_whole, coesfeld, put, store_of, uelzen, withdraw_for};
+use crate::fixtures::{assert_whole, coesfeld, store_of, uelzen};
 
 /// Generates catalogs of two counties from a small set of epochs, sequence numbers and slugs, so
 /// that collisions are frequent.
@@ -17,7 +18,7 @@ fn update() -> impl Strategy<Value = VerifiedUpdate> {
         |(is_uelzen, epoch, seq, leaves)| {
             let changes = leaves.into_iter().map(|(number, text)| match text {
                 "a" | "b" => put(&format!("dienst-{number}"), text),
-                reason => withdraw_for(&format!("dienst-{number}"), reason),
+                reason => withdraw(&format!("dienst-{number}"), reason),
             });
             let county = if is_uelzen { uelzen() } else { coesfeld() };
             county

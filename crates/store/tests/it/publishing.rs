@@ -2,10 +2,9 @@
 
 use kreisnetz_catalog::{Change, RevisionError};
 use kreisnetz_store::{PublishError, Store};
+use kreisnetz_testkit::{DAY, START, entry, put, slug, withdraw};
 
-use crate::persons::{
-    DAY, NOW, assert_whole, entry, put, slug, store_of, uelzen, withdraw, withdraw_for,
-};
+use crate::fixtures::{assert_whole, store_of, uelzen};
 
 #[test]
 fn renewal_keeps_the_root() {
@@ -14,7 +13,7 @@ fn renewal_keeps_the_root() {
         .publish(&mut store, vec![put("kuubu", "1")])
         .unwrap();
     let renewed = uelzen()
-        .publish_at(&mut store, Vec::new(), NOW.plus(3_650 * DAY), Vec::new())
+        .publish_at(&mut store, Vec::new(), START.plus(3_650 * DAY), Vec::new())
         .unwrap();
     assert_eq!(
         (renewed.seq, renewed.prev, renewed.root),
@@ -26,14 +25,14 @@ fn renewal_keeps_the_root() {
 #[test]
 fn rejected_change_consumes_no_seq() {
     let mut store = store_of(&[]);
-    let refused = uelzen().publish(&mut store, vec![withdraw("kuubu")]);
+    let refused = uelzen().publish(&mut store, vec![withdraw("kuubu", "mistake")]);
     assert!(matches!(
         refused,
         Err(PublishError::Revision(RevisionError::NotThere(_)))
     ));
     let mislabelled = Change::Put {
         slug: slug("kuubu"),
-        kind: "service".into(),
+        kind: "asset".into(),
         entry: entry("radweg", "Karte"),
     };
     let refused = uelzen().publish(&mut store, vec![mislabelled]);
@@ -58,15 +57,12 @@ fn purges_ordinary_tombstones_after_180_days() {
         .publish(&mut store, reasons.map(|name| put(name, "1")).into())
         .unwrap();
     county
-        .publish(
-            &mut store,
-            reasons.map(|name| withdraw_for(name, name)).into(),
-        )
+        .publish(&mut store, reasons.map(|name| withdraw(name, name)).into())
         .unwrap();
     county.publish(&mut store, Vec::new()).unwrap();
     let renew = |store: &mut Store, age| {
         let head = county
-            .publish_at(store, Vec::new(), NOW.plus(age), Vec::new())
+            .publish_at(store, Vec::new(), START.plus(age), Vec::new())
             .unwrap();
         (head.count, head.purge_floor)
     };
@@ -84,7 +80,7 @@ fn purges_ordinary_tombstones_after_180_days() {
 fn withdrawal_upgrades_to_recall_only() {
     let mut store = store_of(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
-    assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu")));
-    assert!(publish(withdraw_for("kuubu", "recall")));
-    assert!(!publish(withdraw_for("kuubu", "recall")) && !publish(withdraw("kuubu")));
+    assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));
+    assert!(publish(withdraw("kuubu", "recall")));
+    assert!(!publish(withdraw("kuubu", "recall")) && !publish(withdraw("kuubu", "mistake")));
 }

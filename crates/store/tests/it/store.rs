@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use kreisnetz_catalog::{Delta, Leaf, Since, parse_head};
 use kreisnetz_identity::Digest;
 use kreisnetz_store::{Applied, HISTORY_HEADS_MAX, PutError, Refusal, Store};
+use kreisnetz_testkit::{entry, put, slug, withdraw};
 
-use crate::persons::{
-    assert_whole, coesfeld, county, entry, put, slug, store_of, uelzen, withdraw,
-};
+use crate::fixtures::{assert_whole, coesfeld, county, store_of, uelzen};
 
 #[test]
 fn update_round_trips() {
@@ -86,7 +85,7 @@ fn withdrawal_deletes_entry_and_keeps_tombstone() {
     let first = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&first).unwrap();
     store
-        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu")], 2, &[]))
+        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
     let digest = Digest::of(&entry("kuubu", "Nachnutzung"));
     assert_eq!(store.reader().entry(&digest).unwrap(), None);
@@ -98,7 +97,7 @@ fn withdrawal_deletes_entry_and_keeps_tombstone() {
         .unwrap();
     assert_eq!(
         leaf,
-        Leaf::withdrawn(slug("kuubu"), "service".into(), 2, "mistake".into())
+        Leaf::withdrawn(slug("kuubu"), "asset".into(), 2, "mistake".into())
     );
 }
 
@@ -114,14 +113,24 @@ fn shared_entry_survives_until_last_withdrawal() {
     assert!(outcomes.iter().all(Result::is_ok));
     assert_eq!(store.reader().figures().unwrap().entries, 2);
     store
-        .put(&counties[0].whole(firsts[0].leaves(), vec![withdraw("kuubu")], 2, &[]))
+        .put(&counties[0].whole(
+            firsts[0].leaves(),
+            vec![withdraw("kuubu", "mistake")],
+            2,
+            &[],
+        ))
         .unwrap();
     assert!(
         store.reader().entry(&digest).unwrap().is_some(),
         "Coesfeld lists it still"
     );
     store
-        .put(&counties[1].whole(firsts[1].leaves(), vec![withdraw("kuubu")], 2, &[]))
+        .put(&counties[1].whole(
+            firsts[1].leaves(),
+            vec![withdraw("kuubu", "mistake")],
+            2,
+            &[],
+        ))
         .unwrap();
     assert_eq!(store.reader().entry(&digest).unwrap(), None);
 }
@@ -144,7 +153,7 @@ fn rejects_update_with_missing_entry() {
         .verify(&[], |digest| store.reader().entry(digest).unwrap())
         .unwrap();
     store
-        .put(&counties[0].whole(first.leaves(), vec![withdraw("kuubu")], 2, &[]))
+        .put(&counties[0].whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
     let missing = slug("kuubu");
     assert!(
@@ -300,7 +309,7 @@ fn served_delta_is_a_snapshot() {
         .unwrap()
         .unwrap();
     store
-        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu")], 2, &[]))
+        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
     assert_eq!(serving.head().seq, 1);
     assert_eq!(

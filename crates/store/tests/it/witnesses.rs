@@ -3,8 +3,9 @@
 use kreisnetz_catalog::{FrontierItem, VerifiedWitness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::WitnessKept;
+use kreisnetz_testkit::{DAY, START};
 
-use crate::persons::{County, DAY, NOW, coesfeld, county, store_of};
+use crate::fixtures::{County, coesfeld, county, store_of};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
@@ -16,7 +17,7 @@ fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
         conflict: None,
     };
     let head =
-        by.sign(|head| (head.issued, head.seen_root) = (NOW.plus(day * DAY), seen_root(&[item])));
+        by.sign(|head| (head.issued, head.seen_root) = (START.plus(day * DAY), seen_root(&[item])));
     VerifiedWitness::of(head, &[item], &UELZEN).unwrap()
 }
 

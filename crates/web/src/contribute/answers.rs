@@ -27,7 +27,7 @@ pub struct Proposal {
 }
 
 /// A validation error for one form control.
-pub(super) struct Mistake {
+pub(super) struct FieldError {
     /// The name and id of the control.
     pub(super) control: String,
     pub(super) label: String,
@@ -158,8 +158,8 @@ impl Answers {
 
     /// Returns up to one error per control, in form order. Problems in fields that are not part of
     /// the form are ignored.
-    pub(super) fn mistakes(&self, ui: &Ui<'_>, form: &Form, problems: &[Problem]) -> Vec<Mistake> {
-        let mut mistakes = Vec::new();
+    pub(super) fn errors(&self, ui: &Ui<'_>, form: &Form, problems: &[Problem]) -> Vec<FieldError> {
+        let mut errors = Vec::new();
         let mut check = |control: String, path: &str, label: String| {
             let text = if self.one(&control).is_empty() {
                 Some(ui.say("form-missing"))
@@ -169,7 +169,7 @@ impl Answers {
                     .find(|problem| is_at(problem, path))
                     .map(|problem| sentence(ui, problem))
             };
-            mistakes.extend(text.map(|text| Mistake {
+            errors.extend(text.map(|text| FieldError {
                 control,
                 label,
                 text,
@@ -213,7 +213,7 @@ impl Answers {
                 _ => check(key.to_owned(), key, question.label(ui)),
             }
         }
-        mistakes
+        errors
     }
 }
 

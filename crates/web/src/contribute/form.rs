@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-use super::answers::{Answers, Mistake, cost_control};
+use super::answers::{Answers, FieldError, cost_control};
 use super::questions::{CONTACT_PARTS, COST_PARTS, COST_ROWS_MAX, Form, Input, Question, tabs};
 use crate::links::Link;
 use crate::ui::Ui;
@@ -17,7 +17,7 @@ pub(super) struct Page<'a> {
     /// The entry that the proposal refers to.
     pub(super) about: Option<Link>,
     pub(super) answers: &'a Answers,
-    pub(super) mistakes: &'a [Mistake],
+    pub(super) errors: &'a [FieldError],
     /// Why a valid form could not be saved.
     pub(super) alert: Option<String>,
 }
@@ -85,7 +85,7 @@ impl Page<'_> {
         (0..rows).map(controls).collect()
     }
 
-    fn has_room_for_costs(&self) -> bool {
+    fn can_add_cost_row(&self) -> bool {
         self.answers.cost_rows() < COST_ROWS_MAX
     }
 
@@ -106,11 +106,9 @@ impl Page<'_> {
             label: term.label(self.ui.language.tag()),
             is_chosen: chosen.contains(&term.value),
         });
-        let mistake = self.mistakes.iter().find(|mistake| mistake.control == name);
+        let error = self.errors.iter().find(|error| error.control == name);
         Control {
-            error: mistake
-                .map(|mistake| mistake.text.clone())
-                .unwrap_or_default(),
+            error: error.map(|error| error.text.clone()).unwrap_or_default(),
             value: self.answers.one(&name).to_owned(),
             choices: choices.collect(),
             name,

@@ -3,6 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
 
 use super::questions::tabs;
@@ -25,9 +26,8 @@ struct Page<'a> {
 pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let words = ui.parameter("q").unwrap_or_default();
     let mut request = ui.search_request(HITS_MAX);
-    request.kind = ["asset", "service", "training", "strategy"]
-        .map(str::to_owned)
-        .into();
+    let kinds = schema::names(|schema| schema.adoptable);
+    request.kind = kinds.into_iter().map(str::to_owned).collect();
     words.clone_into(&mut request.q);
     request.sort = words.is_empty().then(|| "adopters".to_owned());
     let hits = match ui.source.search(&request) {

@@ -3,12 +3,11 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
-use kreisnetz_api::{CompareData, CompareRequest, CompareRow, CostRange, Entry};
+use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::{joined, line};
-use kreisnetz_present::wording::{comparison, costs, praise};
-use serde::Deserialize;
+use kreisnetz_present::wording::{comparison, costs};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -65,38 +64,25 @@ struct Page<'a> {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (data, language) = (&compared(ui)?, ui.language);
-    let of_solutions = data.items.iter().all(Entry::is_solution);
-    let group = |row: &CompareRow| {
-        GROUPS
-            .iter()
-            .position(|(_, keys)| keys.is_empty() || keys.contains(&row.key.as_str()))
-            .filter(|_| of_solutions)
-    };
-    let mut sorted: Vec<_> = comparison::rows(data)
-        .filter(|row| !["title", "publisher"].contains(&row.key.as_str()))
-        .filter(|row| !(of_solutions && REDUNDANT.contains(&row.key.as_str())))
-        .collect();
-    sorted.sort_by_key(|row| {
-        group(row).map(|group| {
-            (
-                group,
-                GROUPS[group].1.iter().position(|key| *key == row.key),
-            )
-        })
-    });
+    let are_solutions = data.items.iter().all(Entry::is_solution);
+    let mut sorted = comparison::rows(language, data);
+    sorted.retain(|row| !["title", "publisher"].contains(&row.key));
+    if are_solutions {
+        sorted.retain(|row| !REDUNDANT.contains(&row.key));
+        sorted.sort_by_key(|row| position(row.key));
+    }
     let (mut rows, mut common, mut last_group) = (Vec::new(), Vec::new(), None);
     for row in sorted {
-        if let Some(words) = comparison::common(language, data, row) {
-            common.push(words);
+        if let Some(text) = row.common {
+            common.push(text);
             continue;
         }
-        let begun = group(row).filter(|group| last_group.replace(*group) != Some(*group));
-        rows.push(Row {
-            group: begun
-                .map(|group| ui.say(GROUPS[group].0))
-                .unwrap_or_default(),
-            ..Row::new(cells(ui, data, row), false)
-        });
+        let mut table_row = Row::new(cells(ui, data, &row), false);
+        let (group, _) = position(row.key);
+        if are_solutions && last_group.replace(group) != Some(group) {
+            table_row.group = ui.say(GROUPS[group].0);
+        }
+        rows.push(table_row);
     }
     let mut headings = vec![ui.heading("web-compare-property")];
     headings.extend(data.items.iter().map(|item| {
@@ -134,7 +120,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         names: joined(data.items.iter().map(|item| line(&item.title)), ", "),
-        basis: of_solutions
+        basis: are_solutions
             .then(|| ui.fill("web-compare-basis", costs::basis(language, data.population))),
         age_notes: age_notes(language, &data.items),
         recalled: data
@@ -177,40 +163,37 @@ fn compared(ui: &Ui<'_>) -> Result<CompareData, Failure> {
         .data)
 }
 
-fn cells(ui: &Ui<'_>, data: &CompareData, row: &CompareRow) -> Vec<Cell> {
-    let mut cells: Vec<_> = comparison::cells(ui.language, data, row)
-        .into_iter()
-        .map(Cell::new)
-        .collect();
-    let amounts: Vec<_> = row
-        .cells
-        .iter()
-        .map(|cell| CostRange::deserialize(cell).ok())
-        .collect();
-    let highest = amounts
-        .iter()
-        .flatten()
-        .map(|amount| amount.max_cents)
-        .max()
-        .unwrap_or_default();
-    for (cell, amount) in cells.iter_mut().zip(&amounts) {
-        let Some(amount) = *amount else { continue };
-        let worded =
-            Cell::new(costs::money(ui.language, amount)).note(costs::caveat(ui.language, amount));
-        *cell = if row.key == "five_years_range" {
-            worded.share(amount.max_cents, highest)
-        } else {
-            worded
+/// Returns the index of a row's group, and the row's index within it.
+fn position(key: &str) -> (usize, usize) {
+    let mut groups = GROUPS.iter().enumerate();
+    groups
+        .find_map(|(group, (_, keys))| Some((group, keys.iter().position(|it| *it == key)?)))
+        .unwrap_or((GROUPS.len() - 1, 0))
+}
+
+fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell> {
+    let cost_range = |value: &Option<FactValue>| match value {
+        Some(FactValue::CostRange(range)) => Some(*range),
+        _ => None,
+    };
+    let ranges = row.values.iter().filter_map(cost_range);
+    let highest = ranges.map(|range| range.max_cents).max();
+    let mut cells = vec![Cell::new(&row.label)];
+    for ((value, text), item) in row.values.iter().zip(&row.texts).zip(&data.items) {
+        let money = |range| {
+            Cell::new(costs::money(ui.language, range)).note(costs::caveat(ui.language, range))
         };
+        cells.push(match (row.key, cost_range(value)) {
+            ("five_years_range", Some(range)) => {
+                money(range).share(range.max_cents, highest.unwrap_or_default())
+            }
+            (_, Some(range)) => money(range),
+            ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
+            _ => Cell::new(text),
+        });
     }
-    if row.key == "licence" {
-        for (cell, item) in cells.iter_mut().zip(&data.items) {
-            cell.note = ui.licence_meaning(item).unwrap_or_default();
-        }
+    if let Some((column, key)) = row.best() {
+        cells[column + 1].badge = ui.say(key);
     }
-    if let Some((column, key)) = praise(row) {
-        cells[column].praise = ui.say(key);
-    }
-    cells.insert(0, Cell::new(comparison::name(ui.language, data, row)));
     cells
 }

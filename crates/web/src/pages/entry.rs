@@ -5,11 +5,10 @@ mod usage;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{args, day_of, size};
+use kreisnetz_api::i18n::{args, day_of};
 use kreisnetz_api::{Answer, Freshness, InboxKind, ShowData};
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, REL, STATE};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_present::wording::entry::{age_warnings, copies};
+use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::text::{capital, joined, line, quoted};
 use kreisnetz_present::wording::{self, findings, labels};
 
@@ -38,7 +37,7 @@ struct Page<'a> {
     costs: Table,
     findings: Vec<Finding>,
     /// Contacts for adopting the entry; `None` if this county cannot adopt it.
-    talk_to: Option<Vec<Detail>>,
+    contact: Option<Vec<Detail>>,
     files_summary: Option<String>,
     files: Vec<Link>,
     links: Vec<Link>,
@@ -72,38 +71,22 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let answer = ui.show(reference)?;
     let (data, language) = (&answer.data, ui.language);
     let entry = &data.entry;
-    let asset_type = data
-        .body
-        .get("type")
-        .and_then(|value| ASSET_TYPE.term(value.as_str()?));
-    let kinds = [
+    let kicker = [
         Some(labels::kind(language, &entry.kind)),
-        asset_type.map(|term| term.label(language.tag()).to_owned()),
+        wording::entry::asset_type(language, data),
+        Some(labels::topics(language, entry, " · ")),
     ];
-    let topics = entry
-        .topics
-        .iter()
-        .map(|topic| Some(labels::topic(language, topic)));
     let meta = [
-        entry
-            .version
-            .as_ref()
-            .map(|version| ui.fill("web-version", version)),
-        entry
-            .state
-            .as_ref()
-            .map(|state| labels::spoken(&STATE, language, state)),
-        Some(ui.text(
-            "origin-updated",
-            &args!["day" => day_of(language, entry.updated)],
-        )),
+        (entry.version.as_ref()).map(|version| ui.fill("web-version", version)),
+        wording::entry::state(language, entry),
+        Some(labels::updated(language, entry.updated.day())),
     ];
     let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
     Response::html(&Page {
         ui,
         data,
         notices: notices(ui, &answer),
-        kicker: joined(kinds.into_iter().chain(topics), " · "),
+        kicker: joined(kicker, " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
         figures: usage::figures(ui, data),
@@ -111,9 +94,9 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         fields: fields::Fields::new(ui, data),
         adopters: usage::adopter_table(ui, data),
         costs: usage::cost_table(ui, data),
-        findings: found_out(ui, data),
-        talk_to: entry.is_offered().then(|| talk_to(ui, data).into_iter().collect()),
-        files_summary: entry.files.filter(|files| files.count > 0).map(|files| ui.text("web-files", &args!["count" => files.count, "size" => size(language, files.bytes)]) + ", " + &copies(language, data)),
+        findings: finding_list(ui, data),
+        contact: entry.is_offered().then(|| contact(ui, data).into_iter().collect()),
+        files_summary: wording::entry::files(language, data).map(|fact| fact.text),
         files: files(ui, data),
         links: links(ui, data),
         signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
@@ -123,7 +106,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 
 pub(crate) fn proof(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let bytes = ui.source.proof(reference)?;
-    Ok(Response::new("application/cbor", bytes).saved_as(proof_name(reference)))
+    Ok(Response::new("application/cbor", bytes).attachment(proof_name(reference)))
 }
 
 fn proof_name(reference: &str) -> String {
@@ -176,25 +159,17 @@ fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
     notices
 }
 
-fn found_out(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
+fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
     const CHARS_MAX: usize = 600;
-    let judged = data.findings().into_iter().map(|note| {
-        let replies = note.replies.iter().map(|reply| {
-            ui.text(
-                "show-reply",
-                &args!["publisher" => &reply.publisher.name, "text" => &reply.text],
-            )
-        });
-        Finding {
-            text: capital(&findings::finding(ui.language, note, CHARS_MAX)),
-            source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
-            notes: findings::limits(ui.language, note, CHARS_MAX)
-                .into_iter()
-                .chain(replies)
-                .collect(),
-        }
+    let reports = data.findings().into_iter().map(|note| Finding {
+        text: capital(&findings::finding(ui.language, note, CHARS_MAX)),
+        source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
+        notes: findings::limits(ui.language, note, CHARS_MAX)
+            .into_iter()
+            .chain(findings::replies(ui.language, note))
+            .collect(),
     });
-    let learned = data.all_adopters().filter_map(|adopter| {
+    let lessons = data.all_adopters().filter_map(|adopter| {
         Some(Finding {
             text: quoted(ui.language, adopter.experience.lessons.as_ref()?, CHARS_MAX),
             source: Link::new(
@@ -209,11 +184,11 @@ fn found_out(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
             )],
         })
     });
-    judged.chain(learned).collect()
+    reports.chain(lessons).collect()
 }
 
 /// Returns the contact of the most similar adopter, falling back to the publisher's.
-fn talk_to(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
+fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     let adopter = data.closest_adopter().and_then(|adopter| {
         Some(Detail::contact(
             ui.fill("web-step-closest", &adopter.publisher.name),
@@ -261,7 +236,7 @@ fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
         .as_array()?
         .iter()
         .find(|file| file["path"] == path)?;
-    let (_, label) = fields::translated(ui, &described["label"])?;
+    let (_, label) = wording::fields::translated(ui.language, &described["label"])?;
     Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
 }
 
@@ -270,10 +245,7 @@ fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         .iter()
         .filter_map(|link| {
             let url = link.url.as_untrusted();
-            let text = link
-                .label
-                .as_ref()
-                .map_or_else(|| labels::term(&REL, ui.language, &link.rel), line);
+            let text = labels::link(ui.language, link);
             Some(Link::new(text, url.to_owned()).note(external_host(url)?))
         })
         .collect()

@@ -25,7 +25,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
     let name = format!("{}.doc", ui.say("web-file-paper"));
-    Ok(Response::new("application/msword", paper(ui)?.html()?).saved_as(name))
+    Ok(Response::new("application/msword", paper(ui)?.html()?).attachment(name))
 }
 
 fn paper(ui: &Ui<'_>) -> Result<Paper, Failure> {

@@ -4,6 +4,7 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, day_of};
 use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
+use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_present::wording::text::{capital, joined, line, listed};
 use kreisnetz_present::wording::{heads, labels, related};
 
@@ -61,9 +62,9 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             ..by_use.clone()
         })?
         .data;
-    offered
-        .items
-        .retain(|hit| !["county", "adoption"].contains(&hit.entry.kind.as_str()));
+    offered.items.retain(|hit| {
+        schema::named(&hit.entry.kind).is_none_or(|schema| schema.listing >= Listing::Publisher)
+    });
     let adopted = ui
         .source
         .search(&SearchRequest {
@@ -98,7 +99,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         offered.total,
         "web-entries",
         signed
-            .map(|at| ui.text("origin-updated", &args!["day" => day_of(language, at)]))
+            .map(|at| labels::updated(language, at.day()))
             .unwrap_or_default(),
     ));
     figures.push(Figure {
@@ -175,9 +176,9 @@ fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec
             profile.contact.as_ref()?,
         ))
     });
-    let conflict = (data.conflict.iter().flat_map(|conflict| &conflict.heads))
-        .zip(["publisher-conflict-lower", "publisher-conflict-higher"])
-        .map(|(head, key)| Detail::new(ui.say(key), [heads::conflicting(ui.language, head)]));
+    let conflict = (data.conflict.iter())
+        .flat_map(|conflict| heads::conflict(ui.language, &conflict.heads))
+        .map(|fact| Detail::new(fact.name, [fact.text]));
     contact
         .into_iter()
         .chain([

@@ -6,7 +6,7 @@ use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
-use kreisnetz_entries::county;
+use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::{joined, line};
@@ -126,7 +126,7 @@ fn request(ui: &Ui<'_>) -> SearchRequest {
         offset: (page_number(ui) - 1) * PAGE_HITS,
         ..ui.search_request(PAGE_HITS)
     };
-    facets::narrowed(ui, request)
+    facets::apply_filters(ui, request)
 }
 
 fn page_number(ui: &Ui<'_>) -> u64 {
@@ -153,10 +153,11 @@ fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
         .flatten()
         .filter(|kind| listed.contains(&kind.value))
     {
-        let link = Link::new(
-            ui.say(&format!("web-kinds-{}", kind.value)),
-            ui.with("kind", &kind.value),
+        let label = schema::named(&kind.value).map_or_else(
+            || ui.say("web-kinds-other"),
+            |schema| schema.label(ui.language.tag()).many.to_owned(),
         );
+        let link = Link::new(label, ui.with("kind", &kind.value));
         tabs.push(
             link.note(ui.number(kind.count))
                 .current(chosen == Some(&kind.value)),

@@ -3,6 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchHit, SearchRequest};
+use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_present::wording::{labels, notices};
 
 use super::news::Message;
@@ -52,8 +53,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let list = |key, request: SearchRequest| {
         Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported(ui, request)?)))
     };
+    let kinds = schema::names(|schema| schema.listing == Listing::Start);
     let solutions = SearchRequest {
-        kind: ["asset", "service", "training"].map(str::to_owned).into(),
+        kind: kinds.into_iter().map(str::to_owned).collect(),
         ..ui.search_request(ROWS as u64)
     };
     let proven = SearchRequest {

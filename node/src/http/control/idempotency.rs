@@ -1,61 +1,145 @@
 //! Caches responses to POST requests by `Idempotency-Key`, so that a retry does not sign twice.
 
-use std::collections::{BTreeMap, VecDeque};
-use std::time::{Duration, Instant};
+use std::collections::VecDeque;
+use std::time::Duration;
 
-use axum::http::StatusCode;
+use axum::body::{Body, Bytes, to_bytes};
+use axum::http::Response;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::Digest;
 use tokio::sync::Mutex;
+use tokio::time::Instant;
 
-/// Lifetime of a cached response.
-const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
+use crate::http::reply::Reply;
+
+const LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
 /// Cache capacity. The oldest response is evicted first.
 const KEYS_MAX: usize = 256;
-/// Maximum length of an idempotency key.
-pub(super) const KEY_BYTES_MAX: usize = 128;
 
-#[derive(Clone, Debug)]
-pub(super) struct RecordedAnswer {
-    pub(super) status: StatusCode,
-    pub(super) body: Vec<u8>,
-    at: Instant,
-}
-
-/// Cached responses by route and key. The lock is held for the entire request, which serialises
-/// duplicates.
+/// Successful responses, oldest first.
 #[derive(Debug, Default)]
-pub(super) struct RecordedAnswers {
-    pub(super) kept: Mutex<Answers>,
+pub(super) struct ResponseCache(Mutex<VecDeque<Cached>>);
+
+#[derive(Debug)]
+pub(super) struct Key {
+    pub(super) header: String,
+    /// Digest of the request, to detect a key that is reused for a different one.
+    pub(super) fingerprint: Digest,
 }
 
-#[derive(Debug, Default)]
-pub(super) struct Answers {
-    by_key: BTreeMap<(String, String), RecordedAnswer>,
-    order: VecDeque<(String, String)>,
+#[derive(Debug)]
+struct Cached {
+    route: &'static str,
+    key: Key,
+    response: Response<Bytes>,
+    stored_at: Instant,
 }
 
-impl Answers {
-    /// Returns the cached response, unless it has expired.
-    pub(super) fn find(&self, route: &str, key: &str) -> Option<RecordedAnswer> {
-        let kept = self.by_key.get(&(route.to_owned(), key.to_owned()))?;
-        (kept.at.elapsed() < KEPT).then(|| kept.clone())
+impl ResponseCache {
+    /// Replays the response for `key`, or else runs `request` and caches its response.
+    ///
+    /// The cache stays locked meanwhile, so a concurrent duplicate waits for the first response.
+    pub(super) async fn get_or_run(
+        &self,
+        route: &'static str,
+        key: Key,
+        request: impl Future<Output = Result<Reply, Failure>>,
+    ) -> Result<Reply, Failure> {
+        let mut cache = self.0.lock().await;
+        cache.retain(|cached| cached.stored_at.elapsed() < LIFETIME);
+        let is_match = |cached: &&Cached| cached.route == route && cached.key.header == key.header;
+        if let Some(cached) = cache.iter().find(is_match) {
+            if cached.key.fingerprint != key.fingerprint {
+                return Err(Failure::new(ErrorCode::Usage).detail("idempotency_key"));
+            }
+            return Ok(cached.response.clone().map(Body::from));
+        }
+        let (parts, body) = request.await?.into_parts();
+        let body = to_bytes(body, usize::MAX)
+            .await
+            .map_err(Failure::internal)?;
+        let response = Response::from_parts(parts, body);
+        if cache.len() == KEYS_MAX {
+            cache.pop_front();
+        }
+        cache.push_back(Cached {
+            route,
+            key,
+            response: response.clone(),
+            stored_at: Instant::now(),
+        });
+        Ok(response.map(Body::from))
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use axum::http::{StatusCode, header};
+
+    use super::*;
+    use crate::http::reply::with_type;
+
+    fn key_of(header: &str, request: &str) -> Key {
+        Key {
+            header: header.to_owned(),
+            fingerprint: Digest::of(request.as_bytes()),
+        }
     }
 
-    /// Caches a response, evicting the oldest one if the cache is full.
-    pub(super) fn keep(&mut self, route: &str, key: &str, status: StatusCode, body: Vec<u8>) {
-        let name = (route.to_owned(), key.to_owned());
-        self.by_key.insert(
-            name.clone(),
-            RecordedAnswer {
-                status,
-                body,
-                at: Instant::now(),
-            },
-        );
-        self.order.push_back(name);
-        if self.order.len() > KEYS_MAX
-            && let Some(oldest) = self.order.pop_front()
-        {
-            self.by_key.remove(&oldest);
+    /// Sends a request whose own response would be `body`, and returns the body received.
+    async fn post(cache: &ResponseCache, key: &str, body: &'static str) -> Bytes {
+        let request = async { Ok(Reply::new(body.into())) };
+        let reply = cache.get_or_run("/", key_of(key, ""), request).await;
+        to_bytes(reply.unwrap().into_body(), 100).await.unwrap()
+    }
+
+    #[tokio::test]
+    async fn replays_media_type() {
+        let cache = ResponseCache::default();
+        for media_type in ["application/jsonl", "application/json"] {
+            let request = async { Ok(with_type(StatusCode::OK, media_type, Vec::new())) };
+            let reply = cache.get_or_run("/", key_of("key", ""), request).await;
+            assert_eq!(
+                reply.unwrap().headers()[header::CONTENT_TYPE],
+                "application/jsonl"
+            );
         }
+    }
+
+    #[tokio::test]
+    async fn rejects_key_of_another_request() {
+        let cache = ResponseCache::default();
+        post(&cache, "key", "first").await;
+        let request = async { Ok(Reply::default()) };
+        let reply = cache.get_or_run("/", key_of("key", "other"), request).await;
+        assert_eq!(reply.unwrap_err().slug(), ErrorCode::Usage);
+    }
+
+    #[tokio::test]
+    async fn does_not_cache_errors() {
+        let cache = ResponseCache::default();
+        let failing = async { Err(ErrorCode::NodeBusy.into()) };
+        assert!(
+            cache
+                .get_or_run("/", key_of("key", ""), failing)
+                .await
+                .is_err()
+        );
+        assert_eq!(post(&cache, "key", "retry").await, "retry");
+    }
+
+    #[tokio::test]
+    async fn reused_key_counts_as_new() {
+        let cache = ResponseCache::default();
+        post(&cache, "key", "first").await;
+        cache.0.lock().await[0].stored_at -= LIFETIME;
+        assert_eq!(post(&cache, "key", "second").await, "second");
+        for other in 1..KEYS_MAX {
+            post(&cache, &other.to_string(), "").await;
+        }
+        assert_eq!(post(&cache, "key", "third").await, "second");
+        post(&cache, "one too many", "").await;
+        assert_eq!(post(&cache, "key", "third").await, "third");
     }
 }

@@ -10,7 +10,7 @@ const CONTROL_MODE: u32 = 0o600;
 
 /// The sockets of the control API, ready to accept connections.
 #[derive(Debug)]
-pub struct Sockets {
+pub(crate) struct Sockets {
     pub(super) read: KeptSocket,
     pub(super) control: KeptSocket,
     pub(super) group: Option<KeptSocket>,
@@ -23,7 +23,7 @@ impl Sockets {
     ///
     /// `config_invalid` if a path is too long, `address_in_use` if another process is listening,
     /// `permission_denied` or `internal` if a socket cannot be created.
-    pub async fn open(loaded: &Loaded) -> Result<Self, Failure> {
+    pub(crate) async fn open(loaded: &Loaded) -> Result<Self, Failure> {
         let group = match loaded.group_socket() {
             Some(path) => KeptSocket::open(path, GROUP_MODE).await.map_err(|(path, error)| {
                 tracing::info!(path = %path.display(), %error, "the node's group has no socket; systemd makes its folder");

@@ -10,7 +10,7 @@ use kreisnetz_api::{FetchData, FetchRequest};
 use tokio::sync::{Semaphore, watch};
 use tokio::time::timeout;
 
-use crate::service::Service;
+use crate::service::Node;
 
 /// Maximum number of concurrent fetches. Half the node's limit, so that `adopt` always gets a slot.
 const FETCHES_MAX: usize = 2;
@@ -24,7 +24,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 
 /// Fetch limits shared by all listeners.
 #[derive(Debug)]
-pub struct Fetches {
+pub(crate) struct Fetches {
     places: Semaphore,
     /// Time of the first request and size of each asset, by manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
@@ -41,13 +41,9 @@ impl Default for Fetches {
 
 impl Fetches {
     /// Lists an entry's files without storing anything.
-    pub(super) async fn list(
-        &self,
-        service: &impl Service,
-        reference: &str,
-    ) -> Result<FetchData, Failure> {
+    pub(super) async fn list(&self, node: &Node, reference: &str) -> Result<FetchData, Failure> {
         self.run(
-            service,
+            node,
             FetchRequest {
                 reference: reference.to_owned(),
                 dry_run: true,
@@ -60,11 +56,11 @@ impl Fetches {
     /// Fetches one file into the store.
     pub(super) async fn file(
         &self,
-        service: &impl Service,
+        node: &Node,
         reference: &str,
         path: &str,
     ) -> Result<(), Failure> {
-        let list = self.list(service, reference).await?;
+        let list = self.list(node, reference).await?;
         let is_listed = list
             .files
             .iter()
@@ -81,17 +77,13 @@ impl Fetches {
             path: Some(path.to_owned()),
             ..FetchRequest::default()
         };
-        self.run(service, request).await.map(drop)
+        self.run(node, request).await.map(drop)
     }
 
-    async fn run(
-        &self,
-        service: &impl Service,
-        request: FetchRequest,
-    ) -> Result<FetchData, Failure> {
+    async fn run(&self, node: &Node, request: FetchRequest) -> Result<FetchData, Failure> {
         let fetch = async {
             let _place = self.places.acquire().await.map_err(Failure::internal)?;
-            Ok(service.fetch(request, watch::Sender::default()).await?.data)
+            Ok(node.fetch(request, watch::Sender::default()).await?.data)
         };
         timeout(FETCH_WITHIN, fetch)
             .await

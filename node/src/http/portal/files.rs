@@ -6,20 +6,19 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{FetchData, encode_path, terminal};
+use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
 use kreisnetz_web::Request;
 
 use super::{Owned, Shared, pages};
-use crate::http::control::download;
+use crate::http::download;
 use crate::http::reply::Reply;
-use crate::service::Service;
 
 /// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
 pub(super) const DOWNLOADS_MAX: usize = 32;
 
 /// `GET /entries/{county}/{slug}/files`.
-pub(super) async fn list<S: Service>(
-    State(shared): Owned<S>,
+pub(super) async fn list(
+    State(shared): Owned,
     Path((county, slug)): Path<(String, String)>,
     uri: Uri,
     headers: HeaderMap,
@@ -28,7 +27,7 @@ pub(super) async fn list<S: Service>(
         Ok(_place) => {
             shared
                 .fetches
-                .list(&*shared.service, &format!("{county}/{slug}"))
+                .list(&shared.node, &format!("{county}/{slug}"))
                 .await
         }
         Err(_) => Err(ErrorCode::NodeBusy.into()),
@@ -37,8 +36,8 @@ pub(super) async fn list<S: Service>(
 }
 
 /// `GET /entries/{county}/{slug}/files/{path}`.
-pub(super) async fn file<S: Service>(
-    State(shared): Owned<S>,
+pub(super) async fn file(
+    State(shared): Owned,
     Path((county, slug, path)): Path<(String, String, String)>,
     uri: Uri,
     headers: HeaderMap,
@@ -49,8 +48,8 @@ pub(super) async fn file<S: Service>(
     }
 }
 
-async fn attachment<S: Service>(
-    shared: &Shared<S>,
+async fn attachment(
+    shared: &Shared,
     reference: &str,
     path: &str,
     headers: &HeaderMap,
@@ -58,11 +57,17 @@ async fn attachment<S: Service>(
     let place = Arc::clone(&shared.staff_downloads)
         .try_acquire_owned()
         .map_err(|_| ErrorCode::NodeBusy)?;
-    let service = &*shared.service;
-    let open = || service.file(reference.to_owned(), None, path.to_owned());
+    let node = &shared.node;
+    let open = || {
+        node.open_file(FileRequest {
+            reference: reference.to_owned(),
+            entry: None,
+            path: path.to_owned(),
+        })
+    };
     let (file, size) = match open().await {
         Err(failure) if failure.slug() == ErrorCode::FilesIncomplete => {
-            shared.fetches.file(service, reference, path).await?;
+            shared.fetches.file(node, reference, path).await?;
             open().await?
         }
         opened => opened?,
@@ -76,19 +81,15 @@ async fn attachment<S: Service>(
     );
     Ok((
         [(header::CONTENT_DISPOSITION, saved)],
-        download::answer(file, size, headers, place),
+        download::reply(file, size, headers, place),
     )
         .into_response())
 }
 
-async fn page<S: Service>(
-    shared: &Shared<S>,
-    request: Request,
-    list: Result<FetchData, Failure>,
-) -> Reply {
-    let service = Arc::clone(&shared.service);
+async fn page(shared: &Shared, request: Request, list: Result<FetchData, Failure>) -> Reply {
+    let node = shared.node.clone();
     shared
         .pages
-        .render(async move { service.files_page(request, list).await })
+        .render(async move { node.files_page(request, list).await })
         .await
 }

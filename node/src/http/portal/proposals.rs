@@ -4,7 +4,6 @@
 //! nowhere else. Browsers also attach credentials to cross-site forms, so a POST must be
 //! same-origin to prevent CSRF.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
@@ -15,13 +14,13 @@ use axum::response::{IntoResponse, Redirect};
 use axum::serve::Listener;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::terminal;
-use kreisnetz_web::{Outcome, Refusal, Visit};
+use kreisnetz_web::{FormRequest, Outcome, Refusal};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use super::{Hosts, encoding, misdirected, pages};
 use crate::http::reply::{self, Reply};
-use crate::service::Service;
+use crate::service::Node;
 
 const CONNECTIONS_MAX: usize = 16;
 const BODY_BYTES_MAX: usize = 64 * 1024;
@@ -33,24 +32,21 @@ const FORM: &str = "application/x-www-form-urlencoded";
 const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
-pub(crate) async fn serve<S: Service>(
+pub(crate) async fn serve(
     listener: impl Listener,
-    service: Arc<S>,
+    node: Node,
     hosts: Hosts,
     stop: CancellationToken,
 ) {
     let router = Router::new()
-        .fallback(handle::<S>)
+        .fallback(handle)
         .layer(middleware::from_fn(encoding::encode))
-        .with_state((service, hosts));
+        .with_state((node, hosts));
     crate::http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
 
-async fn handle<S: Service>(
-    State((service, hosts)): State<(Arc<S>, Hosts)>,
-    request: Request,
-) -> Reply {
-    let mut reply = answer(&*service, &hosts, request).await;
+async fn handle(State((node, hosts)): State<(Node, Hosts)>, request: Request) -> Reply {
+    let mut reply = answer(&node, &hosts, request).await;
     let allow =
         (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
     for (name, value) in kreisnetz_web::HEADERS
@@ -65,31 +61,32 @@ async fn handle<S: Service>(
     reply
 }
 
-async fn answer(service: &impl Service, hosts: &Hosts, request: Request) -> Reply {
+async fn answer(node: &Node, hosts: &Hosts, request: Request) -> Reply {
     let host = single(request.headers(), "host").unwrap_or_default();
     if !hosts.knows(host) {
         return misdirected(host);
     }
     let page = pages::request(request.uri(), request.headers());
-    let visit = admit(hosts, request).await.inspect_err(|reason| {
+    let form_request = admit(hosts, request).await.inspect_err(|reason| {
         tracing::info!(
             event = "proposal_refused",
             ?reason,
             "a request for a form was refused"
         );
     });
-    if let (Ok(Visit { form: None, .. }), Some(asset)) = (&visit, kreisnetz_web::asset(&page.path))
+    if let (Ok(FormRequest { form: None, .. }), Some(asset)) =
+        (&form_request, kreisnetz_web::asset(&page.path))
     {
         return reply::with_type(StatusCode::OK, asset.content_type, asset.bytes.to_vec());
     }
-    match service.contribute(page, visit).await {
+    match node.contribute(page, form_request).await {
         Ok(Outcome::Page(page)) => pages::answer(page),
         Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
         Err(failure) => reply::failed(&failure),
     }
 }
 
-async fn admit(hosts: &Hosts, request: Request) -> Result<Visit, Refusal> {
+async fn admit(hosts: &Hosts, request: Request) -> Result<FormRequest, Refusal> {
     let user = user(request.headers()).ok_or(Refusal::Login)?.to_owned();
     let form = match *request.method() {
         Method::GET | Method::HEAD => None,
@@ -99,7 +96,7 @@ async fn admit(hosts: &Hosts, request: Request) -> Result<Visit, Refusal> {
         }
         _ => return Err(Refusal::Method),
     };
-    Ok(Visit { user, form })
+    Ok(FormRequest { user, form })
 }
 
 fn user(headers: &HeaderMap) -> Option<&str> {

@@ -6,16 +6,17 @@ use std::sync::Arc;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
-use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{CatalogueRequest, FileRequest, ProofRequest};
 use kreisnetz_entries::Slug;
 use kreisnetz_interop::dcat::{Format, Profile};
 
 use super::Owned;
-use crate::http::control::download;
-use crate::http::reply;
-use crate::service::Service;
-use kreisnetz_query::{Rdf, page};
+use crate::http::download;
+use crate::http::reply::{self, IntoReply};
+use crate::service::Handler;
+use kreisnetz_query::page;
 
 /// Alias for the node's own publisher.
 const OWN: &str = "self";
@@ -26,8 +27,8 @@ const PROOF: &str = "proof";
 ///
 /// The extension selects the format. A URL without one identifies the catalog itself and uses
 /// content negotiation.
-pub(super) async fn catalogue<S: Service>(
-    State(shared): Owned<S>,
+pub(super) async fn catalogue(
+    State(shared): Owned,
     Path(document): Path<String>,
     uri: Uri,
     headers: HeaderMap,
@@ -39,8 +40,8 @@ pub(super) async fn catalogue<S: Service>(
     let answer = async {
         let after = Some(after(uri.query())?);
         shared
-            .service
-            .catalogue(CatalogueRequest {
+            .node
+            .query(CatalogueRequest {
                 after,
                 ..of_self(profile, format)
             })
@@ -63,8 +64,8 @@ pub(super) async fn catalogue<S: Service>(
 
 /// Serves one entry at the URL by which other catalogs refer to it. The format is selected by the
 /// extension, or else by `Accept`.
-pub(super) async fn entry<S: Service>(
-    State(shared): Owned<S>,
+pub(super) async fn entry(
+    State(shared): Owned,
     Path(document): Path<String>,
     uri: Uri,
     headers: HeaderMap,
@@ -74,10 +75,11 @@ pub(super) async fn entry<S: Service>(
     }
     let (slug, ending) = parted(&document);
     if ending == Some(PROOF) {
-        return match shared.service.proof(slug.to_owned()).await {
-            Ok(bytes) => reply::with_type(StatusCode::OK, "application/cbor", bytes),
-            Err(failure) => reply::failed(&failure),
-        };
+        let reference = slug.to_owned();
+        return ProofRequest { reference }
+            .handle(&shared.node)
+            .await
+            .into_reply();
     }
     let Some(format) = format(ending, &headers) else {
         return reply::failed(&unknown(&document));
@@ -86,12 +88,12 @@ pub(super) async fn entry<S: Service>(
         slug: Some(slug.to_owned()),
         ..of_self(Profile::Full, format)
     };
-    written(shared.service.catalogue(request).await, format)
+    written(shared.node.query(request).await, format)
 }
 
 /// Serves an asset file at the download URL given in its RDF record. Supports `Range: bytes=N-`.
-pub(super) async fn file<S: Service>(
-    State(shared): Owned<S>,
+pub(super) async fn file(
+    State(shared): Owned,
     Path((slug, path)): Path<(String, String)>,
     uri: Uri,
     headers: HeaderMap,
@@ -102,12 +104,13 @@ pub(super) async fn file<S: Service>(
     let Ok(place) = Arc::clone(&shared.downloads).try_acquire_owned() else {
         return reply::busy();
     };
-    match shared
-        .service
-        .file(format!("{OWN}/{slug}"), None, path)
-        .await
-    {
-        Ok((file, size)) => download::answer(file, size, &headers, place),
+    let request = FileRequest {
+        reference: format!("{OWN}/{slug}"),
+        entry: None,
+        path,
+    };
+    match shared.node.open_file(request).await {
+        Ok((file, size)) => download::reply(file, size, &headers, place),
         Err(failure) => reply::failed(&failure),
     }
 }

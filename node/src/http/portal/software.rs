@@ -14,8 +14,7 @@ use serde::Serialize;
 
 use super::Owned;
 use crate::http::reply;
-use crate::service::Service;
-use kreisnetz_query::{PageRequest, page};
+use kreisnetz_query::{PageRequest, QueryView, page};
 
 /// Maximum lengths of `title` and `detail`, in characters.
 const TITLE_MAX: usize = 255;
@@ -30,49 +29,43 @@ struct Problem {
     status: Option<u16>,
 }
 
-pub(super) async fn list<S: Service>(State(shared): Owned<S>, uri: Uri) -> Response {
-    let answer = async { shared.service.software(PageRequest::of(uri.query())?).await };
-    reply::json(answer.await)
+pub(super) async fn list(State(shared): Owned, uri: Uri) -> Response {
+    let read = move |catalogs: &QueryView| catalogs.software(&PageRequest::of(uri.query())?);
+    reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn one<S: Service>(
-    State(shared): Owned<S>,
-    Path(id): Path<String>,
-    uri: Uri,
-) -> Response {
-    let answer = async {
+pub(super) async fn one(State(shared): Owned, Path(id): Path<String>, uri: Uri) -> Response {
+    let read = move |catalogs: &QueryView| {
         page::none(uri.query())?;
-        let found = shared.service.one_software(id.clone()).await?;
-        found.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", id))
+        catalogs.one_software(&id)?.ok_or_else(|| not_found(&id))
     };
-    reply::json(answer.await)
+    reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn publishers<S: Service>(State(shared): Owned<S>, uri: Uri) -> Response {
-    let answer = async {
+pub(super) async fn publishers(State(shared): Owned, uri: Uri) -> Response {
+    let read = move |catalogs: &QueryView| {
         let request = PageRequest::of(uri.query())?;
-        match request.url {
-            Some(_) => Err(page::unknown(
-                "url",
-                "all, from, page[after], page[before], page[size], to",
-            )),
-            None => shared.service.software_publishers(request).await,
+        if request.url.is_some() {
+            let known = "all, from, page[after], page[before], page[size], to";
+            return Err(page::unknown("url", known));
         }
+        catalogs.software_publishers(&request)
     };
-    reply::json(answer.await)
+    reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn publisher<S: Service>(
-    State(shared): Owned<S>,
-    Path(id): Path<String>,
-    uri: Uri,
-) -> Response {
-    let answer = async {
+pub(super) async fn publisher(State(shared): Owned, Path(id): Path<String>, uri: Uri) -> Response {
+    let read = move |catalogs: &QueryView| {
         page::none(uri.query())?;
-        let found = shared.service.software_publisher(id.clone()).await?;
-        found.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", id))
+        catalogs
+            .software_publisher(&id)?
+            .ok_or_else(|| not_found(&id))
     };
-    reply::json(answer.await)
+    reply::json(shared.node.read(read).await)
+}
+
+fn not_found(id: &str) -> Failure {
+    Failure::new(ErrorCode::NotFound).with("ref", id)
 }
 
 /// Rewrites an error response in the format of the Developers Italia API: invalid parameters yield

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use ciborium::Value;
 
 use super::publisher::Summary;
-use super::sync::{self, Answers, Frames};
+use super::sync::{self, Frames, Handler};
 use super::{Id, Publisher, Target, cbor};
 
 /// Number of leaves and number of entries that fit in a 256 KiB frame. An entry can be up to 32
@@ -76,7 +76,7 @@ impl Catalog {
     }
 
     /// Returns a request handler that serves only this catalog, as the publisher's first head.
-    pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Answers {
+    pub(crate) fn served_by(self, target: &Target, publisher: &Publisher) -> Handler {
         let head = publisher.head(1, None, self.summary);
         self.served_under(head, target, publisher)
     }
@@ -87,8 +87,8 @@ impl Catalog {
         head: Vec<u8>,
         target: &Target,
         publisher: &Publisher,
-    ) -> Answers {
-        let (publisher, otherwise) = (publisher.clone(), sync::holds_nothing(target));
+    ) -> Handler {
+        let (publisher, otherwise) = (publisher.clone(), sync::empty_node(target));
         Arc::new(move |kind, body| match kind {
             sync::IDENTITY if body.as_bytes().is_some_and(|id| *id == publisher.id) => {
                 sync::identity(&publisher.inception)
@@ -96,7 +96,7 @@ impl Catalog {
             sync::DELTA
                 if body
                     .as_array()
-                    .and_then(|asked| asked.first()?.as_bytes())
+                    .and_then(|requested| requested.first()?.as_bytes())
                     .is_some_and(|id| *id == publisher.id) =>
             {
                 self.delta(&head)

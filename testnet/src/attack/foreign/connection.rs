@@ -18,16 +18,16 @@ use tokio::net::TcpSocket;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
-use super::sync::{self, Answers};
+use super::sync::{self, Handler};
 use super::{Stream, Target, Visitor};
 
 /// Timeout for the handshake and for each step of opening a stream.
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 /// Timeout for the first frame of a response.
-const ANSWER_PATIENCE: Duration = Duration::from_secs(15);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const PING: &str = "/ipfs/ping/1.0.0";
 pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/1";
-/// Offset added to file request types in [`Answers`] to distinguish them from sync requests.
+/// Offset added to file request types in [`Handler`] to distinguish them from sync requests.
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
 /// The gossipsub protocol id.
@@ -36,7 +36,7 @@ pub(super) const GOSSIP: &str = "/meshsub/1.1.0";
 /// A connection that stays open until it is dropped or the node closes it.
 #[derive(Debug)]
 pub(crate) struct Connection {
-    wishes: mpsc::UnboundedSender<oneshot::Sender<yamux::Stream>>,
+    open_requests: mpsc::UnboundedSender<oneshot::Sender<yamux::Stream>>,
 }
 
 impl Connection {
@@ -49,7 +49,7 @@ impl Connection {
     pub(crate) async fn open(
         target: &Target,
         visitor: &Visitor,
-        answers: Answers,
+        handler: Handler,
     ) -> io::Result<Self> {
         let connecting = async {
             let socket = TcpSocket::new_v4()?;
@@ -70,10 +70,10 @@ impl Connection {
                 .upgrade_outbound(socket, yamux)
                 .await
         };
-        let muxer = timeout(PATIENCE, connecting).await??;
-        let (wishes, wished) = mpsc::unbounded_channel();
-        tokio::spawn(drive(muxer, wished, answers));
-        Ok(Self { wishes })
+        let muxer = timeout(TIMEOUT, connecting).await??;
+        let (open_requests, wished) = mpsc::unbounded_channel();
+        tokio::spawn(drive(muxer, wished, handler));
+        Ok(Self { open_requests })
     }
 
     /// Opens a stream and negotiates `protocol`.
@@ -84,14 +84,14 @@ impl Connection {
     /// streams.
     pub(crate) async fn stream(&self, protocol: &'static str) -> io::Result<Stream> {
         let (wish, granted) = oneshot::channel();
-        self.wishes
+        self.open_requests
             .send(wish)
             .map_err(|_| io::ErrorKind::NotConnected)?;
-        let stream = timeout(PATIENCE, granted)
+        let stream = timeout(TIMEOUT, granted)
             .await?
             .map_err(|_| io::ErrorKind::NotConnected)?;
         let (_, stream) = timeout(
-            PATIENCE,
+            TIMEOUT,
             dialer_select_proto(stream, [protocol], Version::V1),
         )
         .await??;
@@ -107,12 +107,12 @@ impl Connection {
         let mut stream = self.stream(sync::PROTOCOL).await?;
         sync::write(&mut stream, request).await?;
         stream.close().await?;
-        timeout(ANSWER_PATIENCE, sync::read(&mut stream)).await?
+        timeout(RESPONSE_TIMEOUT, sync::read(&mut stream)).await?
     }
 
     /// Waits until the node has closed the connection.
     pub(crate) async fn closed(&self) {
-        self.wishes.closed().await;
+        self.open_requests.closed().await;
     }
 }
 
@@ -120,7 +120,7 @@ impl Connection {
 async fn drive<C>(
     mut muxer: yamux::Muxer<C>,
     mut wished: mpsc::UnboundedReceiver<oneshot::Sender<yamux::Stream>>,
-    answers: Answers,
+    handler: Handler,
 ) where
     C: AsyncRead + AsyncWrite + Unpin + 'static,
 {
@@ -145,7 +145,7 @@ async fn drive<C>(
         while let Poll::Ready(stream) = muxer.poll_inbound_unpin(context) {
             match stream {
                 // Errors on inbound streams are ignored.
-                Ok(stream) => drop(tokio::spawn(answer(stream, answers.clone()))),
+                Ok(stream) => drop(tokio::spawn(serve_stream(stream, handler.clone()))),
                 Err(_) => return Poll::Ready(()),
             }
         }
@@ -154,8 +154,8 @@ async fn drive<C>(
     .await;
 }
 
-/// Serves an inbound stream: echoes pings, discards gossip and passes requests to `answers`.
-async fn answer(stream: yamux::Stream, answers: Answers) -> io::Result<()> {
+/// Serves an inbound stream: echoes pings, discards gossip and passes requests to `handler`.
+async fn serve_stream(stream: yamux::Stream, handler: Handler) -> io::Result<()> {
     let (protocol, mut stream) =
         listener_select_proto(stream, [PING, sync::PROTOCOL, FILE_PROTOCOL, GOSSIP]).await?;
     match protocol {
@@ -167,8 +167,8 @@ async fn answer(stream: yamux::Stream, answers: Answers) -> io::Result<()> {
                 stream.flush().await?;
             }
         }
-        sync::PROTOCOL => sync::serve(stream, &answers).await,
-        FILE_PROTOCOL => serve_files(stream, &answers).await,
+        sync::PROTOCOL => sync::serve(stream, &handler).await,
+        FILE_PROTOCOL => serve_files(stream, &handler).await,
         _ => futures::io::copy(stream, &mut futures::io::sink())
             .await
             .map(drop),
@@ -176,11 +176,11 @@ async fn answer(stream: yamux::Stream, answers: Answers) -> io::Result<()> {
 }
 
 /// Serves file requests on an inbound stream.
-async fn serve_files(mut stream: Stream, answers: &Answers) -> io::Result<()> {
+async fn serve_files(mut stream: Stream, handler: &Handler) -> io::Result<()> {
     let unknown = sync::message(sync::ABSENT, Value::Array(Vec::new()));
     loop {
         let (kind, body) = sync::read(&mut stream).await?;
-        let mut response = answers(FILE_REQUESTS + kind, &body);
+        let mut response = handler(FILE_REQUESTS + kind, &body);
         let header = response.next().filter(|header| *header != unknown);
         let header = header.unwrap_or_else(|| sync::message(FILE_ABSENT, Value::Array(Vec::new())));
         sync::write(&mut stream, &header).await?;

@@ -12,7 +12,7 @@ use tokio::time::{sleep, timeout};
 use super::catalog::{Catalog, Entry};
 use super::connection::{FILE_PROTOCOL, FILE_REQUESTS};
 use super::gossip::{Gossip, Topic};
-use super::sync::{self, Answers};
+use super::sync::{self, Handler};
 use super::{Connection, Id, Publisher, Target, Visitor, cbor};
 
 /// Path of each asset's only file.
@@ -23,7 +23,7 @@ const HAVE: u64 = 1;
 const GROUPS: u64 = 2;
 /// Interval between reconnects. Stewards retry a fetch whenever the publisher connects.
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// An asset with one small file. The file fits in one group, so it is transferred without hashes.
 #[derive(Clone)]
@@ -57,7 +57,7 @@ impl Asset {
     /// Requests the manifest and the file as a guest, and returns how many of the two the node
     /// serves.
     pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
-        let connection = Connection::open(target, guest, sync::holds_nothing(target)).await?;
+        let connection = Connection::open(target, guest, sync::empty_node(target)).await?;
         let mut served = 0;
         for request in [
             sync::message(MANIFEST, self.digest()),
@@ -66,7 +66,7 @@ impl Asset {
             let mut stream = connection.stream(FILE_PROTOCOL).await?;
             sync::write(&mut stream, &request).await?;
             stream.close().await?;
-            let (kind, _) = timeout(ANSWER_TIMEOUT, sync::read(&mut stream)).await??;
+            let (kind, _) = timeout(RESPONSE_TIMEOUT, sync::read(&mut stream)).await??;
             served += u64::from(kind == GROUPS);
         }
         Ok(served)
@@ -217,7 +217,7 @@ pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>)
     });
     let head = member.head(1, None, catalog.summary);
     let otherwise = catalog.served_by(&target, &member);
-    let answers: Answers = Arc::new(move |kind, body| {
+    let handler: Handler = Arc::new(move |kind, body| {
         let response = assets.iter().find_map(|asset| asset.respond(kind, body));
         match response {
             Some(frames) => Box::new(frames.into_iter()),
@@ -226,7 +226,7 @@ pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>)
     });
     loop {
         let offering = async {
-            let connection = Connection::open(&target, &node, answers.clone()).await?;
+            let connection = Connection::open(&target, &node, handler.clone()).await?;
             let mut gossip = Gossip::join(&connection, &target.network).await?;
             gossip
                 .publish(Topic::Heads, std::slice::from_ref(&head))

@@ -10,11 +10,11 @@ use tokio::time::{sleep, timeout};
 
 use super::gossip::{Gossip, Topic};
 use super::publisher::Summary;
-use super::sync::{self, Answers};
+use super::sync::{self, Handler};
 use super::{Connection, Publisher, Target, Visitor};
 
 /// Timeout for the node to request the inceptions.
-const ASKED_WITHIN: Duration = Duration::from_secs(3);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time given to the node to read the last inception.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
@@ -36,29 +36,30 @@ pub(crate) async fn introduce(
         .iter()
         .map(|publisher| publisher.head(seq, Some([7; 32]), Summary::empty()))
         .collect();
-    let asked = Arc::new(AtomicU64::new(0));
-    let connection = Connection::open(target, visitor, knows(target, publishers, &asked)).await?;
+    let requested = Arc::new(AtomicU64::new(0));
+    let connection =
+        Connection::open(target, visitor, knows(target, publishers, &requested)).await?;
     Gossip::join(&connection, &target.network)
         .await?
         .publish(Topic::Heads, &heads)
         .await?;
-    let is_asked_for_all = async {
-        while asked.load(Ordering::Relaxed) < publishers.len() as u64 {
+    let all_requested = async {
+        while requested.load(Ordering::Relaxed) < publishers.len() as u64 {
             sleep(Duration::from_millis(10)).await;
         }
         sleep(READ_WITHIN).await;
     };
-    let _ = timeout(ASKED_WITHIN, is_asked_for_all).await;
-    Ok(asked.load(Ordering::Relaxed))
+    let _ = timeout(REQUEST_TIMEOUT, all_requested).await;
+    Ok(requested.load(Ordering::Relaxed))
 }
 
 /// Returns a request handler that serves only the inceptions of `publishers`. Each such request
-/// increments `asked`.
-fn knows(target: &Target, publishers: &[Publisher], asked: &Arc<AtomicU64>) -> Answers {
-    let (publishers, asked, otherwise) = (
+/// increments `requested`.
+fn knows(target: &Target, publishers: &[Publisher], requested: &Arc<AtomicU64>) -> Handler {
+    let (publishers, requested, otherwise) = (
         publishers.to_vec(),
-        Arc::clone(asked),
-        sync::holds_nothing(target),
+        Arc::clone(requested),
+        sync::empty_node(target),
     );
     Arc::new(move |kind, body| {
         let wanted = publishers.iter().find(|publisher| {
@@ -67,7 +68,7 @@ fn knows(target: &Target, publishers: &[Publisher], asked: &Arc<AtomicU64>) -> A
         let Some(publisher) = wanted else {
             return otherwise(kind, body);
         };
-        asked.fetch_add(1, Ordering::Relaxed);
+        requested.fetch_add(1, Ordering::Relaxed);
         sync::identity(&publisher.inception)
     })
 }

@@ -58,7 +58,7 @@ impl Publisher {
             ("threshold", 1.into()),
         ]);
         let inception = sign("kreisnetz/inception/1", &inception, &[&root]);
-        let publisher = Self::posing_as(network, cbor::sha256(&inception), name);
+        let publisher = Self::impersonating(network, cbor::sha256(&inception), name);
         Self {
             inception,
             ..publisher
@@ -67,7 +67,7 @@ impl Publisher {
 
     /// Creates a publisher that claims to be `id`, with a delegation signed by keys derived from
     /// `name`.
-    pub(crate) fn posing_as(network: Id, id: Id, name: &str) -> Self {
+    pub(crate) fn impersonating(network: Id, id: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = delegation(&id, &signer.verifying_key());
         let delegation = sign("kreisnetz/delegation/1", &payload, &[&root, &signer]);
@@ -262,7 +262,7 @@ mod tests {
     fn forgeries_fail_at_the_intended_signature() {
         let (publisher, identity) = mallory();
         let error = |head: &[u8]| verify_head(parse_head(head).unwrap(), &identity).unwrap_err();
-        let impostor = Publisher::posing_as(NETWORK, publisher.id, "impostor");
+        let impostor = Publisher::impersonating(NETWORK, publisher.id, "impostor");
         assert_eq!(
             error(&impostor.head(1, None, Summary::empty())),
             HeadRefused::Delegation(DelegationError::Signatures)

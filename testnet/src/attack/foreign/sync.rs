@@ -34,7 +34,7 @@ const FRAME_BYTES_MAX: usize = 256 * 1024;
 pub(crate) type Frames = Box<dyn Iterator<Item = Vec<u8>> + Send>;
 
 /// Request handler: maps a request's type and body to the response frames.
-pub(crate) type Answers = Arc<dyn Fn(u64, &Value) -> Frames + Send + Sync>;
+pub(crate) type Handler = Arc<dyn Fn(u64, &Value) -> Frames + Send + Sync>;
 
 /// Encodes a message.
 pub(crate) fn message(kind: u64, body: Value) -> Vec<u8> {
@@ -64,7 +64,7 @@ pub(crate) fn identity(inception: &[u8]) -> Frames {
 }
 
 /// Returns the request handler of an empty node, which responds to greetings but has no data.
-pub(crate) fn holds_nothing(target: &Target) -> Answers {
+pub(crate) fn empty_node(target: &Target) -> Handler {
     let network = target.network;
     Arc::new(move |kind, _| {
         let first = match kind {
@@ -102,9 +102,9 @@ pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id, Option<Id>)
 }
 
 /// Serves one request on an inbound stream.
-pub(super) async fn serve(mut stream: Stream, answers: &Answers) -> io::Result<()> {
+pub(super) async fn serve(mut stream: Stream, handler: &Handler) -> io::Result<()> {
     let (kind, body) = read(&mut stream).await?;
-    for frame in answers(kind, &body) {
+    for frame in handler(kind, &body) {
         if frame == PAUSE {
             tokio::time::sleep(Duration::from_secs(12)).await;
         } else {

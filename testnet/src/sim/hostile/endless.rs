@@ -3,7 +3,7 @@
 use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::{Request, Response};
 
-use super::{Misdeed, Reply, Stage};
+use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 
@@ -15,10 +15,15 @@ const FRAMES: usize = 40;
 #[derive(Debug)]
 pub(super) struct Endless;
 
-impl Misdeed for Endless {
-    fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
+impl Adversary for Endless {
+    fn respond(
+        &mut self,
+        context: &mut AttackContext<'_>,
+        _peer: NodeId,
+        request: &Request,
+    ) -> Option<Reply> {
         match request {
-            Request::Delta { publisher, .. } => stall(stage, publisher),
+            Request::Delta { publisher, .. } => stall(context, publisher),
             Request::Frontier => Some(Reply {
                 frames: vec![Response::Frontier(Vec::new()).encode(); FRAMES],
                 pace: PACE,
@@ -29,8 +34,8 @@ impl Misdeed for Endless {
 }
 
 /// Sends a publisher's stored head, followed by empty frames.
-pub(super) fn stall(stage: &Stage<'_>, publisher: &PublisherId) -> Option<Reply> {
-    let held = stage.store.catalog(stage.cast.number(publisher)?)?;
+pub(super) fn stall(context: &AttackContext<'_>, publisher: &PublisherId) -> Option<Reply> {
+    let held = context.store.catalog(context.cast.number(publisher)?)?;
     let head = held.head.bytes().to_vec();
     let mut frames = vec![Response::Head { head, since: 0 }.encode()];
     frames.resize(1 + FRAMES, Response::Leaves(Vec::new()).encode());

@@ -2,7 +2,7 @@
 
 use kreisnetz_protocol::Request;
 
-use super::{Act, Misdeed, Stage};
+use super::{Action, Adversary, AttackContext};
 
 /// Requests per peer and burst.
 const AT_ONCE: usize = 60;
@@ -11,9 +11,9 @@ const AT_ONCE: usize = 60;
 #[derive(Debug)]
 pub(super) struct Flood;
 
-impl Misdeed for Flood {
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        let publisher = stage.cast.publisher(stage.me);
+impl Adversary for Flood {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        let publisher = context.cast.publisher(context.me);
         let requests = [
             Request::Frontier.encode(),
             Request::Delta {
@@ -22,11 +22,11 @@ impl Misdeed for Flood {
             }
             .encode(),
         ];
-        let all = stage
+        let all = context
             .peers
             .iter()
             .flat_map(|to| (0..AT_ONCE).map(|number| (*to, number)));
-        all.map(|(to, number)| Act::Request {
+        all.map(|(to, number)| Action::Request {
             to,
             bytes: requests[number % 2].clone(),
         })

@@ -6,7 +6,7 @@ use kreisnetz_catalog::seen_root;
 use kreisnetz_identity::NetworkId;
 use kreisnetz_protocol::{Hello, Request};
 
-use super::{Act, Misdeed, Stage};
+use super::{Action, Adversary, AttackContext};
 use crate::sim::cast::{Cast, NodeId};
 use crate::sim::clock::moment;
 use crate::sim::entries;
@@ -18,17 +18,17 @@ pub(super) struct Foreign {
     elsewhere: Option<Arc<Cast>>,
 }
 
-impl Misdeed for Foreign {
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        let Some(bytes) = self.head(stage) else {
+impl Adversary for Foreign {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        let Some(bytes) = self.head(context) else {
             return Vec::new();
         };
-        let greeting = greeting(stage);
-        let gossip = stage.peers.iter().map(|to| Act::Gossip {
+        let greeting = greeting(context);
+        let gossip = context.peers.iter().map(|to| Action::Gossip {
             to: *to,
             bytes: bytes.clone(),
         });
-        let requests = stage.peers.iter().map(|to| Act::Request {
+        let requests = context.peers.iter().map(|to| Action::Request {
             to: *to,
             bytes: greeting.clone(),
         });
@@ -37,13 +37,13 @@ impl Misdeed for Foreign {
 }
 
 impl Foreign {
-    fn head(&mut self, stage: &Stage<'_>) -> Option<Vec<u8>> {
+    fn head(&mut self, context: &AttackContext<'_>) -> Option<Vec<u8>> {
         if self.elsewhere.is_none() {
-            self.elsewhere = Cast::founding("elsewhere", 1).ok();
+            self.elsewhere = Some(Cast::founding("elsewhere", 1));
         }
         let draft = Draft {
             changes: entries::first(1),
-            issued: moment(stage.now, 0).wall,
+            issued: moment(context.now, 0).wall,
             seen_root: seen_root([]),
         };
         let part = self.elsewhere.as_ref()?.part(NodeId(0));
@@ -53,9 +53,9 @@ impl Foreign {
     }
 }
 
-fn greeting(stage: &Stage<'_>) -> Vec<u8> {
+fn greeting(context: &AttackContext<'_>) -> Vec<u8> {
     let network = Hello::network_prefix(&NetworkId::derive("elsewhere", &[7; 16]));
-    let count = stage.cast.len() as u64;
+    let count = context.cast.len() as u64;
     Request::Hello(Hello {
         network,
         fingerprint: kreisnetz_catalog::fingerprint([]),

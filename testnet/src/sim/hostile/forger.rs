@@ -6,9 +6,9 @@ use std::sync::Arc;
 use kreisnetz_catalog::{FrontierItem, Leaf, Since, fingerprint};
 use kreisnetz_identity::{Digest, PublisherId, Signer, Timestamp};
 use kreisnetz_protocol::limits::{HEADS_BURST, HELLOS_PER_MINUTE, LISTS_PER_TEN_SECONDS};
-use kreisnetz_protocol::{Answer, Hello, Request, Response};
+use kreisnetz_protocol::{Hello, Request, Response, ResponseFrames};
 
-use super::{Act, Misdeed, Reply, Stage, endless};
+use super::{Action, Adversary, AttackContext, Reply, endless};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND, moment};
 use crate::sim::entries;
@@ -80,9 +80,14 @@ impl Forger {
     }
 
     /// Signs the heads of an attack and returns them in the order in which they are sent.
-    fn forge(&mut self, stage: &mut Stage<'_>, key: &Signer, attack: Attack) -> Vec<Vec<u8>> {
-        let genuine = stage.cast.number(&key.publisher());
-        let genuine = genuine.and_then(|victim| stage.store.catalog(victim));
+    fn forge(
+        &mut self,
+        context: &mut AttackContext<'_>,
+        key: &Signer,
+        attack: Attack,
+    ) -> Vec<Vec<u8>> {
+        let genuine = context.cast.number(&key.publisher());
+        let genuine = genuine.and_then(|victim| context.store.catalog(victim));
         let Some(mut base) = self.served.get(&key.publisher()).or(genuine).cloned() else {
             return Vec::new();
         };
@@ -98,11 +103,11 @@ impl Forger {
         };
         let mut heads = Vec::new();
         for _ in 0..count {
-            let Some(forged) = forgery(stage, key, &base, attack) else {
+            let Some(forged) = forgery(context, key, &base, attack) else {
                 continue;
             };
-            let forged = stage.library.add(forged);
-            stage.check.insert(&forged.head);
+            let forged = context.catalog_cache.add(forged);
+            context.check.insert(&forged.head);
             heads.push(forged.head.bytes().to_vec());
             self.claimed
                 .insert(key.publisher(), FrontierItem::of(&forged.head));
@@ -122,9 +127,9 @@ impl Forger {
         heads
     }
 
-    fn hello(&self, stage: &Stage<'_>) -> Hello {
+    fn hello(&self, context: &AttackContext<'_>) -> Hello {
         Hello {
-            network: Hello::network_prefix(&stage.cast.network),
+            network: Hello::network_prefix(&context.cast.network),
             fingerprint: fingerprint(self.claimed.values()),
             count: self.claimed.len() as u64,
             charter: None,
@@ -132,76 +137,81 @@ impl Forger {
     }
 
     fn frontier(&self) -> Vec<Vec<u8>> {
-        Answer::frontier(&Vec::from_iter(self.claimed.values().copied()))
+        ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
     }
 
     /// Serves `forged` if there is one. Otherwise randomly refuses or stalls.
     fn serve(
-        stage: &mut Stage<'_>,
+        context: &mut AttackContext<'_>,
         publisher: &PublisherId,
         forged: Option<&Arc<SignedCatalog>>,
     ) -> Reply {
         if let Some(forged) = forged {
-            let answer = stage.library.serve(forged, Since::Nothing);
-            return Reply::at_once(answer.frames.iter().map(|frame| frame.to_vec()).collect());
+            let respond = context.catalog_cache.serve(forged, Since::Nothing);
+            return Reply::at_once(respond.frames.iter().map(|frame| frame.to_vec()).collect());
         }
-        let stalls = stage.dice.below(2) == 0;
+        let stalls = context.rng.below(2) == 0;
         stalls
-            .then(|| endless::stall(stage, publisher))
+            .then(|| endless::stall(context, publisher))
             .flatten()
-            .unwrap_or_else(|| Reply::at_once(Answer::absent()))
+            .unwrap_or_else(|| Reply::at_once(ResponseFrames::absent()))
     }
 }
 
-impl Misdeed for Forger {
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        if stage.now < self.next || stage.peers.is_empty() {
+impl Adversary for Forger {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        if context.now < self.next || context.peers.is_empty() {
             return Vec::new();
         }
-        self.next = stage.now + stage.dice.between(PAUSE);
+        self.next = context.now + context.rng.between(PAUSE);
         if self.planned.is_empty() {
-            self.planned = stage.dice.draw(&Attack::ALL, Attack::ALL.len());
+            self.planned = context.rng.draw(&Attack::ALL, Attack::ALL.len());
         }
-        let key = stage.dice.pick(&self.keys).cloned();
+        let key = context.rng.pick(&self.keys).cloned();
         let Some((attack, key)) = self.planned.pop().zip(key) else {
             return Vec::new();
         };
         let (heads, requests) = if attack == Attack::Requests {
-            let hello = Request::Hello(self.hello(stage)).encode();
+            let hello = Request::Hello(self.hello(context)).encode();
             let hellos = vec![hello; HELLOS_PER_MINUTE as usize];
             let lists = vec![Request::Frontier.encode(); LISTS_PER_TEN_SECONDS as usize + 2];
             (Vec::new(), [hellos, lists].concat())
         } else {
-            let heads = self.forge(stage, &key, attack);
-            (heads, vec![Request::Hello(self.hello(stage)).encode()])
+            let heads = self.forge(context, &key, attack);
+            (heads, vec![Request::Hello(self.hello(context)).encode()])
         };
         let mut acts = Vec::new();
-        for to in stage.peers.iter().copied() {
+        for to in context.peers.iter().copied() {
             let gossip = heads.iter().cloned();
-            acts.extend(gossip.map(|bytes| Act::Gossip { to, bytes }));
-            let is_victim = stage.cast.publisher(to) == key.publisher();
+            acts.extend(gossip.map(|bytes| Action::Gossip { to, bytes }));
+            let is_victim = context.cast.publisher(to) == key.publisher();
             let offer = heads.first().filter(|_| is_victim);
             let offer = offer.map(|head| Request::Offer(head.clone()).encode());
             let requests = requests.iter().cloned().chain(offer);
-            acts.extend(requests.map(|bytes| Act::Request { to, bytes }));
+            acts.extend(requests.map(|bytes| Action::Request { to, bytes }));
         }
         acts
     }
 
-    fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
+    fn respond(
+        &mut self,
+        context: &mut AttackContext<'_>,
+        _peer: NodeId,
+        request: &Request,
+    ) -> Option<Reply> {
         Some(match request {
             Request::Hello(_) => {
-                let hello = vec![Response::Hello(self.hello(stage)).encode()];
+                let hello = vec![Response::Hello(self.hello(context)).encode()];
                 Reply::at_once([hello, self.frontier()].concat())
             }
             Request::Frontier => Reply::at_once(self.frontier()),
             Request::Delta { publisher, since } => {
                 let forged = self.served.get(publisher);
                 let forged = forged.filter(|forged| Some(forged.rank()) > *since);
-                Self::serve(stage, publisher, forged)
+                Self::serve(context, publisher, forged)
             }
             Request::Loser { publisher, head } => {
-                Self::serve(stage, publisher, self.by_digest.get(head))
+                Self::serve(context, publisher, self.by_digest.get(head))
             }
             _ => return None,
         })
@@ -210,7 +220,7 @@ impl Misdeed for Forger {
 
 /// Signs one head on top of `base`.
 fn forgery(
-    stage: &mut Stage<'_>,
+    context: &mut AttackContext<'_>,
     key: &Signer,
     base: &SignedCatalog,
     attack: Attack,
@@ -232,16 +242,16 @@ fn forgery(
             *leaf = Leaf::withdrawn(slug.clone(), entries::KIND.into(), seq, reason);
         }
     } else {
-        let slug = entries::slug(stage.dice.below(leaves.len() as u64 + 1))?;
+        let slug = entries::slug(context.rng.below(leaves.len() as u64 + 1))?;
         let padding = usize::from(attack == Attack::Intake) * LARGE_BYTES;
-        let title = format!("forged {} {}", stage.dice.number(), "x".repeat(padding));
+        let title = format!("forged {} {}", context.rng.number(), "x".repeat(padding));
         let entry = entries::encode(&slug, &title);
         let leaf = Leaf::live(slug.clone(), entries::KIND.into(), seq, &entry);
         leaves.insert(slug, leaf);
         stored.insert(Digest::of(&entry), entry.into());
     }
-    let now = moment(stage.now, 0).wall.as_seconds();
-    let issued = Timestamp::from_seconds(*stage.dice.pick(&[0, now, u64::MAX])?);
+    let now = moment(context.now, 0).wall.as_seconds();
+    let issued = Timestamp::from_seconds(*context.rng.pick(&[0, now, u64::MAX])?);
     let leaves = leaves.into_values().collect();
     SignedCatalog::forge(key, (seq, base.head.digest()), issued, leaves, stored)
 }

@@ -1,8 +1,8 @@
 //! Freeze attack: withholds all updates from one victim and claims that there are none.
 
-use kreisnetz_protocol::{Answer, Request, Response};
+use kreisnetz_protocol::{Request, Response, ResponseFrames};
 
-use super::{Act, Misdeed, Reply, Stage};
+use super::{Action, Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
 /// Chooses its first peer as the victim.
@@ -11,13 +11,18 @@ pub(super) struct Freeze {
     victim: Option<NodeId>,
 }
 
-impl Misdeed for Freeze {
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        self.victim = self.victim.or_else(|| stage.peers.first().copied());
+impl Adversary for Freeze {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        self.victim = self.victim.or_else(|| context.peers.first().copied());
         Vec::new()
     }
 
-    fn answer(&mut self, _stage: &mut Stage<'_>, peer: NodeId, request: &Request) -> Option<Reply> {
+    fn respond(
+        &mut self,
+        _stage: &mut AttackContext<'_>,
+        peer: NodeId,
+        request: &Request,
+    ) -> Option<Reply> {
         if self.victim != Some(peer) {
             return None;
         }
@@ -28,7 +33,7 @@ impl Misdeed for Freeze {
                 Response::End.encode(),
             ],
             Request::Frontier => vec![Response::End.encode()],
-            _ => Answer::absent(),
+            _ => ResponseFrames::absent(),
         };
         Some(Reply::at_once(frames))
     }

@@ -2,9 +2,9 @@
 
 use kreisnetz_protocol::Request;
 
-use super::{Act, Misdeed, Reply, Stage};
+use super::{Action, Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
-use crate::sim::dice::Dice;
+use crate::sim::rng::SimRng;
 
 /// Maximum length of a junk message.
 const LENGTH_MAX: u64 = 3_000;
@@ -12,37 +12,35 @@ const LENGTH_MAX: u64 = 3_000;
 #[derive(Debug)]
 pub(super) struct Junk;
 
-impl Misdeed for Junk {
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        let (gossip, request) = (junk(stage.dice), junk(stage.dice));
+impl Adversary for Junk {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        let (gossip, request) = (junk(context.rng), junk(context.rng));
         let to_all = |to: &NodeId| {
             [
-                Act::Gossip {
+                Action::Gossip {
                     to: *to,
                     bytes: gossip.clone(),
                 },
-                Act::Request {
+                Action::Request {
                     to: *to,
                     bytes: request.clone(),
                 },
             ]
         };
-        stage.peers.iter().flat_map(to_all).collect()
+        context.peers.iter().flat_map(to_all).collect()
     }
 
-    fn answer(
+    fn respond(
         &mut self,
-        stage: &mut Stage<'_>,
+        context: &mut AttackContext<'_>,
         _peer: NodeId,
         _request: &Request,
     ) -> Option<Reply> {
-        Some(Reply::at_once(vec![junk(stage.dice)]))
+        Some(Reply::at_once(vec![junk(context.rng)]))
     }
 }
 
-fn junk(dice: &mut Dice) -> Vec<u8> {
-    let length = dice.below(LENGTH_MAX);
-    (0..length)
-        .map(|_| dice.number().to_be_bytes()[0])
-        .collect()
+fn junk(rng: &mut SimRng) -> Vec<u8> {
+    let length = rng.below(LENGTH_MAX);
+    (0..length).map(|_| rng.number().to_be_bytes()[0]).collect()
 }

@@ -2,9 +2,9 @@
 
 use kreisnetz_catalog::FrontierItem;
 use kreisnetz_identity::Digest;
-use kreisnetz_protocol::{Answer, Request, Response};
+use kreisnetz_protocol::{Request, Response, ResponseFrames};
 
-use super::{Act, Misdeed, Reply, Stage};
+use super::{Action, Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
 /// Offset added to the real sequence numbers.
@@ -14,55 +14,60 @@ const AHEAD: u64 = 1_000;
 #[derive(Debug)]
 pub(super) struct LyingFrontier;
 
-impl Misdeed for LyingFrontier {
+impl Adversary for LyingFrontier {
     /// Sends a greeting whose fingerprint matches no peer's, so that every peer requests the
     /// frontier.
-    fn act(&mut self, stage: &mut Stage<'_>) -> Vec<Act> {
-        if stage.dice.below(120) > 0 {
+    fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
+        if context.rng.below(120) > 0 {
             return Vec::new();
         }
-        let greeting = Request::Hello(hello(stage)).encode();
-        stage
+        let greeting = Request::Hello(hello(context)).encode();
+        context
             .peers
             .iter()
-            .map(|to| Act::Request {
+            .map(|to| Action::Request {
                 to: *to,
                 bytes: greeting.clone(),
             })
             .collect()
     }
 
-    fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
+    fn respond(
+        &mut self,
+        context: &mut AttackContext<'_>,
+        _peer: NodeId,
+        request: &Request,
+    ) -> Option<Reply> {
         let frames = match request {
             Request::Hello(_) => [
-                vec![Response::Hello(hello(stage)).encode()],
-                Answer::frontier(&lies(stage)),
+                vec![Response::Hello(hello(context)).encode()],
+                ResponseFrames::frontier(&lies(context)),
             ]
             .concat(),
-            Request::Frontier => Answer::frontier(&lies(stage)),
-            Request::Delta { .. } => Answer::absent(),
+            Request::Frontier => ResponseFrames::frontier(&lies(context)),
+            Request::Delta { .. } => ResponseFrames::absent(),
             _ => return None,
         };
         Some(Reply::at_once(frames))
     }
 }
 
-fn lies(stage: &Stage<'_>) -> Vec<FrontierItem> {
+fn lies(context: &AttackContext<'_>) -> Vec<FrontierItem> {
     let lie = |node: NodeId| {
-        let held = stage.store.catalog(node)?;
+        let held = context.store.catalog(node)?;
         let mut item = FrontierItem::of(&held.head);
         item.rank.seq += AHEAD;
         item.rank.digest = Digest::of(&held.head.digest().as_bytes()[1..]);
         Some(item)
     };
-    let mut lies: Vec<FrontierItem> = stage.cast.all().filter_map(lie).collect();
+    let mut lies: Vec<FrontierItem> = context.cast.all().filter_map(lie).collect();
     lies.sort_by_key(|item| item.publisher);
     lies
 }
 
-fn hello(stage: &Stage<'_>) -> kreisnetz_protocol::Hello {
-    let network = kreisnetz_protocol::Hello::network_prefix(&stage.cast.network);
-    let items = lies(stage);
+fn hello(context: &AttackContext<'_>) -> kreisnetz_protocol::Hello {
+    let network = kreisnetz_protocol::Hello::network_prefix(&context.cast.network);
+    let items = lies(context);
     kreisnetz_protocol::Hello {
         network,
         fingerprint: kreisnetz_catalog::fingerprint(&items),

@@ -3,7 +3,7 @@
 use kreisnetz_catalog::Since;
 use kreisnetz_protocol::{Request, Response};
 
-use super::{Misdeed, Reply, Stage};
+use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
 /// Corrupts every catalog that it serves, either by altering the last byte of the first entry or by
@@ -11,26 +11,34 @@ use crate::sim::cast::NodeId;
 #[derive(Debug)]
 pub(super) struct Mixed;
 
-impl Misdeed for Mixed {
-    fn answer(&mut self, stage: &mut Stage<'_>, _peer: NodeId, request: &Request) -> Option<Reply> {
+impl Adversary for Mixed {
+    fn respond(
+        &mut self,
+        context: &mut AttackContext<'_>,
+        _peer: NodeId,
+        request: &Request,
+    ) -> Option<Reply> {
         let Request::Delta { publisher, .. } = request else {
             return None;
         };
-        let held = stage.store.catalog(stage.cast.number(publisher)?)?.clone();
-        let answer = stage.library.serve(&held, Since::Nothing);
-        let spoil = if stage.dice.below(2) == 0 {
-            with_other_entries
+        let held = context
+            .store
+            .catalog(context.cast.number(publisher)?)?
+            .clone();
+        let respond = context.catalog_cache.serve(&held, Since::Nothing);
+        let corrupt = if context.rng.below(2) == 0 {
+            with_altered_entry
         } else {
             without_last_leaf
         };
-        let frames = answer.frames.iter().map(|frame| {
-            Response::decode(frame).map_or_else(|_| frame.to_vec(), |frame| spoil(frame).encode())
+        let frames = respond.frames.iter().map(|frame| {
+            Response::decode(frame).map_or_else(|_| frame.to_vec(), |frame| corrupt(frame).encode())
         });
         Some(Reply::at_once(frames.collect()))
     }
 }
 
-fn with_other_entries(frame: Response) -> Response {
+fn with_altered_entry(frame: Response) -> Response {
     match frame {
         Response::Entries(mut entries) => {
             if let Some(byte) = entries.first_mut().and_then(|entry| entry.last_mut()) {

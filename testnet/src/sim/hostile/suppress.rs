@@ -1,8 +1,8 @@
 //! Withholds all updates from all peers: relays no gossip and claims to have nothing new.
 
-use kreisnetz_protocol::{Answer, Request, Response};
+use kreisnetz_protocol::{Request, Response, ResponseFrames};
 
-use super::{Misdeed, Reply, Stage};
+use super::{Adversary, AttackContext, Reply};
 use crate::sim::cast::NodeId;
 
 /// Suppresses updates. This is the strongest way to block a recall without leaving evidence of
@@ -10,10 +10,10 @@ use crate::sim::cast::NodeId;
 #[derive(Debug)]
 pub(super) struct Suppress;
 
-impl Misdeed for Suppress {
-    fn answer(
+impl Adversary for Suppress {
+    fn respond(
         &mut self,
-        _stage: &mut Stage<'_>,
+        _stage: &mut AttackContext<'_>,
         _peer: NodeId,
         request: &Request,
     ) -> Option<Reply> {
@@ -24,7 +24,7 @@ impl Misdeed for Suppress {
                 Response::End.encode(),
             ],
             Request::Frontier => vec![Response::End.encode()],
-            _ => Answer::absent(),
+            _ => ResponseFrames::absent(),
         };
         Some(Reply::at_once(frames))
     }

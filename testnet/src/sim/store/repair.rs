@@ -78,8 +78,8 @@ mod tests {
     use super::*;
     use crate::sim::cast::Cast;
     use crate::sim::clock::START;
-    use crate::sim::dice::Dice;
     use crate::sim::entries;
+    use crate::sim::rng::SimRng;
     use crate::sim::signed_catalog::Draft;
     use crate::sim::store::InitialState;
 
@@ -92,13 +92,13 @@ mod tests {
     }
 
     impl Machine {
-        fn publish(&mut self, signer: &Signer, dice: &mut Dice) {
+        fn publish(&mut self, signer: &Signer, rng: &mut SimRng) {
             let before = self.simulated.catalog(UELZEN).cloned();
             let (leaves, title) = (
                 before.as_ref().map_or(&[][..], |own| &own.leaves),
-                dice.number().to_string(),
+                rng.number().to_string(),
             );
-            let changes = Vec::from_iter(entries::change(leaves, dice, &title, 200));
+            let changes = Vec::from_iter(entries::change(leaves, rng, &title, 200));
             let publication = Publication {
                 changes: changes.clone(),
                 issued: START,
@@ -160,7 +160,7 @@ mod tests {
 
     #[test]
     fn merges_like_the_real_store() {
-        let (cast, folder) = (Cast::new(1).unwrap(), tempfile::tempdir().unwrap());
+        let (cast, folder) = (Cast::new(1), tempfile::tempdir().unwrap());
         let signer = &cast.part(UELZEN).signer;
         let mut machines = ["original", "copy"].map(|name| {
             let mut real =
@@ -170,17 +170,17 @@ mod tests {
             let simulated = Store::new(InitialState::new(&cast, Vec::new()), UELZEN);
             Machine { simulated, real }
         });
-        let (mut dice, mut merges) = (Dice::of(1, "forks"), 0);
+        let (mut rng, mut merges) = (SimRng::of(1, "forks"), 0);
         for _ in 0..80 {
-            machines.rotate_left(usize::from(dice.below(2) == 0));
+            machines.rotate_left(usize::from(rng.below(2) == 0));
             let [machine, other] = &mut machines;
             match other
                 .simulated
                 .catalog(UELZEN)
-                .filter(|_| dice.below(3) == 0)
+                .filter(|_| rng.below(3) == 0)
             {
                 Some(foreign) => merges += usize::from(machine.merge(signer, Arc::clone(foreign))),
-                None => machine.publish(signer, &mut dice),
+                None => machine.publish(signer, &mut rng),
             }
             let real = machine.real.reader().head_of(signer.identity()).unwrap();
             assert_eq!(real.map(|head| head.rank()), machine.simulated.rank(UELZEN));

@@ -8,28 +8,28 @@ use kreisnetz_entries::Vouch;
 use kreisnetz_identity::Class;
 use kreisnetz_protocol::Input;
 
-use super::{World, place};
+use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{DAY, Micros, SECOND};
-use crate::sim::dice::Dice;
 use crate::sim::event::Event;
 use crate::sim::invariants::{Invariant, Violation};
-use crate::sim::matchmaking::{Author, Matchmaking};
+use crate::sim::rng::SimRng;
 use crate::sim::trust::Trust;
+use crate::sim::vouch_schedule::{Author, VouchSchedule};
 use crate::sim::vouches;
 
 /// Debounce interval for admission runs, as in `node/src/daemon/admission.rs`.
 const GATHERED: Micros = SECOND;
 
 impl World {
-    pub(super) fn plan_vouching(&mut self, dice: &mut Dice) {
+    pub(super) fn plan_vouching(&mut self, rng: &mut SimRng) {
         let vouching = self.scenario.vouching.clone();
         let Some(vouching) = vouching.filter(|_| !self.scenario.synced) else {
             return;
         };
         let newcomers: Vec<NodeId> = self.cast.initial().skip(vouching.founders).collect();
-        let newcomers = dice.draw(&newcomers, newcomers.len());
-        self.matchmaking = Some(Matchmaking::new(&newcomers, vouching.arrive_over_days));
+        let newcomers = rng.draw(&newcomers, newcomers.len());
+        self.vouch_schedule = Some(VouchSchedule::new(&newcomers, vouching.arrive_over_days));
         self.plan(DAY, Event::VouchingDay);
     }
 
@@ -47,7 +47,7 @@ impl World {
             }
         }
         #[cfg(test)]
-        if self.fault == Some(super::Fault::TakesAFalseIdentity) {
+        if self.injected_bug == Some(super::InjectedBug::AdmitsFalseIdentity) {
             trust.allow(self.cast.publisher(NodeId::of(self.cast.real())));
         }
         trust.run(&mut self.outcomes);
@@ -109,17 +109,17 @@ impl World {
                 self.check_members(node, &before.admission, &after.admission);
             }
             let admission = after.admission;
-            self.tell(node, Input::AdmissionChanged { admission });
+            self.feed(node, Input::AdmissionChanged { admission });
         }
-        if before.spoken_for != after.spoken_for {
+        if before.needed_identities != after.needed_identities {
             self.want_identities(node);
         }
     }
 
     pub(super) fn want_identities(&mut self, node: NodeId) {
         if let Some(trust) = &self.node(node).trust {
-            let publishers = trust.outcome().spoken_for.to_vec();
-            self.tell(node, Input::IdentitiesWanted { publishers });
+            let publishers = trust.outcome().needed_identities.to_vec();
+            self.feed(node, Input::IdentitiesWanted { publishers });
         }
     }
 
@@ -132,12 +132,12 @@ impl World {
             let count = self.members(after).into_iter().filter(is_false).count();
             self.false_members = self.false_members.max(count);
         }
-        if self.matchmaking.is_some()
+        if self.vouch_schedule.is_some()
             && let Some(lapsed) = before.lapsed_in(after).first()
         {
             let what = format!("{lapsed} lapsed: {:?}", after.reason(lapsed));
-            let place = place(&self.cast, node, self.now);
-            self.checker.violated(Invariant::StaysMember, place, what);
+            let at_node = checkpoint(&self.cast, node, self.now);
+            self.checker.violated(Invariant::StaysMember, at_node, what);
         }
     }
 
@@ -153,8 +153,8 @@ impl World {
         };
         let mut authors: Vec<Author> = self.honest().filter_map(author).collect();
         let today = self.now / DAY;
-        let matches = (self.matchmaking.as_mut())
-            .map(|matchmaking| matchmaking.of_day(&self.cast, today, &mut authors));
+        let matches = (self.vouch_schedule.as_mut())
+            .map(|vouch_schedule| vouch_schedule.of_day(&self.cast, today, &mut authors));
         for (author, newcomer) in matches.unwrap_or_default() {
             self.vouch(author, newcomer);
         }
@@ -165,13 +165,13 @@ impl World {
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
         let identity = Arc::clone(&self.cast.part(subject).identity);
-        self.tell(author, Input::IdentityAdded { identity });
+        self.feed(author, Input::IdentityAdded { identity });
         self.submit(author, vouches::put(&self.cast, subject));
     }
 
     /// Checks that all counties of a growing network have become members everywhere.
     pub(super) fn check_admission(&mut self) -> Result<(), Violation> {
-        if self.matchmaking.is_none() {
+        if self.vouch_schedule.is_none() {
             return Ok(());
         }
         if let Some((node, what)) = self.disagreement() {

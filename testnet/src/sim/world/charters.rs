@@ -13,7 +13,7 @@ impl World {
     /// Schedules storing the charter versions received from a peer.
     pub(super) fn store_charter(&mut self, node: NodeId, chain: Arc<Chain>) {
         #[cfg(test)]
-        if self.fault == Some(super::Fault::TakesNoCharter) {
+        if self.injected_bug == Some(super::InjectedBug::DropsCharters) {
             return;
         }
         let (at, run) = (self.when_durable(node), self.node(node).run);
@@ -47,7 +47,7 @@ impl World {
 
     pub(super) fn announce_charter(&mut self, node: NodeId) {
         if let Some(chain) = self.node(node).store.charter.clone() {
-            self.tell(node, Input::CharterChanged { chain });
+            self.feed(node, Input::CharterChanged { chain });
         }
     }
 
@@ -56,7 +56,7 @@ impl World {
         if publisher != node && self.node_mut(node).store.delete(publisher) {
             self.set_vouches(node, publisher, &[]);
             let publisher = self.cast.publisher(publisher);
-            self.tell(node, Input::CatalogDeleted { publisher });
+            self.feed(node, Input::CatalogDeleted { publisher });
         }
     }
 }

@@ -38,12 +38,12 @@ impl World {
                 },
             );
         }
-        self.agreement.disturbed(self.now);
+        self.convergence.disturbed(self.now);
     }
 
     /// Starts a node's engine.
     pub(super) fn start(&mut self, node: NodeId) {
-        let seed = self.chance.starts.number();
+        let seed = self.rngs.starts.number();
         self.load_trust(node);
         let state = self.node(node);
         let own = state.signer.as_ref().map(|own| own.delegation().clone());
@@ -67,8 +67,8 @@ impl World {
         self.announce_charter(node);
         self.want_identities(node);
         self.follow_publisher(node);
-        self.open_doors(node);
-        let wait = self.chance.peers.below(SEEK);
+        self.create_connector(node);
+        let wait = self.rngs.peers.below(SEEK);
         let run = self.node(node).run;
         self.plan(self.now + wait, Event::Seek { node, run });
     }
@@ -82,12 +82,10 @@ impl World {
         let size = self.nodes.len() as u64;
         let mut known = Vec::new();
         if node.0 > 0 {
-            known.push(NodeId::of(
-                self.chance.peers.below(u64::from(node.0)) as usize
-            ));
+            known.push(NodeId::of(self.rngs.peers.below(u64::from(node.0)) as usize));
         }
         for _ in 0..4 * BOOTSTRAP {
-            let peer = NodeId::of(self.chance.peers.below(size) as usize);
+            let peer = NodeId::of(self.rngs.peers.below(size) as usize);
             if known.len() < BOOTSTRAP && peer != node && !known.contains(&peer) {
                 known.push(peer);
             }
@@ -109,7 +107,7 @@ impl World {
             .scenario
             .hostile
             .iter()
-            .any(|hostile| hostile.mode.contradicts_itself() && hostile.node == name)
+            .any(|hostile| hostile.mode.equivocates() && hostile.node == name)
         {
             return Vec::new();
         }
@@ -122,7 +120,7 @@ impl World {
     pub(super) fn dial_anchors(&mut self, node: NodeId) {
         let run = self.node(node).run;
         for peer in self.node(node).anchors.keys().copied().collect::<Vec<_>>() {
-            let wait = self.chance.peers.below(2 * SECOND);
+            let wait = self.rngs.peers.below(2 * SECOND);
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
     }
@@ -153,7 +151,7 @@ impl World {
         } else if let Some(fails) = self.node_mut(node).anchors.get_mut(&peer) {
             *fails += 1;
             let wait = (REDIAL.0 << (*fails - 1).min(8)).min(REDIAL.1);
-            let wait = self.chance.peers.between((wait * 3 / 4, wait));
+            let wait = self.rngs.peers.between((wait * 3 / 4, wait));
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
     }
@@ -161,7 +159,7 @@ impl World {
     /// Looks for more peers. The candidates are the publishers whose catalog is stored, since
     /// catalogs contain node addresses.
     pub(super) fn seek(&mut self, node: NodeId, run: u32) {
-        if !self.is_running(node, run) || self.dials_as_real_ones(node) {
+        if !self.is_running(node, run) || self.poll_dialler(node) {
             return;
         }
         let (anchors, connections) = (
@@ -169,7 +167,7 @@ impl World {
             self.node(node).connections.len(),
         );
         if anchors < self.scenario.links.anchors || connections < CONNECTIONS_LOW {
-            let peer = NodeId::of(self.chance.peers.below(self.nodes.len() as u64) as usize);
+            let peer = NodeId::of(self.rngs.peers.below(self.nodes.len() as u64) as usize);
             if peer != node
                 && !self.node(peer).is_absent
                 && self.node(node).store.catalog(peer).is_some()
@@ -183,7 +181,7 @@ impl World {
                 }
                 self.plan(self.now + MILLISECOND, Event::Dial { node, peer, run });
             }
-            let wait = self.chance.peers.between((SEEK / 2, SEEK));
+            let wait = self.rngs.peers.between((SEEK / 2, SEEK));
             self.plan(self.now + wait, Event::Seek { node, run });
         }
     }
@@ -212,10 +210,10 @@ impl World {
         if let Some(replaced) = replaced {
             self.disconnect(to, replaced);
         }
-        self.graft_if_short(from, to);
-        self.note_met(from, to);
-        self.note_met(to, from);
-        self.tell(
+        self.fill_mesh(from, to);
+        self.record_contact(from, to);
+        self.record_contact(to, from);
+        self.feed(
             from,
             Input::Connected {
                 peer: listener,
@@ -223,7 +221,7 @@ impl World {
             },
         );
         if replaced.is_none() {
-            self.tell(
+            self.feed(
                 to,
                 Input::Connected {
                     peer: dialler,
@@ -257,12 +255,12 @@ impl World {
             if self.process_of(node, peer_id).is_some() {
                 for (request, _) in broken {
                     let failure = Failure::Broken;
-                    self.tell(node, Input::Failed { request, failure });
+                    self.feed(node, Input::Failed { request, failure });
                 }
             } else {
-                self.tell(node, Input::Disconnected { peer: peer_id });
+                self.feed(node, Input::Disconnected { peer: peer_id });
             }
-            if !self.notices_loss(node, peer) {
+            if !self.report_disconnect(node, peer) {
                 self.replace(node, peer);
             }
         }
@@ -277,8 +275,8 @@ impl World {
             // The real dialler backs off if its connections keep being replaced.
             let other = self.process_of(peer, self.node(node).peer_id);
             let wait = match other.filter(|other| *other != node) {
-                Some(_) => self.chance.peers.between(REDIAL),
-                None => self.chance.peers.between((SECOND, 2 * SECOND)),
+                Some(_) => self.rngs.peers.between(REDIAL),
+                None => self.rngs.peers.between((SECOND, 2 * SECOND)),
             };
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
@@ -290,7 +288,7 @@ impl World {
     pub(super) fn cut(&mut self, number: usize, active: bool) {
         self.cuts[number].set_active(active);
         if !active {
-            self.agreement.disturbed(self.now);
+            self.convergence.disturbed(self.now);
         }
     }
 
@@ -326,7 +324,7 @@ impl World {
         let pair = (u64::from(from.0.min(to.0)) << 32 | u64::from(from.0.max(to.0))) ^ self.seed;
         let base = least * MILLISECOND + mixed(pair) % ((most - least) * MILLISECOND + 1);
         base + self
-            .chance
+            .rngs
             .links
             .below(self.scenario.links.jitter_ms * MILLISECOND + 1)
     }

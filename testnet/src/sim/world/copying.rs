@@ -3,12 +3,12 @@
 use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::SECOND;
-use crate::sim::dice::Dice;
 use crate::sim::event::Event;
 use crate::sim::node::Node;
+use crate::sim::rng::SimRng;
 
 impl World {
-    pub(super) fn plan_copies(&mut self, dice: &mut Dice) {
+    pub(super) fn plan_copies(&mut self, rng: &mut SimRng) {
         let plans = self.scenario.copies.clone();
         let pairs: Vec<(NodeId, NodeId)> = self.cast.copies().collect();
         for (plan, (copy, original)) in plans.into_iter().zip(pairs) {
@@ -17,8 +17,8 @@ impl World {
                 self.plan(until_s * SECOND, Event::Retire { copy });
             }
             for _ in 0..plan.publications {
-                let at = plan.at_s * SECOND + dice.below(plan.over_s * SECOND);
-                let node = if dice.below(2) == 0 { original } else { copy };
+                let at = plan.at_s * SECOND + rng.below(plan.over_s * SECOND);
+                let node = if rng.below(2) == 0 { original } else { copy };
                 self.plan_change(at, node);
             }
         }
@@ -39,14 +39,14 @@ impl World {
         self.nodes.push(node);
         self.start(copy);
         self.dial_anchors(copy);
-        self.agreement.disturbed(self.now);
+        self.convergence.disturbed(self.now);
     }
 
     /// Shuts a copy down, waiting until its catalog has been replicated.
     pub(super) fn retire(&mut self, copy: NodeId) {
         if self.is_replicated(copy) {
             self.end(copy);
-            self.agreement.disturbed(self.now);
+            self.convergence.disturbed(self.now);
         } else {
             self.plan(self.now + SECOND, Event::Retire { copy });
         }

@@ -10,7 +10,7 @@ use kreisnetz_catalog::admission::{Profile, VOUCHES_ADVISED};
 use kreisnetz_catalog::{Chain, Change, Membership, Terms};
 use kreisnetz_entries::Vouch;
 
-use super::people::{People, withdraw_vouches};
+use super::operators::{Operators, withdraw_vouches};
 use super::{PARTS, World};
 use crate::sim::cast::{Cast, NodeId};
 use crate::sim::invariants::{Invariant, Violation};
@@ -27,7 +27,7 @@ const RARELY: u64 = 5;
 const FORGED: &str = "forged";
 
 struct Decade<'a> {
-    people: People<'a>,
+    operators: Operators<'a>,
     cast: Arc<Cast>,
     plan: DecadePlan,
     /// Nodes that are down, each with the period in which it will be restored.
@@ -47,7 +47,7 @@ pub(super) fn run(
 ) -> Result<(), Violation> {
     let mut decade = Decade {
         cast: Arc::clone(&world.cast),
-        people: People::new(world)?,
+        operators: Operators::new(world)?,
         plan,
         broken: Vec::new(),
         replaced: Vec::new(),
@@ -66,45 +66,46 @@ pub(super) fn run(
 impl Decade<'_> {
     fn store_first_files(&mut self) -> Result<(), Violation> {
         for node in self.cast.initial() {
-            let own = self.people.catalog(node, node)?;
-            let files = &mut self.people.world.node_mut(node).store.files;
+            let own = self.operators.catalog(node, node)?;
+            let files = &mut self.operators.world.node_mut(node).store.files;
             files.extend(own.assets().map(|asset| (asset.file, Holding::Own)));
         }
-        let observer = self.people.observer()?;
-        (self.people.world).keep_files(observer, self.plan.files_per_gib);
+        let observer = self.operators.observer()?;
+        (self.operators.world).keep_files(observer, self.plan.files_per_gib);
         Ok(())
     }
 
     fn period(&mut self, period: u64) -> Result<(), Violation> {
         self.stop_nodes(period);
         let skipped = (YEAR_SECONDS / self.plan.periods_per_year).cast_signed();
-        for node in &mut self.people.world.nodes {
+        for node in &mut self.operators.world.nodes {
             node.skew += skipped;
         }
         self.restore(period)?;
         self.sign_heads()?;
         self.change_trustees()?;
         self.block_entry()?;
-        for old in self.draw_incidents(self.plan.lost_sheets, &self.people.running()) {
+        for old in self.draw_incidents(self.plan.lost_sheets, &self.operators.running()) {
             self.replace_identity(old)?;
         }
-        let mut with_key = Vec::from_iter(self.people.counties.iter().copied());
-        with_key.retain(|it| self.people.world.node(*it).signer.is_some() && !self.is_broken(*it));
+        let mut with_key = Vec::from_iter(self.operators.counties.iter().copied());
+        with_key
+            .retain(|it| self.operators.world.node(*it).signer.is_some() && !self.is_broken(*it));
         for victim in self.draw_incidents(self.plan.thefts, &with_key) {
-            self.rob(victim)?;
+            self.steal_key(victim)?;
         }
         self.block_publishers()?;
         self.merge()?;
-        self.people.expect_members()?;
+        self.operators.expect_members()?;
         self.clean_up()
     }
 
     /// Returns a random sample of `nodes`. Its size is the yearly `rate` scaled to one period,
     /// rounded up or down at random.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
-        let (dice, scale) = (&mut self.people.dice, 1_000 * self.plan.periods_per_year);
-        let count = (nodes.len() as u64 * rate + dice.below(scale)) / scale;
-        dice.draw(nodes, count as usize)
+        let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
+        let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
+        rng.draw(nodes, count as usize)
     }
 
     fn draw_incidents(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
@@ -118,24 +119,24 @@ impl Decade<'_> {
     }
 
     fn stop_nodes(&mut self, period: u64) {
-        for node in self.draw(self.plan.silent, &self.people.running()) {
-            self.people.switch_off(node);
-            self.people.world.count("counties that fell silent", 1);
+        for node in self.draw(self.plan.silent, &self.operators.running()) {
+            self.operators.stop_node(node);
+            self.operators.world.count("counties that fell silent", 1);
         }
-        let mut with_snapshot = self.people.running();
-        with_snapshot.retain(|it| !self.people.world.node(*it).images.is_empty());
+        let mut with_snapshot = self.operators.running();
+        with_snapshot.retain(|it| !self.operators.world.node(*it).snapshots.is_empty());
         let wanted = self
-            .draw_incidents(self.plan.restores, &self.people.running())
+            .draw_incidents(self.plan.restores, &self.operators.running())
             .len();
-        for node in self.people.dice.draw(&with_snapshot, wanted) {
-            self.people.switch_off(node);
+        for node in self.operators.rng.draw(&with_snapshot, wanted) {
+            self.operators.stop_node(node);
             self.broken.push((period + 1, node));
         }
         // Take more snapshots than there are restores, so that some snapshots are old by the time
         // they are used.
-        for node in self.draw(3 * self.plan.restores, &self.people.running()) {
-            let node = self.people.world.node_mut(node);
-            node.images = vec![node.store.clone()];
+        for node in self.draw(3 * self.plan.restores, &self.operators.running()) {
+            let node = self.operators.world.node_mut(node);
+            node.snapshots = vec![node.store.clone()];
         }
     }
 
@@ -143,22 +144,24 @@ impl Decade<'_> {
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {
-            self.people.world.node_mut(node).is_set_back = true;
-            self.people.world.restore(node);
-            let (own, change) = (self.people.catalog(node, node)?, self.new_file(node));
-            let forked = self.people.sign(node, Some(&own), Vec::from_iter(change))?;
-            self.people.world.keep_signed(node, forked);
-            self.people.switch_on(node);
+            self.operators.world.node_mut(node).restores_snapshot = true;
+            self.operators.world.restore(node);
+            let (own, change) = (self.operators.catalog(node, node)?, self.new_file(node));
+            let forked = self
+                .operators
+                .sign(node, Some(&own), Vec::from_iter(change))?;
+            self.operators.world.keep_signed(node, forked);
+            self.operators.start_node(node);
         }
-        self.people.converge()
+        self.operators.converge()
     }
 
     /// Stores a new file on a node and returns its entry, which is either a new version or a second
     /// asset.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
-        let dice = &mut self.people.dice;
-        let (slug, title) = (entries::slug(dice.below(2))?, dice.number().to_string());
-        let files = &mut self.people.world.node_mut(node).store.files;
+        let rng = &mut self.operators.rng;
+        let (slug, title) = (entries::slug(rng.below(2))?, rng.number().to_string());
+        let files = &mut self.operators.world.node_mut(node).store.files;
         files.insert(entries::file(&title), Holding::Own);
         Some(entries::put(slug, &title))
     }
@@ -166,53 +169,57 @@ impl Decade<'_> {
     /// Signs a head on every running node. Some counties also publish a file, or ask for an
     /// additional vouch if `status` recommends one.
     fn sign_heads(&mut self) -> Result<(), Violation> {
-        let running = self.people.running();
+        let running = self.operators.running();
         for node in &running {
-            self.people.world.submit(*node, []);
+            self.operators.world.submit(*node, []);
         }
         for node in self.draw(self.plan.publications, &running) {
             let change = self.new_file(node);
-            self.people.world.submit(node, change);
+            self.operators.world.submit(node, change);
         }
         for node in self.draw(self.plan.follow_advice, &running) {
-            let (admission, own) = (self.people.world.admission(node), self.cast.publisher(node));
-            let register = self.people.world.register(node);
+            let (admission, own) = (
+                self.operators.world.admission(node),
+                self.cast.publisher(node),
+            );
+            let register = self.operators.world.register(node);
             if admission.membership(&own) == Membership::Admitted
                 && admission.vouchers(&own).len() < VOUCHES_ADVISED
-                && let Some(author) = self.people.find_voucher(&register, &admission, node)
+                && let Some(author) = self.operators.find_voucher(&register, &admission, node)
             {
-                self.people.world.vouch(author, node);
-                self.people.world.count("vouches on advice", 1);
+                self.operators.world.vouch(author, node);
+                self.operators.world.count("vouches on advice", 1);
             }
         }
         #[cfg(test)]
-        if self.people.world.fault == Some(super::Fault::IgnoresSilentVouchers) {
+        if self.operators.world.injected_bug == Some(super::InjectedBug::IgnoresSilentVouchers) {
             for silent in self.cast.initial().filter(|it| !running.contains(it)) {
-                (running.iter()).for_each(|node| self.people.world.set_vouches(*node, silent, &[]));
+                (running.iter())
+                    .for_each(|node| self.operators.world.set_vouches(*node, silent, &[]));
             }
         }
-        self.people.expect_members()
+        self.operators.expect_members()
     }
 
     /// Replaces trustees that are silent, have lost their recovery sheet or are resigning. Prefers
     /// counties from Länder that have no trustee yet.
     fn change_trustees(&mut self) -> Result<(), Violation> {
-        let (cast, observer) = (Arc::clone(&self.cast), self.people.observer()?);
-        let chain = self.people.charter(observer)?;
+        let (cast, observer) = (Arc::clone(&self.cast), self.operators.observer()?);
+        let chain = self.operators.charter(observer)?;
         let (mut terms, mut trustees) = (Terms::clone(&chain), trustees(&cast, &chain));
-        let resigning = self.people.dice.pick(&trustees).copied();
-        let resigning = resigning.filter(|_| self.people.dice.below(RARELY) == 0);
+        let resigning = self.operators.rng.pick(&trustees).copied();
+        let resigning = resigning.filter(|_| self.operators.rng.below(RARELY) == 0);
         let leaves = |trustee: &mut NodeId| {
-            self.people.world.is_silent(observer, *trustee)
+            self.operators.world.is_silent(observer, *trustee)
                 || self.replaced.contains(trustee)
                 || resigning == Some(*trustee)
         };
         for trustee in trustees.extract_if(.., leaves) {
             terms.remove_trustee(&cast.publisher(trustee));
         }
-        let mut others = self.people.running();
+        let mut others = self.operators.running();
         others.retain(|it| !trustees.contains(it));
-        let mut others = self.people.dice.draw(&others, others.len());
+        let mut others = self.operators.rng.draw(&others, others.len());
         while trustees.len() < TRUSTEES && !others.is_empty() {
             let is_new = |it: &NodeId| trustees.iter().all(|had| cast.land(*had) != cast.land(*it));
             let next = others.swap_remove(others.iter().position(is_new).unwrap_or(0));
@@ -220,26 +227,26 @@ impl Decade<'_> {
             trustees.push(next);
         }
         if terms != **chain.current() {
-            self.people.amend(terms)?;
+            self.operators.amend(terms)?;
         }
         Ok(())
     }
 
     /// Occasionally blocks an entry of a county that is permanently offline.
     fn block_entry(&mut self) -> Result<(), Violation> {
-        let mut gone = Vec::from_iter(self.people.counties.iter().copied());
-        gone.retain(|it| !self.people.world.node(*it).is_up() && !self.is_broken(*it));
-        let publisher = self.people.dice.pick(&gone).copied();
-        let Some(publisher) = publisher.filter(|_| self.people.dice.below(RARELY) == 0) else {
+        let mut gone = Vec::from_iter(self.operators.counties.iter().copied());
+        gone.retain(|it| !self.operators.world.node(*it).is_up() && !self.is_broken(*it));
+        let publisher = self.operators.rng.pick(&gone).copied();
+        let Some(publisher) = publisher.filter(|_| self.operators.rng.below(RARELY) == 0) else {
             return Ok(());
         };
-        let observer = self.people.observer()?;
-        let Some(asset) = self.people.catalog(observer, publisher)?.assets().next() else {
+        let observer = self.operators.observer()?;
+        let Some(asset) = self.operators.catalog(observer, publisher)?.assets().next() else {
             return Ok(());
         };
-        let mut terms = self.people.terms()?;
+        let mut terms = self.operators.terms()?;
         (terms.blocked_entries).insert((self.cast.publisher(publisher), asset.slug));
-        self.people.amend(terms).map(drop)
+        self.operators.amend(terms).map(drop)
     }
 
     /// Replaces the identity of a county that has lost its recovery sheet.
@@ -249,11 +256,14 @@ impl Decade<'_> {
     /// vouches that are still missing.
     fn replace_identity(&mut self, old: NodeId) -> Result<(), Violation> {
         let cast = Arc::clone(&self.cast);
-        let new = NodeId::of(old.index() + self.people.world.scenario.publishers);
+        let new = NodeId::of(old.index() + self.operators.world.scenario.publishers);
         if new.index() >= cast.real() {
             return Ok(());
         }
-        let (catalog, chain) = (self.people.catalog(old, old)?, self.people.charter(old)?);
+        let (catalog, chain) = (
+            self.operators.catalog(old, old)?,
+            self.operators.charter(old)?,
+        );
         let copies = [entries::KIND, vouches::KIND].into_iter().flat_map(|kind| {
             catalog.live(kind).map(move |(slug, entry)| Change::Put {
                 slug: slug.clone(),
@@ -261,41 +271,41 @@ impl Decade<'_> {
                 entry: entry.to_vec(),
             })
         });
-        self.people.switch_off(old);
-        self.people.counties.remove(&old);
+        self.operators.stop_node(old);
+        self.operators.counties.remove(&old);
         self.replaced.push(old);
-        self.people.init(new, chain, copies.collect())?;
-        let world = &mut *self.people.world;
+        self.operators.init(new, chain, copies.collect())?;
+        let world = &mut *self.operators.world;
         world.node_mut(new).store.files = world.node(old).store.files.clone();
         self.join(new)?;
-        for voucher in self.people.running() {
+        for voucher in self.operators.running() {
             self.move_vouch(voucher, old, new)?;
         }
-        let register = self.people.world.register(new);
-        (self.people).secure(register, &[new], "vouches for new identities")?;
-        self.people.counties.insert(new);
-        self.people.world.count("new identities", 1);
-        self.people.expect_members()
+        let register = self.operators.world.register(new);
+        (self.operators).secure(register, &[new], "vouches for new identities")?;
+        self.operators.counties.insert(new);
+        self.operators.world.count("new identities", 1);
+        self.operators.expect_members()
     }
 
     /// Moves a county's vouch from `old` to `new`, unless that would unavoidably make other members
     /// lapse.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
         let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
-        let own = self.people.catalog(voucher, voucher)?;
+        let own = self.operators.catalog(voucher, voucher)?;
         if !own.vouches().contains(&before) {
             return Ok(());
         }
         let moved = |vouch: &Vouch| if *vouch == before { after } else { *vouch };
-        let mut register = self.people.world.register(voucher);
+        let mut register = self.operators.world.register(voucher);
         register.set_identity(
             after.publisher(),
             Profile::of(&self.cast.part(new).identity),
         );
         register.set_vouches(own.head.publisher, own.vouches().iter().map(moved));
-        if self.people.prevent_lapses(voucher, register)? {
-            self.people.world.vouch(voucher, new);
-            self.people.expect_members()?;
+        if self.operators.prevent_lapses(voucher, register)? {
+            self.operators.world.vouch(voucher, new);
+            self.operators.expect_members()?;
         }
         Ok(())
     }
@@ -303,36 +313,36 @@ impl Decade<'_> {
     /// Starts a new node, which dials the running trustees of its charter. If none is running, it
     /// dials one manually configured peer.
     fn join(&mut self, node: NodeId) -> Result<(), Violation> {
-        let mut known = self.running_trustees(&*self.people.charter(node)?);
+        let mut known = self.running_trustees(&*self.operators.charter(node)?);
         if known.is_empty() {
-            known.push(self.people.observer()?);
+            known.push(self.operators.observer()?);
         }
         let anchors = known.into_iter().map(|peer| (peer, 0));
-        self.people.world.node_mut(node).anchors = anchors.collect();
-        self.people.switch_on(node);
-        self.people.converge()
+        self.operators.world.node_mut(node).anchors = anchors.collect();
+        self.operators.start_node(node);
+        self.operators.converge()
     }
 
     fn running_trustees(&self, chain: &Chain) -> Vec<NodeId> {
         let mut trustees = trustees(&self.cast, chain);
-        trustees.retain(|it| self.people.world.node(*it).is_up());
+        trustees.retain(|it| self.operators.world.node(*it).is_up());
         trustees
     }
 
     /// A thief publishes an entry and withdraws all vouches. A running county sees the alarm and
     /// recovers; a silent one is blocked.
-    fn rob(&mut self, victim: NodeId) -> Result<(), Violation> {
-        let mut others = self.people.running();
+    fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
+        let mut others = self.operators.running();
         others.retain(|it| *it != victim);
-        let via = self.people.dice.pick(&others).copied();
-        let via = via.ok_or_else(|| self.people.impossible(victim, "no other node is left"))?;
-        let genuine = self.people.forge(victim, via, |genuine| {
+        let via = self.operators.rng.pick(&others).copied();
+        let via = via.ok_or_else(|| self.operators.impossible(victim, "no other node is left"))?;
+        let genuine = self.operators.forge(victim, via, |genuine| {
             let entry = entries::slug(u64::MAX).map(|slug| entries::put(slug, FORGED));
             withdraw_vouches(genuine).into_iter().chain(entry).collect()
         })?;
-        self.people.converge()?;
-        let lapsed = self.people.lapsed()?;
-        let world = &mut *self.people.world;
+        self.operators.converge()?;
+        let lapsed = self.operators.lapsed()?;
+        let world = &mut *self.operators.world;
         let silent = lapsed.iter().filter(|it| !world.node(**it).is_up()).count();
         world.count("counties that a thief made lapse for a while", lapsed.len());
         world.count(
@@ -341,21 +351,21 @@ impl Decade<'_> {
         );
         if world.node(victim).is_up() {
             world.count("thefts ended by recovery", 1);
-            self.people.recover(victim, &genuine)?;
-            return self.people.expect_members();
+            self.operators.recover(victim, &genuine)?;
+            return self.operators.expect_members();
         }
         world.count("thefts from silent counties", 1);
-        self.people.counties.remove(&victim);
+        self.operators.counties.remove(&victim);
         self.to_block.insert(victim);
         self.block_publishers()?;
-        self.people.readmit()
+        self.operators.readmit()
     }
 
     /// Blocks two kinds of publisher: silent counties whose key was stolen, and replaced identities
     /// whose AGS is still disputed.
     fn block_publishers(&mut self) -> Result<(), Violation> {
-        let observer = self.people.observer()?;
-        let admission = self.people.world.admission(observer);
+        let observer = self.operators.observer()?;
+        let admission = self.operators.world.admission(observer);
         let is_disputed =
             |old: &&NodeId| !admission.disputes(&self.cast.publisher(**old)).is_empty();
         self.to_block
@@ -363,11 +373,11 @@ impl Decade<'_> {
         if self.to_block.is_empty() {
             return Ok(());
         }
-        let mut terms = self.people.terms()?;
+        let mut terms = self.operators.terms()?;
         for publisher in &self.to_block {
             terms.block(self.cast.publisher(*publisher));
         }
-        if self.people.amend(terms)? {
+        if self.operators.amend(terms)? {
             self.to_block.clear();
         }
         Ok(())
@@ -376,19 +386,19 @@ impl Decade<'_> {
     /// Simulates county mergers. The absorbed county signs a final head under a new key and keeps
     /// its vouches. Its successor republishes its files.
     fn merge(&mut self) -> Result<(), Violation> {
-        let mut running = self.people.running();
+        let mut running = self.operators.running();
         self.merged = self.draw_incidents(self.plan.mergers, &running);
         running.retain(|it| !self.merged.contains(it));
         for old in self.merged.clone() {
-            let own = self.people.catalog(old, old)?;
-            self.people.recover(old, &own)?;
+            let own = self.operators.catalog(old, old)?;
+            self.operators.recover(old, &own)?;
             let continued = own.assets().filter_map(|asset| {
                 let slug = format!("{}-{}", asset.slug, old.0).parse().ok()?;
                 Some(entries::put(slug, &asset.title))
             });
-            if let Some(successor) = self.people.dice.pick(&running) {
-                self.people.world.submit(*successor, continued);
-                self.people.world.count("mergers", 1);
+            if let Some(successor) = self.operators.rng.pick(&running) {
+                self.operators.world.submit(*successor, continued);
+                self.operators.world.count("mergers", 1);
             }
         }
         Ok(())
@@ -397,9 +407,9 @@ impl Decade<'_> {
     /// Redistributes files, deletes the catalogs of publishers that lapsed at least a year ago, and
     /// stops merged counties.
     fn clean_up(&mut self) -> Result<(), Violation> {
-        let observer = self.people.observer()?;
-        let (now, running) = (self.people.wall(observer), self.people.running());
-        let world = &mut *self.people.world;
+        let observer = self.operators.observer()?;
+        let (now, running) = (self.operators.wall(observer), self.operators.running());
+        let world = &mut *self.operators.world;
         let admission = world.admission(observer);
         let mut others = Vec::from_iter(self.cast.all());
         others.retain(|it| !world.is_member(&admission, *it));
@@ -418,13 +428,13 @@ impl Decade<'_> {
             }
         }
         #[cfg(test)]
-        if world.fault == Some(super::Fault::ReplacesNoSteward) {
+        if world.injected_bug == Some(super::InjectedBug::ReplacesNoSteward) {
             self.plan.files_per_gib = 0;
         }
         world.keep_files(observer, self.plan.files_per_gib);
         for node in std::mem::take(&mut self.merged) {
-            self.people.switch_off(node);
-            self.people.world.node_mut(node).signer = None;
+            self.operators.stop_node(node);
+            self.operators.world.node_mut(node).signer = None;
         }
         Ok(())
     }
@@ -433,22 +443,25 @@ impl Decade<'_> {
     /// charter, provided that one of its trustees is still running.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
-        let late = NodeId::of(self.people.world.scenario.publishers - 1);
-        let current = self.people.charter(self.people.observer()?)?;
+        let late = NodeId::of(self.operators.world.scenario.publishers - 1);
+        let current = self.operators.charter(self.operators.observer()?)?;
         let first = self.cast.charter.clone();
         let first = first.filter(|first| !self.running_trustees(first).is_empty());
         let has_first = usize::from(first.is_some());
-        self.people
+        self.operators
             .init(late, first.unwrap_or(current), Vec::new())?;
         self.join(late)?;
-        let register = self.people.world.register(late);
-        (self.people).secure(register, &[late], "vouches for new identities")?;
-        self.people.counties.insert(late);
-        self.people.expect_members()?;
+        let register = self.operators.world.register(late);
+        (self.operators).secure(register, &[late], "vouches for new identities")?;
+        self.operators.counties.insert(late);
+        self.operators.expect_members()?;
         self.check_members(late)?;
         self.check_files(late)?;
-        let (chain, running) = (self.people.charter(late)?, self.people.running().len());
-        let world = &mut *self.people.world;
+        let (chain, running) = (
+            self.operators.charter(late)?,
+            self.operators.running().len(),
+        );
+        let world = &mut *self.operators.world;
         world.count("last county joined with the first charter", has_first);
         world.count(
             "at the end: members",
@@ -464,19 +477,19 @@ impl Decade<'_> {
     /// Recomputes membership on each node, bypassing the shared cache, and checks that blocks were
     /// applied.
     fn check_members(&self, late: NodeId) -> Result<(), Violation> {
-        let (world, chain) = (&*self.people.world, self.people.charter(late)?);
-        for county in &self.people.counties {
-            self.people.catalog(late, *county)?;
+        let (world, chain) = (&*self.operators.world, self.operators.charter(late)?);
+        for county in &self.operators.counties {
+            self.operators.catalog(late, *county)?;
         }
         let admission = world.admission(late);
-        for node in self.people.running() {
+        for node in self.operators.running() {
             let catalog = |id| world.node(node).store.catalog(self.cast.number(id)?);
             let holds_blocked = chain.blocked.iter().any(|id| catalog(id).is_some())
                 || chain.blocked_entries.iter().any(|(id, slug)| {
                     catalog(id).is_some_and(|held| held.assets().any(|it| it.slug == *slug))
                 });
             if holds_blocked {
-                return Err(world.failure(Invariant::Agreement, node, "it holds what is blocked"));
+                return Err(world.failure(Invariant::Agreement, node, "it stores blocked data"));
             }
             if !world
                 .register(node)
@@ -488,13 +501,13 @@ impl Decade<'_> {
             }
         }
         if world.unpublished > 0 {
-            return Err(self.people.impossible(late, "a publication failed"));
+            return Err(self.operators.impossible(late, "a publication failed"));
         }
         Ok(())
     }
 
     fn check_files(&mut self, late: NodeId) -> Result<(), Violation> {
-        let world = &mut *self.people.world;
+        let world = &mut *self.operators.world;
         let mut files = world.live_files(late);
         files.retain(|(_, file)| *file != entries::file(FORGED));
         let mut scarce = 0;

@@ -4,16 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::{Candidate, STEWARD_WEIGHT_MAX, shortlist, stewards};
+use kreisnetz_catalog::{Candidate, SILENT_AFTER_SECONDS, STEWARD_WEIGHT_MAX, shortlist, stewards};
 use kreisnetz_identity::{Class, Digest};
 
 use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::moment;
 use crate::sim::store::Holding;
-
-/// A publisher is silent if its newest head is older than this.
-const SILENT_AFTER_SECONDS: u64 = 30 * 86_400;
 
 /// The files of all live entries. The value is `true` if every publisher of the file is silent.
 type Live = BTreeMap<Digest, bool>;

@@ -6,14 +6,14 @@ use kreisnetz_catalog::seen_root;
 use kreisnetz_identity::next_epoch;
 use kreisnetz_protocol::{Input, NodeOwners};
 
-use super::{World, place};
+use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND, moment};
-use crate::sim::dice::Dice;
 use crate::sim::entries;
 use crate::sim::event::Event;
 use crate::sim::hostile::Forger;
 use crate::sim::invariants::Invariant;
+use crate::sim::rng::SimRng;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 use crate::sim::store::{InitialState, Store};
 
@@ -23,27 +23,27 @@ const TICKS_PER_PEER_ID: u64 = 160;
 const GUESTS_FROM: Micros = SECOND;
 
 impl World {
-    pub(super) fn plan_forgers(&mut self, dice: &mut Dice) {
+    pub(super) fn plan_forgers(&mut self, rng: &mut SimRng) {
         let (cast, mut from) = (Arc::clone(&self.cast), GUESTS_FROM);
         if let Some((theft, (copy, node))) = self.scenario.theft.clone().zip(cast.copies().next()) {
             from = theft.at_s * SECOND;
             self.plan(from, Event::Copy { copy });
-            self.plan(from, Event::Act { node: copy });
+            self.plan(from, Event::Action { node: copy });
             let (earliest, latest) = theft.recover_s;
-            let at = dice.between((earliest * SECOND, latest * SECOND));
+            let at = rng.between((earliest * SECOND, latest * SECOND));
             self.plan(at, Event::Recover { node });
         }
         for node in cast.all().filter(|node| cast.is_guest(*node)) {
-            self.plan(from, Event::Act { node });
+            self.plan(from, Event::Action { node });
         }
     }
 
     /// Empties the stores of the newcomers. Half of them keep their own catalog.
-    pub(super) fn empty_newcomers(&mut self, dice: &mut Dice) {
+    pub(super) fn empty_newcomers(&mut self, rng: &mut SimRng) {
         for node in (0..self.scenario.newcomers).map(NodeId::of) {
             let own = self.node(node).store.catalog(node).cloned();
             let mut store = Store::new(InitialState::new(&self.cast, Vec::new()), node);
-            if let Some(own) = own.filter(|_| dice.below(2) == 0) {
+            if let Some(own) = own.filter(|_| rng.below(2) == 0) {
                 store.mark_merged(own.head.digest());
                 store.put(node, own);
             }
@@ -62,7 +62,7 @@ impl World {
     }
 
     pub(super) fn maybe_change_peer_id(&mut self, node: NodeId) {
-        if self.cast.is_guest(node) && self.chance.hostile.below(TICKS_PER_PEER_ID) == 0 {
+        if self.cast.is_guest(node) && self.rngs.hostile.below(TICKS_PER_PEER_ID) == 0 {
             self.restart_with_new_peer_id(node);
         }
     }
@@ -80,9 +80,7 @@ impl World {
     pub(super) fn recover(&mut self, node: NodeId) {
         let now = moment(self.now, self.node(node).skew).wall;
         let known = self.node(node).store.rank(node).map(|rank| rank.epoch);
-        let Ok(signer) = self.cast.part(node).delegate(next_epoch(now, known)) else {
-            return;
-        };
+        let signer = self.cast.part(node).delegate(next_epoch(now, known));
         let draft = Draft {
             changes: entries::first(self.scenario.entries),
             issued: now,
@@ -93,9 +91,9 @@ impl World {
         };
         self.end(node);
         self.node_mut(node).signer = Some(signer);
-        let recovered = self.library.add(recovered);
-        self.agreement.signed(node, recovered.rank());
-        self.agreement.disturbed(self.now);
+        let recovered = self.catalog_cache.add(recovered);
+        self.convergence.signed(node, recovered.rank());
+        self.convergence.disturbed(self.now);
         self.checker.acknowledge(node, recovered.rank());
         self.keep(node, node, recovered);
         self.restart_with_new_peer_id(node);
@@ -120,12 +118,12 @@ impl World {
     pub(super) fn update_owners(&mut self, node: NodeId) {
         if self.scenario.theft.is_some() {
             let owners = self.owners_known_to(node);
-            self.tell(node, Input::OwnersChanged { owners });
+            self.feed(node, Input::OwnersChanged { owners });
         }
     }
 
     /// Starts a newcomer's grace period when it meets an honest, informed peer.
-    pub(super) fn note_met(&mut self, node: NodeId, peer: NodeId) {
+    pub(super) fn record_contact(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
             let at = self.now + self.scenario.hold.informed_s * SECOND;
@@ -150,8 +148,8 @@ impl World {
         {
             let name = self.cast.name(publisher);
             let what = format!("it shows epoch {} of {name}, not {current}", held.epoch);
-            let place = place(&self.cast, node, self.now);
-            self.checker.violated(Invariant::FormerKey, place, what);
+            let at_node = checkpoint(&self.cast, node, self.now);
+            self.checker.violated(Invariant::FormerKey, at_node, what);
         }
     }
 }

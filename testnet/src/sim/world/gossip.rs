@@ -12,8 +12,8 @@ use kreisnetz_protocol::{Input, Verdict};
 use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::event::Event;
-use crate::sim::ledger::{Kind, gossip_bytes};
 use crate::sim::messages::MessageId;
+use crate::sim::traffic::{Kind, gossip_bytes};
 
 const MESH: usize = 6;
 const MESH_LOW: usize = 4;
@@ -43,7 +43,7 @@ impl World {
 
     /// Handles an incoming message. Duplicates are dropped, and new messages go to the engine for
     /// validation.
-    pub(super) fn hear(&mut self, to: NodeId, from: NodeId, message: MessageId) {
+    pub(super) fn receive_gossip(&mut self, to: NodeId, from: NodeId, message: MessageId) {
         let node = self.node_mut(to);
         if !node.is_up() || !node.connections.contains(&from) || !node.seen.insert(message) {
             return;
@@ -51,25 +51,25 @@ impl World {
         if let Some((publisher, seq)) = self.announces.get(&message).copied()
             && !self.node(to).is_suspect
         {
-            self.propagation.heard(publisher, seq, self.now);
+            self.propagation.head_received(publisher, seq, self.now);
         }
         #[cfg(test)]
-        if self.fault == Some(super::Fault::BlamesEverybody) {
+        if self.injected_bug == Some(super::InjectedBug::PenalisesAllPeers) {
             self.offended(to, from, 20, "being there");
         }
         let token = self.next_token();
-        self.judging.insert(token, (from, message));
-        let heard = self.messages.message(message).clone();
-        if heard.bytes.len() > DECLINED_ABOVE_BYTES {
+        self.validating.insert(token, (from, message));
+        let head_received = self.messages.message(message).clone();
+        if head_received.bytes.len() > DECLINED_ABOVE_BYTES {
             self.decline(to, from, message);
         }
-        self.overhears(to, heard.signed());
-        self.tell(
+        self.observe_gossip(to, head_received.signed());
+        self.feed(
             to,
             Input::Gossip {
                 peer: self.node(from).peer_id,
                 token,
-                bytes: heard.bytes.to_vec(),
+                bytes: head_received.bytes.to_vec(),
             },
         );
     }
@@ -82,11 +82,11 @@ impl World {
         for peer in self.node(node).mesh.clone() {
             if peer != from {
                 self.node_mut(node)
-                    .ledger
+                    .traffic
                     .sent
                     .add(Kind::Gossip, DECLINE_BYTES);
                 self.node_mut(peer)
-                    .ledger
+                    .traffic
                     .received
                     .add(Kind::Gossip, DECLINE_BYTES);
             }
@@ -105,8 +105,8 @@ impl World {
             .is_some_and(|(_, at)| at + self.latency(peer, node) <= self.now)
     }
 
-    pub(super) fn judged(&mut self, node: NodeId, token: u64, verdict: Verdict) {
-        let Some((from, message)) = self.judging.remove(&token) else {
+    pub(super) fn gossip_validated(&mut self, node: NodeId, token: u64, verdict: Verdict) {
+        let Some((from, message)) = self.validating.remove(&token) else {
             return;
         };
         if verdict == Verdict::Accept {
@@ -128,22 +128,13 @@ impl World {
         let wire = gossip_bytes(passed.bytes.len()) + padding;
         let now = self.now;
         let sent = self.node_mut(from).send(now, wire);
-        self.node_mut(from).ledger.sent.add(Kind::Gossip, wire);
-        if self.is_cut(from, to)
-            || self
-                .chance
-                .links
-                .is_one_of_thousand(self.scenario.links.lost)
-        {
+        self.node_mut(from).traffic.sent.add(Kind::Gossip, wire);
+        if self.is_cut(from, to) || self.rngs.links.per_mille(self.scenario.links.lost) {
             return;
         }
-        let copies = 1 + usize::from(
-            self.chance
-                .links
-                .is_one_of_thousand(self.scenario.links.doubled),
-        );
+        let copies = 1 + usize::from(self.rngs.links.per_mille(self.scenario.links.doubled));
         for _ in 0..copies {
-            self.node_mut(to).ledger.received.add(Kind::Gossip, wire);
+            self.node_mut(to).traffic.received.add(Kind::Gossip, wire);
             let at = sent + self.latency(from, to);
             // A duplicate counts as traffic but would be dropped on arrival, so skip the event.
             if !self.node(to).seen.contains(message) {
@@ -152,7 +143,7 @@ impl World {
         }
     }
 
-    pub(super) fn graft_if_short(&mut self, a: NodeId, b: NodeId) {
+    pub(super) fn fill_mesh(&mut self, a: NodeId, b: NodeId) {
         let (ours, theirs) = (self.node(a).mesh.len(), self.node(b).mesh.len());
         if ours.min(theirs) < MESH && ours.max(theirs) < MESH_HIGH {
             self.node_mut(a).mesh.insert(b);
@@ -173,8 +164,8 @@ impl World {
             .copied()
             .collect();
         let short = MESH - self.node(node).mesh.len();
-        for other in self.chance.peers.draw(&others, short) {
-            self.graft_if_short(node, other);
+        for other in self.rngs.peers.draw(&others, short) {
+            self.fill_mesh(node, other);
         }
     }
 }

@@ -7,10 +7,10 @@ use kreisnetz_protocol::{Request, StreamToken};
 
 use super::World;
 use crate::sim::cast::NodeId;
+use crate::sim::catalog_cache::shared;
 use crate::sim::clock::{Micros, SECOND};
-use crate::sim::event::{Asker, Event};
-use crate::sim::hostile::{Act, Stage};
-use crate::sim::library::shared;
+use crate::sim::event::{Event, Requester};
+use crate::sim::hostile::{Action, AttackContext};
 use crate::sim::scenario::Scenario;
 
 /// Interval between a hostile node's actions.
@@ -21,16 +21,16 @@ impl World {
     pub(super) fn arm(&mut self, scenario: &Scenario) {
         for hostile in &scenario.hostile {
             if let Some(node) = self.cast.by_name(&hostile.node) {
-                self.plan(hostile.from_s * SECOND, Event::Act { node });
+                self.plan(hostile.from_s * SECOND, Event::Action { node });
             }
         }
     }
 
     pub(super) fn act(&mut self, node: NodeId) {
         self.maybe_change_peer_id(node);
-        if self.node(node).misdeed.is_none() && self.node(node).signer.is_none() {
-            self.node_mut(node).misdeed = Some(Box::new(self.forger()));
-        } else if self.node(node).misdeed.is_none() {
+        if self.node(node).adversary.is_none() && self.node(node).signer.is_none() {
+            self.node_mut(node).adversary = Some(Box::new(self.forger()));
+        } else if self.node(node).adversary.is_none() {
             let scenario = Arc::clone(&self.scenario);
             let name = self.cast.name(node);
             let mode = scenario
@@ -38,45 +38,45 @@ impl World {
                 .iter()
                 .find(|hostile| hostile.node == name)
                 .map(|hostile| hostile.mode);
-            self.node_mut(node).misdeed = mode.map(|mode| mode.misdeed(self.nodes.len()));
+            self.node_mut(node).adversary = mode.map(|mode| mode.adversary(self.nodes.len()));
         }
         let acts = self
-            .with_misdeed(node, |misdeed, stage| misdeed.act(stage))
+            .with_adversary(node, |adversary, context| adversary.act(context))
             .unwrap_or_default();
         for act in acts {
-            self.commit_act(node, act);
+            self.perform_action(node, act);
         }
-        self.plan(self.now + TICK, Event::Act { node });
+        self.plan(self.now + TICK, Event::Action { node });
     }
 
-    fn commit_act(&mut self, node: NodeId, act: Act) {
+    fn perform_action(&mut self, node: NodeId, act: Action) {
         match act {
-            Act::Gossip { to, bytes } => {
+            Action::Gossip { to, bytes } => {
                 let message = self.messages.number(&bytes);
                 self.pass(node, to, message);
             }
-            Act::Request { to, bytes } => self.send_request(node, to, Asker::Nobody, &bytes),
+            Action::Request { to, bytes } => self.send_request(node, to, Requester::Nobody, &bytes),
         }
     }
 
     /// Passes an incoming gossip message to the node's attack, if it has one.
-    pub(super) fn overhears(&mut self, node: NodeId, bytes: &[u8]) {
-        if let Some(misdeed) = self.node_mut(node).misdeed.as_mut() {
-            misdeed.hears(bytes);
+    pub(super) fn observe_gossip(&mut self, node: NodeId, bytes: &[u8]) {
+        if let Some(adversary) = self.node_mut(node).adversary.as_mut() {
+            adversary.on_gossip(bytes);
         }
     }
 
     /// Returns whether a hostile node withholds a message from a peer.
     pub(super) fn withholds(&self, node: NodeId, peer: NodeId, bytes: &[u8]) -> bool {
         self.node(node)
-            .misdeed
+            .adversary
             .as_ref()
-            .is_some_and(|misdeed| misdeed.withholds(peer, bytes))
+            .is_some_and(|adversary| adversary.withholds(peer, bytes))
     }
 
     /// Lets the node's attack respond to a request instead of the engine. Returns whether the
     /// attack responded.
-    pub(super) fn misanswers(
+    pub(super) fn intercepts_request(
         &mut self,
         node: NodeId,
         peer: NodeId,
@@ -87,19 +87,21 @@ impl World {
             return false;
         };
         let reply = self
-            .with_misdeed(node, |misdeed, stage| misdeed.answer(stage, peer, &request))
+            .with_adversary(node, |adversary, context| {
+                adversary.respond(context, peer, &request)
+            })
             .flatten();
         let Some(reply) = reply else { return false };
         self.send_frames(node, stream, &shared(reply.frames), 0, reply.pace);
         true
     }
 
-    fn with_misdeed<T>(
+    fn with_adversary<T>(
         &mut self,
         node: NodeId,
-        does: impl FnOnce(&mut dyn crate::sim::hostile::Misdeed, &mut Stage<'_>) -> T,
+        does: impl FnOnce(&mut dyn crate::sim::hostile::Adversary, &mut AttackContext<'_>) -> T,
     ) -> Option<T> {
-        let mut misdeed = self.node_mut(node).misdeed.take()?;
+        let mut adversary = self.node_mut(node).adversary.take()?;
         let me = &self.nodes[node.index()];
         // Hostile nodes do not attack each other, since that has no effect on the results.
         let peers = me
@@ -108,18 +110,18 @@ impl World {
             .copied()
             .filter(|peer| !self.node(*peer).is_suspect)
             .collect();
-        let mut stage = Stage {
+        let mut context = AttackContext {
             now: self.now,
             me: node,
             cast: &self.cast,
             store: &me.store,
             peers,
-            library: &mut self.library,
+            catalog_cache: &mut self.catalog_cache,
             check: &self.check,
-            dice: &mut self.chance.hostile,
+            rng: &mut self.rngs.hostile,
         };
-        let done = does(misdeed.as_mut(), &mut stage);
-        self.node_mut(node).misdeed = Some(misdeed);
+        let done = does(adversary.as_mut(), &mut context);
+        self.node_mut(node).adversary = Some(adversary);
         Some(done)
     }
 }

@@ -1,12 +1,12 @@
 //! Stops and restarts nodes, either cleanly or by crashing between any two steps.
 
-use super::{World, place};
+use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 
 /// Maximum number of steps until a scheduled crash occurs.
-const FUSE_MAX: u64 = 60;
+const CRASH_STEPS_MAX: u64 = 60;
 /// Maximum number of changes that a county publishes right after a restore.
 const AFTER_RESTORE_MAX: u64 = 3;
 
@@ -16,8 +16,8 @@ impl World {
             return;
         }
         if crash {
-            let steps = self.chance.fuses.below(FUSE_MAX);
-            self.node_mut(node).fuse = Some(u32::try_from(steps).unwrap_or_default());
+            let steps = self.rngs.crashes.below(CRASH_STEPS_MAX);
+            self.node_mut(node).crash_in = Some(u32::try_from(steps).unwrap_or_default());
         } else {
             self.end(node);
         }
@@ -26,12 +26,12 @@ impl World {
     }
 
     /// Counts down one step to a scheduled crash. Returns whether the node crashed.
-    pub(super) fn burns_down(&mut self, node: NodeId) -> bool {
-        let Some(fuse) = self.node_mut(node).fuse.as_mut() else {
+    pub(super) fn step_towards_crash(&mut self, node: NodeId) -> bool {
+        let Some(crash_in) = self.node_mut(node).crash_in.as_mut() else {
             return false;
         };
-        if *fuse > 0 {
-            *fuse -= 1;
+        if *crash_in > 0 {
+            *crash_in -= 1;
             return false;
         }
         self.end(node);
@@ -40,7 +40,7 @@ impl World {
 
     pub(super) fn end(&mut self, node: NodeId) {
         self.node_mut(node).stop();
-        self.count_company(node);
+        self.record_connectivity(node);
         for peer in self.node(node).connections.clone() {
             self.disconnect(node, peer);
         }
@@ -49,23 +49,27 @@ impl World {
     /// Restarts a node from its store.
     pub(super) fn back(&mut self, node: NodeId) {
         if self.node(node).is_up() {
-            if self.node(node).fuse.is_none() {
+            if self.node(node).crash_in.is_none() {
                 return;
             }
             self.end(node);
         }
         #[cfg(test)]
-        if self.fault == Some(super::Fault::ForgetsAcknowledged) {
+        if self.injected_bug == Some(super::InjectedBug::ForgetsAcknowledged) {
             self.node_mut(node).store.lose_newest(node);
         }
         let is_restored = self.restore(node);
         self.start(node);
         if !is_restored {
-            self.checker
-                .keeps_acknowledged(place(&self.cast, node, self.now), &self.nodes[node.index()]);
+            self.checker.check_own_acknowledged(
+                checkpoint(&self.cast, node, self.now),
+                &self.nodes[node.index()],
+            );
         }
-        self.checker
-            .engine_follows_store(place(&self.cast, node, self.now), &self.nodes[node.index()]);
+        self.checker.check_engine_matches_store(
+            checkpoint(&self.cast, node, self.now),
+            &self.nodes[node.index()],
+        );
         self.dial_anchors(node);
         if self.needs_first_head(node) {
             self.plan(
@@ -79,11 +83,11 @@ impl World {
         }
         if is_restored {
             // Some of these changes are published before the first reconciliation.
-            for _ in 0..self.chance.images.between((0, AFTER_RESTORE_MAX)) {
-                let at = self.now + self.chance.images.below(2 * SECOND);
+            for _ in 0..self.rngs.snapshots.between((0, AFTER_RESTORE_MAX)) {
+                let at = self.now + self.rngs.snapshots.below(2 * SECOND);
                 self.plan_change(at, node);
             }
         }
-        self.agreement.disturbed(self.now);
+        self.convergence.disturbed(self.now);
     }
 }

@@ -4,35 +4,35 @@ use kreisnetz_catalog::Since;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::limits::BATCH_CATALOG_BYTES_MAX;
 use kreisnetz_protocol::{
-    Answer, BatchReading, Notice, Output, Reading, SmallDelta, StreamToken, Verdict,
+    BatchRead, Notice, Output, ResponseFrames, SmallDelta, StoreRead, StreamToken, Verdict,
 };
 
-use super::{World, place};
+use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
+use crate::sim::catalog_cache::shared;
 use crate::sim::clock::MILLISECOND;
 use crate::sim::event::Event;
-use crate::sim::library::shared;
 use crate::sim::node::Node;
 use crate::sim::signed_catalog::SignedCatalog;
 
 pub(super) const fn is_rejection(output: &Output<NodeId>) -> bool {
     matches!(
         output,
-        Output::Judge {
+        Output::Verdict {
             verdict: Verdict::Reject(_),
             ..
         }
     )
 }
 
-pub(super) const fn is_told(output: &Output<NodeId>) -> bool {
+pub(super) const fn is_refusal_notice(output: &Output<NodeId>) -> bool {
     matches!(output, Output::Notice(Notice::Refused { .. }))
 }
 
 impl World {
     pub(super) fn perform(&mut self, node: NodeId, output: Output<NodeId>) {
         match output {
-            Output::Judge { token, verdict, .. } => self.judged(node, token, verdict),
+            Output::Verdict { token, verdict, .. } => self.gossip_validated(node, token, verdict),
             Output::Announce { bytes } => self.announce(node, &bytes),
             Output::Connect { peer } => {
                 let (peer, run) = (peer.node(), self.node(node).run);
@@ -42,11 +42,11 @@ impl World {
                 peer,
                 request,
                 bytes,
-            } => self.ask(node, peer, request, &bytes),
+            } => self.send_engine_request(node, peer, request, &bytes),
             Output::Cancel { request } => drop(self.node_mut(node).open.remove(&request)),
             Output::Respond { stream, frames } => self.respond(node, stream, frames),
             Output::Serve { stream, reading } => self.serve(node, stream, reading),
-            Output::DialBack { stream, .. } => self.respond(node, stream, Answer::absent()),
+            Output::DialBack { stream, .. } => self.respond(node, stream, ResponseFrames::absent()),
             Output::StoreIdentity { identity } => {
                 if let Some(publisher) = self.cast.number(&identity.publisher()) {
                     self.keep_identity(node, publisher);
@@ -83,40 +83,38 @@ impl World {
                 let (at, run) = (self.when_durable(node), self.node(node).run);
                 self.plan(at, Event::Merge { node, run, delta });
             }
-            Output::Notice(Notice::MuchChanged { .. }) => {
+            Output::Notice(Notice::QuotaExhausted { .. }) => {
                 self.counts.intakes_used_up += u64::from(!self.node(node).is_suspect);
             }
-            Output::CaughtUp
-            | Output::Notice(_)
-            | Output::Witnessed { .. }
-            | Output::WitnessesGathered { .. } => {}
+            // The other outputs only inform the rest of a real node.
+            _ => {}
         }
     }
 
-    fn serve(&mut self, node: NodeId, stream: StreamToken, reading: Reading) {
+    fn serve(&mut self, node: NodeId, stream: StreamToken, reading: StoreRead) {
         match reading {
-            Reading::Batch(readings) => self.serve_batch(node, stream, readings),
-            Reading::Delta { publisher, since } => {
+            StoreRead::Batch(readings) => self.serve_batch(node, stream, readings),
+            StoreRead::Delta { publisher, since } => {
                 self.serve_delta(node, stream, &publisher, since)
             }
-            Reading::Loser { head, .. } => match self.node(node).store.loser(&head).cloned() {
+            StoreRead::Loser { head, .. } => match self.node(node).store.loser(&head).cloned() {
                 Some(loser) => {
-                    let answer = self.library.serve(&loser, Since::Nothing);
-                    self.answer_catalog(node, stream, &answer);
+                    let response = self.catalog_cache.serve(&loser, Since::Nothing);
+                    self.send_catalog(node, stream, &response);
                 }
-                None => self.respond(node, stream, Answer::absent()),
+                None => self.respond(node, stream, ResponseFrames::absent()),
             },
-            // Witnesses are only needed for proofs, which the simulation does not request.
-            Reading::Witness { .. } => self.respond(node, stream, Answer::witness(None)),
+            // The simulation models only the data needed for replication.
+            _ => self.respond(node, stream, ResponseFrames::absent()),
         }
     }
 
-    fn serve_batch(&mut self, node: NodeId, stream: StreamToken, readings: Vec<BatchReading>) {
+    fn serve_batch(&mut self, node: NodeId, stream: StreamToken, readings: Vec<BatchRead>) {
         let mut more = 0;
-        let frames = Answer::batch(readings, |publisher, since| {
+        let frames = ResponseFrames::batch(readings, |publisher, since| {
             // A hostile node omits catalogs from batches. This forces peers to pull them
             // individually, and the attack intercepts those pulls.
-            let honest = Some(self.node(node)).filter(|node| node.misdeed.is_none())?;
+            let honest = Some(self.node(node)).filter(|node| node.adversary.is_none())?;
             let held = honest.store.catalog(self.cast.number(publisher)?)?;
             let delta = self.small_delta(held, since, BATCH_CATALOG_BYTES_MAX)?;
             more += self.padding(&delta);
@@ -167,10 +165,10 @@ impl World {
             .and_then(|publisher| self.node(node).store.catalog(publisher).cloned());
         match held {
             Some(held) if !is_beyond(since, held.head.seq) => {
-                let answer = self.library.serve(&held, since);
-                self.answer_catalog(node, stream, &answer);
+                let response = self.catalog_cache.serve(&held, since);
+                self.send_catalog(node, stream, &response);
             }
-            _ => self.respond(node, stream, Answer::absent()),
+            _ => self.respond(node, stream, ResponseFrames::absent()),
         }
     }
 
@@ -196,8 +194,9 @@ impl World {
             let is_suspect = self.node(node).is_suspect
                 || self.node(peer.node()).is_suspect
                 || self.nodes[self.cast.len()..].iter().any(is_abused);
-            let place = place(&self.cast, node, self.now);
-            self.checker.blames(place, peer.node(), is_suspect, reason);
+            let at_node = checkpoint(&self.cast, node, self.now);
+            self.checker
+                .check_ban(at_node, peer.node(), is_suspect, reason);
             if let Some(process) = self.process_of(node, peer) {
                 self.disconnect(node, process);
             }

@@ -12,9 +12,9 @@ use super::World;
 use super::recalling::RECALL;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND, moment};
-use crate::sim::dice::Dice;
 use crate::sim::entries;
 use crate::sim::event::Event;
+use crate::sim::rng::SimRng;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
 /// Retry delay for a change whose county has no catalog yet.
@@ -29,7 +29,7 @@ impl World {
     /// Queues changes to be published within a second, along with any already queued.
     pub(super) fn submit(&mut self, node: NodeId, changes: impl IntoIterator<Item = Change>) {
         if self.node(node).drafts.is_none() {
-            let at = self.now + self.chance.peers.below(SECOND);
+            let at = self.now + self.rngs.peers.below(SECOND);
             let (number, measured) = (DRAFTED, false);
             self.plan(
                 at,
@@ -76,7 +76,7 @@ impl World {
             let (at, run) = (self.when_durable(node), self.node(node).run);
             self.plan(
                 at,
-                Event::Sealed {
+                Event::Published {
                     node,
                     run,
                     number,
@@ -90,14 +90,14 @@ impl World {
     /// number.
     fn draft(&mut self, node: NodeId, number: u64, held: Option<&SignedCatalog>) -> Draft {
         let name = self.cast.name(node);
-        let mut dice = Dice::of(self.seed, &format!("{name} {number}"));
+        let mut rng = SimRng::of(self.seed, &format!("{name} {number}"));
         let changes = match held {
             None => entries::first(self.scenario.entries),
             Some(_) if number == DRAFTED => self.node_mut(node).drafts.take().unwrap_or_default(),
             Some(held) if number == RECALL => entries::recall(&held.leaves).into_iter().collect(),
             Some(held) => {
                 let title = entries::title(number, self.scenario.entry_bytes);
-                entries::change(&held.leaves, &mut dice, &title, self.scenario.recalls)
+                entries::change(&held.leaves, &mut rng, &title, self.scenario.recalls)
                     .into_iter()
                     .collect()
             }
@@ -117,7 +117,13 @@ impl World {
     }
 
     /// Signs and commits a publication, then announces it.
-    pub(super) fn sealed(&mut self, node: NodeId, run: u32, number: u64, measured: bool) {
+    pub(super) fn publication_committed(
+        &mut self,
+        node: NodeId,
+        run: u32,
+        number: u64,
+        measured: bool,
+    ) {
         let signer = self.node(node).signer.clone();
         let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
             return;
@@ -130,11 +136,11 @@ impl World {
             return;
         };
         let held = self.keep_signed(node, held);
-        self.agreement.disturbed(self.now);
+        self.convergence.disturbed(self.now);
         if measured {
             self.propagation.published(county, held.head.seq, self.now);
         }
-        let has_crashed = self.burns_down(node);
+        let has_crashed = self.step_towards_crash(node);
         if let Some(before) = before.as_ref().filter(|_| self.scenario.forks()) {
             self.acknowledged
                 .published(county, &before.leaves, &held.leaves, !has_crashed);
@@ -144,7 +150,7 @@ impl World {
         if has_crashed {
             return;
         }
-        self.take_image(node);
+        self.take_snapshot(node);
         let change = before.and_then(|before| {
             self.small_delta(
                 &held,
@@ -153,7 +159,7 @@ impl World {
             )
         });
         let head = Verified::clone(&held.head);
-        self.tell(node, Input::Published { head, change });
+        self.feed(node, Input::Published { head, change });
         if number == RECALL {
             self.recall_signed(node, held.head.seq);
         }
@@ -165,11 +171,11 @@ impl World {
         node: NodeId,
         signed: SignedCatalog,
     ) -> Arc<SignedCatalog> {
-        let (county, signed) = (self.cast.original(node), self.library.add(signed));
+        let (county, signed) = (self.cast.original(node), self.catalog_cache.add(signed));
         if !self.cast.is_false(county) {
-            self.agreement.signed(county, signed.rank());
+            self.convergence.signed(county, signed.rank());
         }
-        self.note_activity(node, "signed a head");
+        self.record_activity(node, "signed a head");
         self.node_mut(node).store.mark_merged(signed.head.digest());
         self.keep(node, county, Arc::clone(&signed));
         signed

@@ -16,7 +16,7 @@ pub(super) const RECALL: u64 = u64::MAX;
 /// the publisher goes offline.
 const LATE_S: u64 = 20;
 /// A downtime longer than any run.
-const FOR_GOOD: Micros = 1_000_000 * SECOND;
+const FOREVER: Micros = 1_000_000 * SECOND;
 
 impl World {
     /// Schedules the scenario's recall.
@@ -56,7 +56,7 @@ impl World {
                 (plan.at_s + after) * SECOND,
                 Event::Stop {
                     node: publisher,
-                    away: FOR_GOOD,
+                    away: FOREVER,
                     crash: false,
                 },
             );
@@ -80,7 +80,7 @@ impl World {
             self.cast.publisher(recall.publisher),
             BTreeSet::from([recall.publisher]),
         )]);
-        self.tell(node, Input::Followed { nodes });
+        self.feed(node, Input::Followed { nodes });
     }
 
     /// Records the signed recall. Besides announcing it, the publisher sends a greeting to all
@@ -90,11 +90,11 @@ impl World {
         if let Some(recall) = self.recall.as_mut() {
             recall.signed = Some((now, seq));
         }
-        self.tell(node, Input::Unannounced);
+        self.feed(node, Input::Unannounced);
     }
 
     /// Records a query if its recipient is honest and has the recall.
-    pub(super) fn note_asked(&mut self, from: NodeId, to: NodeId) {
+    pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self
             .recall
@@ -112,7 +112,7 @@ impl World {
             && !self.node(to).is_suspect
             && let Some(recall) = self.recall.as_mut()
         {
-            recall.asked(from, now);
+            recall.queried(from, now);
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::sim::scenario::RESTORED;
 use crate::sim::store::Store;
 
 /// Maximum number of snapshots per machine. New ones overwrite a random slot.
-const IMAGES: usize = 6;
+const SNAPSHOTS_MAX: usize = 6;
 /// Minimum and maximum number of changes that reach only one peer.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
 /// Minimum and maximum time for which that peer stays offline.
@@ -19,7 +19,7 @@ impl World {
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
-        let peer = self.chance.images.pick(&peers).copied();
+        let peer = self.rngs.snapshots.pick(&peers).copied();
         let Some(peer) = peer.filter(|_| self.island.is_none()) else {
             return self.plan(self.now + SECOND, Event::Strand { node, away });
         };
@@ -32,22 +32,22 @@ impl World {
                 }
             }
         }
-        for _ in 0..self.chance.images.between(STRANDED_CHANGES) {
+        for _ in 0..self.rngs.snapshots.between(STRANDED_CHANGES) {
             self.plan_change(self.now, node);
         }
-        self.plan(self.now + 2 * SECOND, Event::SetBack { node, away });
+        self.plan(self.now + 2 * SECOND, Event::StopForRestore { node, away });
     }
 
     /// Stops a node so that it restarts from a snapshot. First waits until the node's catalog has
     /// been replicated, since no protocol can recover a change that never left the machine.
-    pub(super) fn set_back(&mut self, node: NodeId, away: Micros) {
+    pub(super) fn stop_for_restore(&mut self, node: NodeId, away: Micros) {
         if !self.node(node).is_up() || !self.is_replicated(node) {
-            return self.plan(self.now + SECOND, Event::SetBack { node, away });
+            return self.plan(self.now + SECOND, Event::StopForRestore { node, away });
         }
-        self.node_mut(node).is_set_back = true;
+        self.node_mut(node).restores_snapshot = true;
         self.stop(node, away, false);
         if let Some([_, peer]) = self.island.take_if(|island| island[0] == node) {
-            let offline = away + self.chance.images.between(STRANDED_AWAY);
+            let offline = away + self.rngs.snapshots.between(STRANDED_AWAY);
             self.stop(peer, offline, false);
         }
     }
@@ -64,26 +64,26 @@ impl World {
         node.index() >= RESTORED && !self.cast.is_copy(node)
     }
 
-    pub(super) fn take_image(&mut self, node: NodeId) {
+    pub(super) fn take_snapshot(&mut self, node: NodeId) {
         if !self.scenario.forks() || node.index() >= RESTORED {
             return;
         }
-        let slot = self.chance.images.below(IMAGES as u64) as usize;
+        let slot = self.rngs.snapshots.below(SNAPSHOTS_MAX as u64) as usize;
         let node = self.node_mut(node);
         let image = node.store.clone();
-        match node.images.get_mut(slot) {
+        match node.snapshots.get_mut(slot) {
             Some(old) => *old = image,
-            None => node.images.push(image),
+            None => node.snapshots.push(image),
         }
     }
 
     /// Restores a random snapshot if one was requested. Returns whether it did.
     pub(super) fn restore(&mut self, node: NodeId) -> bool {
-        if !std::mem::take(&mut self.node_mut(node).is_set_back) {
+        if !std::mem::take(&mut self.node_mut(node).restores_snapshot) {
             return false;
         }
-        let images = &self.nodes[node.index()].images;
-        let Some(image) = self.chance.images.pick(images).cloned() else {
+        let snapshots = &self.nodes[node.index()].snapshots;
+        let Some(image) = self.rngs.snapshots.pick(snapshots).cloned() else {
             return false;
         };
         self.counts.restored += 1;
@@ -95,10 +95,10 @@ impl World {
         let lost = std::mem::replace(&mut self.node_mut(node).store, store);
         for publisher in self.cast.all() {
             if let Some(before) = lost.rank(publisher) {
-                self.agreement.lost(publisher, before);
+                self.convergence.lost(publisher, before);
             }
             if let Some(after) = self.node(node).store.rank(publisher) {
-                self.agreement.stored(node, publisher, after, self.now);
+                self.convergence.stored(node, publisher, after, self.now);
             }
         }
     }

@@ -7,7 +7,7 @@ use kreisnetz_catalog::{BadCatalog, Chain, Delta, Head, Ranked, Since};
 use kreisnetz_identity::{Signer, Verified};
 use kreisnetz_protocol::{Input, StoreOutcome};
 
-use super::{World, place};
+use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, moment};
 use crate::sim::signed_catalog::SignedCatalog;
@@ -16,7 +16,7 @@ use crate::sim::store::Repair;
 impl World {
     /// Queues a transaction on the node's storage thread and returns its completion time.
     pub(super) fn when_durable(&mut self, node: NodeId) -> Micros {
-        let takes = self.chance.stores.between(self.scenario.links.store());
+        let takes = self.rngs.stores.between(self.scenario.links.store());
         let node = &mut self.nodes[node.index()];
         node.disk_free = node.disk_free.max(self.now) + takes;
         node.disk_free
@@ -41,7 +41,7 @@ impl World {
             is_unmerged: signer.is_some_and(|signer| store.is_unmerged(signer, &head)),
             head,
         };
-        self.tell(node, input);
+        self.feed(node, input);
     }
 
     /// Verifies and stores a pulled catalog, and reports the outcome to the engine.
@@ -57,13 +57,13 @@ impl World {
             Some(signer) => self.repair(node, &signer, delta),
             None => self.store(node, number, delta),
         };
-        if self.burns_down(node) {
+        if self.step_towards_crash(node) {
             return;
         }
-        self.tell(node, Input::Stored { publisher, outcome });
+        self.feed(node, Input::Stored { publisher, outcome });
         if self.node(node).store.loser_digests(number) != losers {
             let heads = self.node(node).store.losers();
-            self.tell(node, Input::Losers { heads });
+            self.feed(node, Input::Losers { heads });
         }
         self.update_owners(node);
     }
@@ -76,8 +76,8 @@ impl World {
         };
         self.counts.losers_pulled += 1;
         let outcome = self.repair(node, &signer, delta);
-        if !self.burns_down(node) {
-            self.tell(node, Input::Merged { outcome });
+        if !self.step_towards_crash(node) {
+            self.feed(node, Input::Merged { outcome });
         }
     }
 
@@ -104,7 +104,7 @@ impl World {
 
     fn keeps_losers(&self) -> bool {
         #[cfg(test)]
-        if self.fault == Some(super::Fault::KeepsNoLosers) {
+        if self.injected_bug == Some(super::InjectedBug::KeepsNoLosers) {
             return false;
         }
         true
@@ -148,7 +148,7 @@ impl World {
         let store = &self.nodes[node.index()].store;
         let blocked = store.blocked_slugs(&delta.head.publisher);
         let applied = self
-            .library
+            .catalog_cache
             .apply(delta, store.catalog(publisher), &blocked);
         if let Err(BadCatalog::Missing(_)) = applied
             && self.scenario.is_scripted()
@@ -167,8 +167,12 @@ impl World {
     /// Stores a higher catalog on a node, checks the invariants and updates the statistics.
     pub(super) fn keep(&mut self, node: NodeId, publisher: NodeId, catalog: Arc<SignedCatalog>) {
         let (before, rank) = (self.node(node).store.rank(publisher), catalog.rank());
-        self.checker
-            .moves_on(place(&self.cast, node, self.now), publisher, before, rank);
+        self.checker.check_monotonic(
+            checkpoint(&self.cast, node, self.now),
+            publisher,
+            before,
+            rank,
+        );
         self.node_mut(node)
             .store
             .put(publisher, Arc::clone(&catalog));
@@ -182,12 +186,12 @@ impl World {
             // Hostile publishers also sign heads without going through their store, so record those
             // heads here.
             if self.node(publisher).is_suspect {
-                self.agreement.signed(publisher, rank);
+                self.convergence.signed(publisher, rank);
             }
             if let Some(before) = before {
-                self.agreement.lost(publisher, before);
+                self.convergence.lost(publisher, before);
             }
-            self.agreement.stored(node, publisher, rank, self.now);
+            self.convergence.stored(node, publisher, rank, self.now);
         }
         if let Some(recall) = self
             .recall
@@ -203,7 +207,7 @@ impl World {
         }
     }
 
-    pub(super) fn note_activity(&mut self, node: NodeId, what: &'static str) {
+    pub(super) fn record_activity(&mut self, node: NodeId, what: &'static str) {
         if !self.node(node).is_suspect {
             self.last_activity = Some((self.now, node, what));
         }

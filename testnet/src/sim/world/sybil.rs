@@ -7,16 +7,16 @@ use kreisnetz_catalog::{Change, stewards};
 use kreisnetz_identity::Class;
 
 use super::World;
-use super::people::{People, withdraw_vouches};
+use super::operators::{Operators, withdraw_vouches};
 use crate::sim::cast::{Cast, NodeId};
 use crate::sim::clock::SECOND;
 use crate::sim::invariants::{Invariant, Violation};
-use crate::sim::matchmaking::VOUCHERS;
 use crate::sim::scenario::SybilPlan;
+use crate::sim::vouch_schedule::VOUCHERS;
 use crate::sim::vouches;
 
 struct Attack<'a> {
-    people: People<'a>,
+    operators: Operators<'a>,
     cast: Arc<Cast>,
     /// The node that serves all false catalogs.
     attacker: NodeId,
@@ -30,7 +30,7 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
     let (municipalities, sybils) = (cast.all().filter(|node| cast.is_false(*node)))
         .partition(|node| cast.part(*node).identity.class() == Class::Municipality);
     let mut attack = Attack {
-        people: People::new(world)?,
+        operators: Operators::new(world)?,
         attacker: NodeId::of(cast.real()),
         cast,
         sybils,
@@ -55,17 +55,20 @@ impl Attack<'_> {
                 given[author.index()] = self.vouches(subjects);
             }
         }
-        let charter = self.people.charter(self.people.observer()?)?;
-        (self.people).init(attacker, charter, given[attacker.index()].clone())?;
+        let charter = self.operators.charter(self.operators.observer()?)?;
+        (self.operators).init(attacker, charter, given[attacker.index()].clone())?;
         for node in cast.all().skip(attacker.index() + 1) {
-            let catalog = self.people.sign(node, None, given[node.index()].clone())?;
-            let store = &mut self.people.world.node_mut(attacker).store;
+            let catalog = self
+                .operators
+                .sign(node, None, given[node.index()].clone())?;
+            let store = &mut self.operators.world.node_mut(attacker).store;
             store.keep_identity(node);
             store.put(node, Arc::new(catalog));
         }
-        self.people.world.node_mut(attacker).anchors = cast.initial().map(|it| (it, 0)).collect();
-        self.people.switch_on(attacker);
-        self.people.expect_members()
+        self.operators.world.node_mut(attacker).anchors =
+            cast.initial().map(|it| (it, 0)).collect();
+        self.operators.start_node(attacker);
+        self.operators.expect_members()
     }
 
     fn vouches(&self, subjects: &[NodeId]) -> Vec<Change> {
@@ -89,8 +92,8 @@ impl Attack<'_> {
 
     /// Returns the false members, of all classes.
     fn admitted(&self) -> Result<Vec<NodeId>, Violation> {
-        let world = &*self.people.world;
-        let mut members = world.members(&world.admission(self.people.observer()?));
+        let world = &*self.operators.world;
+        let mut members = world.members(&world.admission(self.operators.observer()?));
         members.retain(|member| self.cast.is_false(*member));
         Ok(members)
     }
@@ -98,7 +101,7 @@ impl Attack<'_> {
     fn expect_no_false_member(&self) -> Result<(), Violation> {
         match self.admitted()?.first() {
             Some(node) => {
-                Err((self.people.world).failure(Invariant::FalseMembers, *node, "a member"))
+                Err((self.operators.world).failure(Invariant::FalseMembers, *node, "a member"))
             }
             None => Ok(()),
         }
@@ -112,16 +115,16 @@ impl Attack<'_> {
         victims.truncate(keys);
         let mut trusted = Vec::new();
         for victim in &victims {
-            let genuine = withdraw_vouches(&*self.people.catalog(*victim, *victim)?);
+            let genuine = withdraw_vouches(&*self.operators.catalog(*victim, *victim)?);
             let changes = self.false_vouches(*victim, &genuine, VOUCHES_MAX - genuine.len());
-            trusted.push(self.people.forge(*victim, self.attacker, |_| changes)?);
+            trusted.push(self.operators.forge(*victim, self.attacker, |_| changes)?);
         }
-        self.people.expect_members()?;
+        self.operators.expect_members()?;
         // Inceptions of pending identities arrive with later rounds of reconciliation.
-        let world = &mut *self.people.world;
+        let world = &mut *self.operators.world;
         world.run_until(world.now + 2 * world.scenario.reconcile_every_s * SECOND)?;
-        let (admitted, observer) = (self.admitted()?, self.people.observer()?);
-        let world = &mut *self.people.world;
+        let (admitted, observer) = (self.admitted()?, self.operators.observer()?);
+        let world = &mut *self.operators.world;
         if world.false_members > 0 {
             let what = "the keys of one Land admitted a county or partner";
             return Err(world.failure(Invariant::FalseMembers, self.attacker, what));
@@ -131,15 +134,15 @@ impl Attack<'_> {
         let most = self.sybils.iter().map(vouchers).max().unwrap_or(0);
         if most < keys {
             let what = format!("only {most} of {keys} stolen keys vouch for one identity");
-            return Err(self.people.impossible(observer, what));
+            return Err(self.operators.impossible(observer, what));
         }
         world.count("one Land: stolen keys", keys);
         world.count("one Land: false counties and partners admitted", 0);
         world.count("one Land: false municipalities admitted", admitted.len());
         for (victim, genuine) in victims.into_iter().zip(trusted) {
-            self.people.recover(victim, &genuine)?;
+            self.operators.recover(victim, &genuine)?;
         }
-        self.people.expect_members()?;
+        self.operators.expect_members()?;
         self.expect_no_false_member()
     }
 
@@ -151,25 +154,25 @@ impl Attack<'_> {
         let received = self.received_bytes();
         for victim in &victims {
             let vouches = self.false_vouches(*victim, &[], VOUCHES_MAX);
-            self.people.forge(*victim, self.attacker, |genuine| {
+            self.operators.forge(*victim, self.attacker, |genuine| {
                 [withdraw_vouches(genuine), vouches].concat()
             })?;
-            self.people.counties.remove(victim);
+            self.operators.counties.remove(victim);
         }
-        self.people.converge()?;
+        self.operators.converge()?;
         self.measure(self.received_bytes() - received)?;
-        let mut terms = self.people.terms()?;
+        let mut terms = self.operators.terms()?;
         for victim in &victims {
             terms.block(self.cast.publisher(*victim));
         }
-        if !self.people.amend(terms)? {
+        if !self.operators.amend(terms)? {
             return Err(self
-                .people
+                .operators
                 .impossible(self.attacker, "the trustees could not block"));
         }
         self.expect_no_false_member()?;
-        let (observer, seconds) = (self.people.observer()?, self.people.took / SECOND);
-        let world = &mut *self.people.world;
+        let (observer, seconds) = (self.operators.observer()?, self.operators.took / SECOND);
+        let world = &mut *self.operators.world;
         let is_stored = |it: &NodeId| world.node(observer).store.catalog(*it).is_some();
         let stored = self
             .cast
@@ -185,26 +188,26 @@ impl Attack<'_> {
             "when blocked: false catalogs that stay stored, hidden",
             stored,
         );
-        self.people.readmit()?;
+        self.operators.readmit()?;
         self.expect_no_false_member()
     }
 
     /// Returns the mean number of bytes received per real county.
     fn received_bytes(&self) -> u64 {
         let received = self.cast.initial().map(|node| {
-            let sums = self.people.world.node(node).ledger.received;
+            let sums = self.operators.world.node(node).traffic.received;
             sums.gossip.bytes + sums.reconcile.bytes + sums.pull.bytes + sums.frames.bytes
         });
         received.sum::<u64>() / self.cast.real() as u64
     }
 
     fn measure(&mut self, received_bytes: u64) -> Result<(), Violation> {
-        let (observer, lapsed) = (self.people.observer()?, self.people.lapsed()?.len());
-        let (admitted, seconds) = (self.admitted()?.len(), self.people.took / SECOND);
-        let (cast, world) = (&self.cast, &mut *self.people.world);
+        let (observer, lapsed) = (self.operators.observer()?, self.operators.lapsed()?.len());
+        let (admitted, seconds) = (self.admitted()?.len(), self.operators.took / SECOND);
+        let (cast, world) = (&self.cast, &mut *self.operators.world);
         let admission = world.admission(observer);
         let is_disputed = |it: &&NodeId| !admission.disputes(&cast.publisher(**it)).is_empty();
-        let disputed = self.people.counties.iter().filter(is_disputed).count();
+        let disputed = self.operators.counties.iter().filter(is_disputed).count();
         let (files, candidates) = (world.live_files(observer), world.candidates(observer));
         let captured = files.iter().filter(|(publisher, file)| {
             let chosen = stewards(

@@ -8,14 +8,14 @@ use kreisnetz_api::MirrorsData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 use kreisnetz_entries::text::slug_of;
 use serde::{Deserialize, Serialize};
 use toml_edit::{DocumentMut, Item};
 
 use super::candidate::Candidate;
 use super::stamp::Stamp;
-use crate::drafts::folder;
+use crate::drafts::{folder, schema_files};
 use kreisnetz_home::{
     FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, read_file, read_text, replace,
 };
@@ -101,12 +101,8 @@ impl Drafts {
             })
             .collect();
         taken.extend(published.taken.iter().cloned());
-        taken.extend(
-            Kind::ALL
-                .iter()
-                .filter_map(|kind| kind.fixed_slug())
-                .map(str::to_owned),
-        );
+        let reserved = schema::names(|schema| schema.singleton);
+        taken.extend(reserved.into_iter().map(str::to_owned));
         Ok(Self {
             folder,
             existing,
@@ -142,6 +138,7 @@ impl Drafts {
     /// import can be completed by running it again.
     pub(super) fn write(&self) -> Result<(), Failure> {
         create_folder(&self.folder, FOLDER_MODE)?;
+        schema_files::refresh(&self.folder);
         for (slug, text) in &self.changes {
             let path = self.folder.join(format!("{slug}.toml"));
             match text {

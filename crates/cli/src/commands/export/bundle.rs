@@ -6,22 +6,22 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, ExportData, ExportRequest, Unit};
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{Answer, ExportData, ExportRequest, Unit, terminal};
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
-use kreisnetz_node::service::Reading;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 
-use crate::backend::Backend;
-use crate::commands::bundle_file;
+use crate::bundle_file;
 use crate::connect::open;
 use crate::progress::Progress;
-use crate::render;
+use crate::render::layout::{Fact, facts, marked, next, said};
+use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Writes the bundle to a temporary file, verifies it, then renames it to `file`.
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
+pub(super) async fn run(
+    session: &mut Session<'_>,
     request: ExportRequest,
     file: PathBuf,
 ) -> Result<u8, Failure> {
@@ -31,7 +31,7 @@ pub(crate) async fn run<B: Backend>(
             .with("path", file.display())
             .hint("yes"));
     }
-    let export: Export = open(session).await?.export(request).await?;
+    let export: Export = open(session).await?.export(&request).await?;
     let (plan, source, as_of) = (export.plan.clone(), export.source, export.as_of);
     let counter = Arc::new(AtomicU64::new(0));
     let target = if dry_run {
@@ -69,9 +69,41 @@ pub(crate) async fn run<B: Backend>(
         unfinished.finish(&file)?;
     }
     let answer = Answer::new(data, as_of, source);
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::bundle::export(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
+}
+
+/// Renders the exported bundle's contents and SHA-256.
+#[must_use]
+pub(in crate::commands) fn text(answer: &Answer<ExportData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let mut told = args!["catalogs" => data.catalogs, "entries" => data.entries, "size" => size(screen.language, data.bytes)];
+    told.set("file", &data.file);
+    let mut text = if data.dry_run {
+        said(screen, "export-would", &told) + &said(screen, "nothing-written", &Args::default())
+    } else {
+        marked(screen, Mark::Good, "export-done", &told)
+    };
+    text.push_str(&facts(
+        screen,
+        &[Fact::new(screen, "export-sha256", &data.sha256)],
+    ));
+    if !data.skipped.is_empty() {
+        let names: Vec<_> = data
+            .skipped
+            .iter()
+            .map(|skipped| terminal::line(&skipped.publisher))
+            .collect();
+        text.push_str(&marked(
+            screen,
+            Mark::Warning,
+            "export-skipped",
+            &args!["names" => names.join(", ")],
+        ));
+    }
+    if data.dry_run {
+        text
+    } else {
+        text + &next(screen, "export-next", &args!["file" => &data.file])
+    }
 }

@@ -6,30 +6,30 @@ use std::io::{self, Read, Seek, Write};
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptersRequest, Answer, FetchData, FetchRequest, Source};
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{AdoptersRequest, Answer, FetchData, FetchRequest, FileRequest, Source};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
-use kreisnetz_node::service::Reading;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use sha2::{Digest as _, Sha256};
 
-use crate::args::ShowArgs;
-use crate::backend::Backend;
-use crate::commands::adopt_files::fetch;
+use super::ShowArgs;
+use crate::asset_files::fetch;
 use crate::connect::node;
-use crate::render;
+use crate::render::layout::{marked, next, said};
+use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Copy buffer size.
 const PIECE_BYTES: usize = 64 * 1024;
 
 /// Fetches the asset file `path` and writes it to the `-o` target, which may be stdout.
-pub(crate) async fn run<B: Backend>(
-    session: &mut Session<'_, B>,
-    given: &ShowArgs,
+pub(super) async fn run(
+    session: &mut Session<'_>,
+    args: &ShowArgs,
     path: &str,
 ) -> Result<u8, Failure> {
-    let Some(target) = given.output.as_deref() else {
+    let Some(target) = args.output.as_deref() else {
         return Err(Failure::new(ErrorCode::MissingInput)
             .with("flag", "-o")
             .hint("flag"));
@@ -41,7 +41,7 @@ pub(crate) async fn run<B: Backend>(
             .with("path", target.display())
             .hint("yes"));
     }
-    let reference = session.reference(&given.reference)?;
+    let reference = session.reference(&args.reference)?;
     // Normalise the path, so that macOS-style file names also match.
     let path =
         SafePath::written(path).map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
@@ -67,11 +67,17 @@ pub(crate) async fn run<B: Backend>(
         all: false,
         lang: session.lang(),
     };
-    let warnings = client.ask(usage).await.map(|usage| usage.warnings);
+    let warnings = client.call(&usage).await.map(|usage| usage.warnings);
     let mut recall = warnings.unwrap_or_default();
     recall.retain(|warning| warning.slug == "recalled");
     if !dry_run {
-        let pieces = client.file(&fetched.reference, None, path).await?;
+        let pieces = client
+            .file(&FileRequest {
+                reference: fetched.reference.clone(),
+                entry: None,
+                path: path.to_owned(),
+            })
+            .await?;
         if to_stdout {
             let spooled = tokio::task::spawn_blocking(move || spool(pieces, &sha256))
                 .await
@@ -89,10 +95,7 @@ pub(crate) async fn run<B: Backend>(
     fetched.to = Some(target.display().to_string());
     let mut answer: Answer<FetchData> = Answer::new(fetched, session.output.now, Source::Node);
     answer.warnings = recall;
-    let screen = session.screen;
-    session.output.answer(&answer, &session.global.fields, || {
-        render::file::text(&answer, screen)
-    })?;
+    session.print(&answer, text)?;
     Ok(0)
 }
 
@@ -139,4 +142,34 @@ fn copy(
     } else {
         Err(Failure::new(ErrorCode::HashMismatch).with("path", shown.display()))
     }
+}
+
+/// Renders the written file and the next step. For a dry run, shows the download size and the
+/// sources.
+fn text(answer: &Answer<FetchData>, screen: &Screen) -> String {
+    let data = &answer.data;
+    let path = data
+        .files
+        .first()
+        .map(|file| file.path.as_untrusted().to_owned())
+        .unwrap_or_default();
+    let mut told = args!["path" => path, "size" => size(screen.language, data.total_bytes)];
+    if data.dry_run {
+        let holders: Vec<&str> = data
+            .holders
+            .iter()
+            .map(|holder| holder.slug.as_str())
+            .collect();
+        told.set("missing", size(screen.language, data.fetched_bytes));
+        told.set("holders", holders.join(", "));
+        let key = if data.fetched_bytes == 0 {
+            "file-would-held"
+        } else {
+            "file-would-fetch"
+        };
+        return said(screen, key, &told) + &said(screen, "nothing-written", &Args::default());
+    }
+    told.set("to", data.to.as_deref().unwrap_or_default());
+    marked(screen, Mark::Good, "file-written", &told)
+        + &next(screen, "file-next", &args!["ref" => &data.reference])
 }

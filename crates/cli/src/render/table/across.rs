@@ -14,7 +14,7 @@ const LINES_MAX: usize = 12;
 impl Table<'_> {
     /// Renders the table with wrapped cells. If the terminal is too narrow, renders each data
     /// column as a separate block.
-    pub(in crate::render) fn across(&self) -> String {
+    pub(crate) fn across(&self) -> String {
         if self.screen.form() != Layout::Terminal || self.rows.is_empty() {
             return self.text();
         }

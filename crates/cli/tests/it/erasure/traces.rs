@@ -8,7 +8,7 @@ use std::time::Duration;
 use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_net::frames;
-use kreisnetz_protocol::{TransferAnswer, TransferRequest};
+use kreisnetz_protocol::{TransferRequest, TransferResponse};
 use libp2p::core::muxing::StreamMuxerExt;
 use libp2p::core::upgrade::{OutboundConnectionUpgrade, Version};
 use libp2p::identity::Keypair;
@@ -144,9 +144,9 @@ pub(super) fn served(node: &Node, manifest: &Manifest) -> usize {
                 .await
                 .unwrap()
                 .unwrap();
-            match TransferAnswer::decode(&answer).unwrap() {
-                TransferAnswer::Follows(_) => count += 1,
-                TransferAnswer::Absent => {}
+            match TransferResponse::decode(&answer).unwrap() {
+                TransferResponse::Follows(_) => count += 1,
+                TransferResponse::Absent => {}
                 other => panic!("{other:?}"),
             }
         }

@@ -199,7 +199,7 @@ impl Attacker<'_> {
             Shape::Ref(kinds) => self
                 .targets
                 .iter()
-                .find(|(kind, _)| kinds.contains(kind))?
+                .find(|(kind, _)| kinds.names().contains(kind))?
                 .1
                 .to_tree(),
             Shape::Url | Shape::RefOrUrl(_) => self

@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{FetchData, Problem};
-use kreisnetz_web::{Outcome, Proposal, Proposals, Request, Response, Settings, Visit};
+use kreisnetz_web::{FormRequest, Outcome, Proposal, Proposals, Request, Response, Settings};
 use serde_json::json;
 
 use super::attack::MARKUP;
@@ -81,11 +81,12 @@ impl Site {
         if !self.has_forms {
             return kreisnetz_web::respond(&context, &settings, &request).unwrap();
         }
-        let visit = Visit {
+        let form_request = FormRequest {
             user: MARKUP.to_owned(),
             form,
         };
-        match kreisnetz_web::contribute(&context, &NoStorage, &settings, &request, Ok(visit)) {
+        match kreisnetz_web::contribute(&context, &NoStorage, &settings, &request, Ok(form_request))
+        {
             Ok(Outcome::Page(page)) => page,
             other => panic!("{other:?}"),
         }

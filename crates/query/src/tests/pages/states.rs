@@ -223,3 +223,24 @@ fn error_pages_offer_search_and_suggestions() {
         }
     }
 }
+
+#[test]
+fn reference_lookups_are_limited_per_page() {
+    let links_to_twin = |standards: usize| {
+        let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
+        let standards: Vec<_> = (0..standards)
+            .map(|n| format!("a/{n} ").repeat(8).trim().to_owned())
+            .collect();
+        world.publish(
+            UELZEN,
+            vec![with_field(kuubu("1"), "standards", tree(&json!(standards)))],
+        );
+        world.publish(COESFELD, vec![asset("twin", "Zwilling", "1")]);
+        let page = Site::new(&world, 0).page(KUUBU, "de");
+        local_links(&page)
+            .filter(|link| link.starts_with("/entries/coesfeld/twin"))
+            .count()
+    };
+    // Eight standards of eight words in the side column use up all lookups.
+    assert_eq!(links_to_twin(8) + 1, links_to_twin(7));
+}

@@ -3,8 +3,8 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{PaperRequest, ShowRequest};
 use kreisnetz_catalog::Change;
+use kreisnetz_cli::commands::show;
 use kreisnetz_cli::render::screen::Screen;
-use kreisnetz_cli::render::show;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_present::paper::Paper;

@@ -6,68 +6,32 @@ use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Chain, Change, Delta, Since};
-use kreisnetz_identity::{Class, Identity, PublisherId, SecretKey, Signer, Timestamp};
+use kreisnetz_catalog::{Chain, Change, Delta};
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Publication, QUARANTINE_SECONDS, publish};
+use kreisnetz_store::QUARANTINE_SECONDS;
+use kreisnetz_testkit::{County, DAY, key, network, put, refounded, slug, withdraw};
 use tempfile::TempDir;
 
-use super::{COESFELD, Machine, NOW, UELZEN, create_store, signer};
+use super::{COESFELD, NOW, UELZEN, create_store, first_charter, sign};
 use crate::storage::{StorageHandle, StoreView, open};
-use crate::test_home::founded_by;
 use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
 const MARKER: &str = "Erika Mustermann";
-const DAY: u64 = 24 * 60 * 60;
 /// A county that is a member only while the local policy allows it.
-const GUEST: u8 = 3;
+const GUEST: usize = 3;
 
-fn id(county: u8) -> PublisherId {
-    signer(county, 1).publisher()
+fn id(county: usize) -> PublisherId {
+    County::new(county).publisher()
 }
 
 fn marked() -> Change {
-    #[derive(serde::Serialize)]
-    struct Entry {
-        v: u64,
-        kind: &'static str,
-        slug: &'static str,
-        text: &'static str,
-    }
-    let (kind, slug, text) = ("asset", "kuubu", MARKER);
-    Change::Put {
-        slug: slug.parse().unwrap(),
-        kind: kind.to_owned(),
-        entry: kreisnetz_canonical::encode(&Entry {
-            v: 1,
-            kind,
-            slug,
-            text,
-        }),
-    }
-}
-
-fn sign(machine: &mut Machine, changes: Vec<Change>, issued: Timestamp) -> Box<Delta> {
-    let publication = Publication {
-        changes,
-        issued,
-        seen: Vec::new(),
-    };
-    publish(&mut machine.store, &machine.signer, publication).unwrap();
-    let reader = machine.store.reader();
-    let serving = reader.delta_of(machine.signer.identity(), Since::Nothing);
-    let serving = serving.unwrap().unwrap();
-    Box::new(Delta {
-        head: serving.head().clone(),
-        since: Since::Nothing,
-        leaves: serving.leaves().to_vec(),
-        entries: serving.map(Result::unwrap).collect(),
-    })
+    put("kuubu", MARKER)
 }
 
 /// Uelzen's home, in a network founded with Coesfeld.
-struct County {
+struct Fixture {
     home: Home,
     charter: Arc<Chain>,
     _folder: TempDir,
@@ -79,21 +43,20 @@ struct Running {
     thread: JoinHandle<Result<(), Failure>>,
 }
 
-impl County {
+impl Fixture {
     fn new() -> Self {
         let folder = TempDir::new().unwrap();
         let home = crate::test_home::test_home(folder.path(), "uelzen", None);
-        let own = signer(UELZEN, 1);
+        let own = County::new(UELZEN).signer;
         fs::remove_file(home.store()).unwrap();
         let mut store = create_store(&home.store(), &own);
         for county in [COESFELD, GUEST] {
-            store.put_identity(signer(county, 1).identity()).unwrap();
+            store.put_identity(County::new(county).identity()).unwrap();
         }
         home.write_signer(&own).unwrap();
-        let founders = [UELZEN, COESFELD].map(|county| Arc::clone(signer(county, 1).identity()));
         Self {
             home,
-            charter: founded_by(&founders),
+            charter: first_charter(),
             _folder: folder,
         }
     }
@@ -107,6 +70,13 @@ impl County {
             view,
             thread,
         }
+    }
+
+    /// Blocks an entry of Coesfeld in the charter.
+    fn block(&mut self, name: &str) {
+        self.charter = Arc::new(refounded(&self.charter, |terms| {
+            terms.blocked_entries.insert((id(COESFELD), slug(name)));
+        }));
     }
 
     fn marker_is_in_a_store(&self) -> bool {
@@ -129,12 +99,12 @@ impl Running {
 
 #[tokio::test]
 async fn blocking_purges_publisher_and_is_reversible() {
-    let county = County::new();
+    let county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
-    let catalog = sign(&mut Machine::new(signer(COESFELD, 1)), vec![marked()], NOW);
+    let catalog = sign(&mut County::new(COESFELD), vec![marked()], NOW);
     assert!(node.put(catalog.clone()).await);
     let own = node.storage.publish(super::PublishOrder {
-        changes: vec![super::put("rufbus")],
+        changes: vec![put("rufbus", "rufbus")],
         based_on: None,
     });
     own.await.unwrap();
@@ -157,8 +127,8 @@ async fn blocking_purges_publisher_and_is_reversible() {
 
 #[tokio::test]
 async fn purges_blocked_entry_at_startup() {
-    let mut county = County::new();
-    let mut coesfeld = Machine::new(signer(COESFELD, 1));
+    let mut county = Fixture::new();
+    let mut coesfeld = County::new(COESFELD);
     let node = county.start(Policy::default(), NOW);
     let mut stripped = sign(&mut coesfeld, vec![marked()], NOW);
     let complete = stripped.clone();
@@ -168,10 +138,7 @@ async fn purges_blocked_entry_at_startup() {
     assert!(node.put(complete).await);
     node.stop();
 
-    let mut terms = kreisnetz_catalog::Terms::clone(&county.charter);
-    let blocked = (id(COESFELD), "kuubu".parse().unwrap());
-    terms.blocked_entries.insert(blocked);
-    county.charter = Arc::new(Chain::found(county.charter.network(), terms).unwrap());
+    county.block("kuubu");
     let node = county.start(Policy::default(), NOW);
     assert!(!county.marker_is_in_a_store());
     let complete = sign(&mut coesfeld, vec![marked()], NOW);
@@ -183,12 +150,9 @@ async fn purges_blocked_entry_at_startup() {
 
 #[tokio::test]
 async fn quarantine_expires_and_reports_failure() {
-    let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
+    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
-    let erase = Change::Withdraw {
-        slug: "kuubu".parse().unwrap(),
-        reason: "personal-data".to_owned(),
-    };
+    let erase = withdraw("kuubu", "personal-data");
     for change in [marked(), erase] {
         let backdated = Timestamp::from_seconds(NOW.as_seconds() - 99 * DAY);
         assert!(node.put(sign(&mut coesfeld, vec![change], backdated)).await);
@@ -212,9 +176,9 @@ async fn quarantine_expires_and_reports_failure() {
 
 #[tokio::test]
 async fn deletes_former_member_after_confirmed_year() {
-    let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
+    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
-    let catalog = sign(&mut Machine::new(signer(GUEST, 1)), vec![marked()], NOW);
+    let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
     assert!(node.put(catalog).await);
     assert!(node.put(sign(&mut coesfeld, Vec::new(), NOW)).await);
     node.storage.admit(Policy::default()).await.unwrap();
@@ -243,11 +207,10 @@ async fn deletes_former_member_after_confirmed_year() {
 
 /// Creates an earlier identity of Coesfeld and stores a catalog for it that contains the marker.
 /// The identity is a member only under the returned policy.
-async fn earlier_identity(node: &Running) -> (Machine, Policy) {
-    let root = SecretKey::from_seed(&[99; 32]);
-    let ags = signer(COESFELD, 1).identity().ags();
-    let identity = Identity::create(super::network(), Class::County, ags, "Kreis", &[&root], 1);
-    let (identity, key) = (Arc::new(identity.unwrap()), SecretKey::from_seed(&[98; 32]));
+async fn earlier_identity(node: &Running) -> (County, Policy) {
+    let ags = County::new(COESFELD).identity().ags().unwrap();
+    let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));
+    let identity = Arc::clone(old.identity());
     let allowed = Policy::default().allowing([identity.publisher()]);
     node.storage.admit(allowed.clone()).await.unwrap();
     node.storage
@@ -256,15 +219,14 @@ async fn earlier_identity(node: &Running) -> (Machine, Policy) {
         .unwrap()
         .unwrap();
     node.storage.admit(allowed.clone()).await.unwrap();
-    let mut old = Machine::new(Signer::delegate(identity, &[&root], key, 1).unwrap());
     assert!(
-        node.put(sign(&mut old, vec![marked(), super::put("rufbus")], NOW))
+        node.put(sign(&mut old, vec![marked(), put("rufbus", "rufbus")], NOW))
             .await
     );
     (old, allowed)
 }
 
-fn live_slugs(node: &Running, machine: &Machine) -> Vec<String> {
+fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
     let leaves = node
         .view
         .reader
@@ -276,13 +238,10 @@ fn live_slugs(node: &Running, machine: &Machine) -> Vec<String> {
 
 #[tokio::test]
 async fn replaced_identity_inherits_erasure_until_readmitted() {
-    let (county, mut coesfeld) = (County::new(), Machine::new(signer(COESFELD, 1)));
+    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
-    let erase = Change::Withdraw {
-        slug: "kuubu".parse().unwrap(),
-        reason: "personal-data".to_owned(),
-    };
+    let erase = withdraw("kuubu", "personal-data");
     for change in [marked(), erase] {
         assert!(node.put(sign(&mut coesfeld, vec![change], NOW)).await);
     }
@@ -307,24 +266,17 @@ async fn replaced_identity_inherits_erasure_until_readmitted() {
 
 #[tokio::test]
 async fn replaced_identity_inherits_block() {
-    let mut county = County::new();
+    let mut county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let (old, _) = earlier_identity(&node).await;
     node.stop();
-    let (mut terms, slug) = (
-        kreisnetz_catalog::Terms::clone(&county.charter),
-        "kuubu".parse().unwrap(),
-    );
-    terms
-        .blocked_entries
-        .insert((id(COESFELD), Clone::clone(&slug)));
-    county.charter = Arc::new(Chain::found(county.charter.network(), terms).unwrap());
+    county.block("kuubu");
     let node = county.start(Policy::default(), NOW);
     assert!(!county.marker_is_in_a_store());
     assert_eq!(live_slugs(&node, &old), ["rufbus"]);
     assert!(
         node.view
             .membership()
-            .blocks(&(old.signer.publisher(), slug))
+            .blocks(&(old.publisher(), slug("kuubu")))
     );
 }

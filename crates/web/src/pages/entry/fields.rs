@@ -1,5 +1,7 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
+use std::ops::Range;
+
 use kreisnetz_api::ShowData;
 use kreisnetz_present::wording::{Fact, fields, related};
 use serde_json::Value;
@@ -9,7 +11,7 @@ use crate::rich_text::{self, Block, Span};
 use crate::table::Detail;
 use crate::ui::Ui;
 
-/// Maximum number of references resolved per list of fields.
+/// Maximum number of references resolved per page.
 const LOOKUPS_MAX: usize = 64;
 
 pub(super) struct Fields {
@@ -25,9 +27,7 @@ pub(super) struct Fields {
 impl Fields {
     pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
         let (entry, language) = (&data.entry, ui.language);
-        let mut body = data.body.clone();
-        body.entry("maintenance")
-            .and_modify(|given| *given = fields::maintenance(entry, given));
+        let mut body = fields::body(data);
         let [features, requirements, ..] = ["features", "requirements", "costs", "effort_days"]
             .map(|name| {
                 (entry.kind == "asset")
@@ -45,11 +45,12 @@ impl Fields {
             [
                 related::measures(language, data, true),
                 related::matches(language, data),
-                related::twins(language, data),
+                related::equivalents(language, data),
             ]
             .concat(),
         );
-        let mut aside = details(ui, &beside);
+        let mut lookups = 0..LOOKUPS_MAX;
+        let mut aside = details(ui, &beside, &mut lookups);
         let licence = fields::one(language, &entry.kind, "licence", &Value::Null)
             .and_then(|field| aside.iter_mut().find(|detail| detail.name == field.name));
         if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
@@ -64,30 +65,21 @@ impl Fields {
             .as_array()
             .into_iter()
             .flatten()
-            .filter_map(|feature| translated(ui, feature));
+            .filter_map(|feature| fields::translated(language, feature));
         Self {
             features: features
-                .map(|(lang, text)| (lang, Span::plain(text).text))
+                .map(|(lang, text)| (lang.to_owned(), Span::plain(text).text))
                 .collect(),
-            requirements: translated(ui, &requirements)
-                .map(|(lang, text)| (lang, rich_text::blocks(text))),
-            main: details(ui, &below),
+            requirements: fields::translated(language, &requirements)
+                .map(|(lang, text)| (lang.to_owned(), rich_text::blocks(text))),
+            main: details(ui, &below, &mut lookups),
             aside,
         }
     }
 }
 
-/// Picks the best translation for the reader, returning its language tag and text.
-pub(super) fn translated<'a>(ui: &Ui<'_>, texts: &'a Value) -> Option<(String, &'a str)> {
-    let (lang, text) = texts
-        .as_object()?
-        .iter()
-        .max_by_key(|(lang, _)| (*lang == ui.language.tag(), *lang == "de", *lang == "en"))?;
-    Some((lang.clone(), text.as_str()?))
-}
-
-fn details(ui: &Ui<'_>, facts: &[Fact]) -> Vec<Detail> {
-    let mut lookups = 0..LOOKUPS_MAX;
+/// Renders `facts`. Each reference that is resolved consumes one of `lookups`.
+fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detail> {
     let mut linked = |fact: &Fact| {
         let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
         let text = see.map_or_else(|| fact.text.clone(), |see| format!("{} → {see}", fact.text));

@@ -23,26 +23,14 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         label,
         note,
     };
-    let running = counts.confirmed + counts.unconfirmed;
-    let others = [
-        ("use-unconfirmed", counts.unconfirmed),
-        ("use-on-the-way", counts.on_the_way),
-        ("use-ended", counts.ended),
-    ]
-    .map(|(key, count)| (count > 0).then(|| ui.text(key, &args!["count" => count])));
+    let running = counts.running();
     let findings = data.findings();
     let independent = findings
         .iter()
         .filter(|note| note.independent == Some(true))
         .count();
     let days = stated.effort_days.map(|days| {
-        let range = joined(
-            [
-                (days.min < days.max).then(|| ui.number(days.min)),
-                Some(ui.number(days.max)),
-            ],
-            "–",
-        );
+        let range = costs::bounds(language, days);
         ui.text("web-days", &args!["range" => range, "count" => days.max])
     });
     let yearly = joined(
@@ -56,7 +44,7 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         figure(
             Some(ui.fill("web-figure-counties", running)),
             ui.fill("web-figure-use", running),
-            joined(others, ", "),
+            adopters::other_counts(language, counts),
         ),
         figure(
             stated.five_years.map(|sum| costs::money(language, sum)),
@@ -78,19 +66,19 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
         let experience = &adopter.experience;
         let distance =
             kilometres(&ui.overview.own, &adopter.publisher).map(|km| ui.fill("web-away", km));
-        let began = experience
+        let first_stage = experience
             .stages
             .first()
             .filter(|first| first.stage != adopter.stage)
             .map(|first| adopters::stage(ui.language, &first.stage, Some(first.day), false));
         let contact = experience.contact.as_ref().map(|contact| {
-            let ways = joined(
+            let details = joined(
                 [Some(line(&contact.email)), contact.phone.as_ref().map(line)],
                 ", ",
             );
             Cell::new(line(&contact.role))
                 .link(mailto(contact.email.as_untrusted()))
-                .note(ways)
+                .note(details)
         });
         let cells = vec![
             ui.publisher_cell(&adopter.publisher)
@@ -101,13 +89,13 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
                 adopter.since,
                 true,
             ))
-            .note(adopters::ending(ui.language, experience)),
+            .note(adopters::end_reason(ui.language, experience)),
             Cell {
-                bars: course(experience, today),
+                bars: timeline(experience, today),
                 ..Cell::default()
             }
-            .note(began.unwrap_or_default()),
-            Cell::new(adopters::operated(ui.language, experience).unwrap_or_default()),
+            .note(first_stage.unwrap_or_default()),
+            Cell::new(adopters::operating_model(ui.language, experience).unwrap_or_default()),
             contact.unwrap_or_default(),
         ];
         Row::new(cells, adopter.publisher.admission == Admission::Own)
@@ -129,9 +117,9 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
 
 /// Draws an adoption timeline on a yearly grid. Bars are thin before rollout, half height during it
 /// and full height in operation.
-fn course(experience: &Experience, today: Day) -> Vec<Bar> {
+fn timeline(experience: &Experience, today: Day) -> Vec<Bar> {
     let year_width = 99.0 / f64::from(YEARS);
-    let place = |day: Day| {
+    let offset = |day: Day| {
         let years = day.date().year() - today.date().year() + YEARS - 1;
         ((f64::from(years) + f64::from(day.date().day_of_year()) / 366.0) * year_width)
             .clamp(0.0, 99.0)
@@ -149,8 +137,8 @@ fn course(experience: &Experience, today: Day) -> Vec<Bar> {
         .map(|next| next.day)
         .chain([today]);
     let stages = experience.stages.iter().zip(ends).map(|(stage, end)| {
-        let from = place(stage.day);
-        let length = (place(end) - from).max(1.0);
+        let from = offset(stage.day);
+        let length = (offset(end) - from).max(1.0);
         let (class, width, height) = match stage.stage.as_str() {
             "operation" => ("full", length, 14.0),
             "rollout" => ("early", length, 8.0),

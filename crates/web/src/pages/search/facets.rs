@@ -30,7 +30,7 @@ pub(super) struct Group {
 }
 
 /// Adds the filters in the URL to `request`.
-pub(super) fn narrowed(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest {
+pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRequest {
     if ui.parameter("kind").is_some() {
         request.kind = ui.all("kind");
     }

@@ -1,0 +1,43 @@
+//! Constraints for `#[schemars(transform = ..)]` on string fields and lists of strings.
+//!
+//! They only describe a field in the OpenAPI document. The handler of a request validates it, and
+//! the schemathesis test checks that the two agree.
+
+use schemars::Schema;
+use serde_json::Value;
+
+/// `slug[@version][#part]`.
+pub(crate) const SLUG_PATTERN: &str = "^[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
+/// `[county/]slug[@version][#part]`.
+const REFERENCE_PATTERN: &str = "^([^/@#]+/)?[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
+
+/// Restricts a field to `values`.
+pub(crate) fn one_of(values: impl IntoIterator<Item = &'static str>) -> impl FnMut(&mut Schema) {
+    let values: Vec<Value> = values.into_iter().map(Value::from).collect();
+    move |schema| {
+        let mut values = values.clone();
+        if schema.get("type").is_some_and(Value::is_array) {
+            values.push(Value::Null);
+        }
+        set(schema, "enum", values.into());
+    }
+}
+
+/// Gives an example for a field with an open set of values.
+pub(crate) fn like(example: &'static str) -> impl FnMut(&mut Schema) {
+    move |schema| set(schema, "examples", vec![example].into())
+}
+
+/// Marks a field as a reference to an entry.
+pub(crate) fn entry_ref(schema: &mut Schema) {
+    set(schema, "pattern", REFERENCE_PATTERN.into());
+    like("uelzen/kuubu")(schema);
+}
+
+/// Sets a keyword on the items of a list, or else on the schema itself.
+fn set(schema: &mut Schema, keyword: &str, value: Value) {
+    match schema.get_mut("items").and_then(Value::as_object_mut) {
+        Some(items) => items.insert(keyword.to_owned(), value),
+        None => schema.insert(keyword.to_owned(), value),
+    };
+}

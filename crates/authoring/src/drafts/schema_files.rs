@@ -1,0 +1,39 @@
+//! Writes the JSON Schemas that drafts name in their `#:schema` line.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::Path;
+
+use kreisnetz_entries::json_schema::{FOLDER, document, file_name};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::read_file;
+
+/// Writes the schema files in `drafts` that are missing or outdated. Does nothing if that folder
+/// does not exist.
+///
+/// Only editors read these files, so they are not synced to disk, and errors are only logged.
+pub fn refresh(drafts: &Path) {
+    if drafts.is_dir()
+        && let Err(error) = write_all(&drafts.join(FOLDER))
+    {
+        tracing::info!(event = "schemas_not_written", %error, "could not update the JSON Schemas in the drafts folder");
+    }
+}
+
+/// Never writes through a symlink, since the drafts folder may be a checkout that others edit.
+fn write_all(folder: &Path) -> io::Result<()> {
+    if !folder.symlink_metadata().is_ok_and(|found| found.is_dir()) {
+        fs::create_dir(folder)?;
+    }
+    for kind in Kind::ALL {
+        let (path, text) = (folder.join(file_name(*kind)), document(*kind).to_string());
+        if read_file(&path, text.len() as u64).is_ok_and(|bytes| bytes == text.as_bytes()) {
+            continue;
+        }
+        match fs::remove_file(&path) {
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+            _ => File::create_new(&path)?.write_all(text.as_bytes())?,
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,147 @@
+//! The requests that stream their body or response. They have no timeout; the caller monitors
+//! progress instead.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use futures::stream;
+use http_body_util::{BodyExt, StreamBody};
+use hyper::body::{Bytes, Frame, Incoming};
+use hyper::header::{ACCEPT, HeaderValue};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResult, Event, ExportRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
+    ImportData, ImportRequest, Moment, Source,
+};
+use kreisnetz_node::http::control::PLAN_HEADER;
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
+use tokio::sync::{mpsc, watch};
+
+use super::{Client, http_request, malformed_response, read_body};
+
+const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
+/// Maximum length of a line in a streamed response, enough for 10,000 files with their digests.
+const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
+
+/// All methods fail like [`Client::call`].
+#[allow(clippy::missing_errors_doc)]
+impl Client {
+    /// Starts downloading a bundle.
+    pub async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
+        let response = self.send(http_request(request)?).await?;
+        let plan = response
+            .headers()
+            .get(PLAN_HEADER)
+            .and_then(|plan| serde_json::from_slice(plan.as_bytes()).ok());
+        // The node logs the cause. The client only sees a truncated bundle.
+        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        Ok(Export {
+            plan: plan.unwrap_or_default(),
+            chunks: receive(response.into_body(), truncated),
+            source: Source::Node,
+            as_of: Moment::now(),
+        })
+    }
+
+    /// Uploads a bundle, counting the uploaded bytes in `sent`.
+    pub async fn import(
+        &self,
+        request: &ImportRequest,
+        mut file: File,
+        sent: Arc<AtomicU64>,
+    ) -> ApiResult<ImportData> {
+        let frames = std::iter::from_fn(move || read_frame(&mut file, &sent).transpose());
+        let request = http_request(request)?.map(|_| StreamBody::new(stream::iter(frames)));
+        let body = read_body(self.send(request).await?.into_body()).await?;
+        serde_json::from_slice(&body).map_err(malformed_response)
+    }
+
+    /// Opens a reader for one file of a locally stored asset.
+    pub async fn file(&self, request: &FileRequest) -> Result<ChunkReader, Failure> {
+        let body = self.send(http_request(request)?).await?.into_body();
+        let chunks = receive(body, ErrorCode::NodeNotRunning.into());
+        Ok(ChunkReader::new(chunks))
+    }
+
+    /// Plans or performs a fetch, reporting to `progress`.
+    pub async fn fetch(
+        &self,
+        request: &FetchRequest,
+        progress: &watch::Sender<FetchProgress>,
+    ) -> Result<FetchData, Failure> {
+        let mut request = http_request(request)?;
+        request
+            .headers_mut()
+            .insert(ACCEPT, HeaderValue::from_static("application/jsonl"));
+        let (mut body, mut buffer) = (self.send(request).await?.into_body(), Vec::new());
+        while let Some(line) = read_line(&mut body, &mut buffer).await? {
+            match serde_json::from_slice(&line).map_err(malformed_response)? {
+                Event::Progress {
+                    done,
+                    total,
+                    sources,
+                    ..
+                } => {
+                    progress.send_replace(FetchProgress {
+                        done,
+                        total: total.unwrap_or(done),
+                        sources: sources.unwrap_or_default(),
+                    });
+                }
+                Event::Summary { data, .. } => {
+                    return serde_json::from_value(data).map_err(malformed_response);
+                }
+                Event::Error { failure, .. } => return Err(failure),
+                Event::Start { .. } | Event::Item { .. } | Event::Warning { .. } => {}
+            }
+        }
+        Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
+    }
+}
+
+/// Forwards a response body to a queue. A truncated body ends with `truncated`.
+fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
+    let (sender, receiver) = chunks::queue();
+    tokio::spawn(async move {
+        while let Some(frame) = body.frame().await {
+            let chunk = match frame.map(Frame::into_data) {
+                Ok(Ok(data)) => Ok(data),
+                Ok(Err(_trailers)) => continue,
+                Err(_) => Err(truncated.clone()),
+            };
+            if sender.send(chunk).await.is_err() {
+                return;
+            }
+        }
+    });
+    receiver
+}
+
+fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Bytes>>> {
+    let mut bytes = vec![0; UPLOAD_CHUNK_BYTES];
+    let length = file.read(&mut bytes)?;
+    bytes.truncate(length);
+    sent.fetch_add(length as u64, Ordering::Relaxed);
+    Ok((length > 0).then(|| Frame::data(bytes.into())))
+}
+
+/// Returns the next line of `body`. `buffer` holds the bytes already read beyond it.
+async fn read_line(body: &mut Incoming, buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Failure> {
+    loop {
+        if let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {
+            let rest = buffer.split_off(end + 1);
+            return Ok(Some(std::mem::replace(buffer, rest)));
+        }
+        let Some(frame) = body.frame().await else {
+            return Ok(None);
+        };
+        let frame = frame.map_err(|_| ErrorCode::NodeNotRunning)?;
+        buffer.extend_from_slice(frame.into_data().as_deref().unwrap_or_default());
+        if buffer.len() > LINE_BYTES_MAX {
+            return Err(Failure::internal("response line too long"));
+        }
+    }
+}

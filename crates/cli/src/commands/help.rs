@@ -1,0 +1,258 @@
+//! `help`: describes all commands, one command, a topic or an error.
+
+use std::str::FromStr;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::i18n::{Language, args};
+
+use super::{GRAMMAR, command_of, names};
+use crate::invocation::{Invocation, try_drop_root};
+use crate::output::Output;
+use crate::process::Process;
+use crate::{fit, style};
+
+/// Help topics other than commands and errors.
+pub(super) const TOPICS: &[&str] = &[
+    "environment",
+    "exit-codes",
+    "flags",
+    "formats",
+    "accessibility",
+    "admission",
+    "reachability",
+    "recovery",
+];
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "help", alias = "hilfe")]
+pub(super) struct HelpArgs {
+    #[arg(value_name = "TOPIC")]
+    topic: Vec<String>,
+}
+
+pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8, Failure> {
+    print(invocation.process, args.topic.first().map(String::as_str))
+}
+
+/// Prints the help for `topic`. Works even if the arguments or settings are invalid.
+pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8, Failure> {
+    try_drop_root(process);
+    let height = style::height(process);
+    let mut output = Output::fallback(process, &GRAMMAR);
+    let text = page(topic, output.language, output.widths.stdout, height)?;
+    output.text(&text).map(|()| 0)
+}
+
+/// Formats a help page for the terminal. If it is too long for `height`, the global flags are
+/// replaced by a pointer to their own page.
+fn page(
+    topic: Option<&str>,
+    language: Language,
+    width: usize,
+    height: Option<usize>,
+) -> Result<String, Failure> {
+    let text = text(topic, language)?;
+    let whole = fit::paragraphs(&text, width);
+    let is_too_high = height.is_some_and(|height| whole.lines().count() >= height);
+    Ok(match text.strip_suffix(&language.say("help-global")) {
+        Some(own) if is_too_high && !own.is_empty() => {
+            fit::paragraphs(&format!("{own}{}", language.say("help-global-see")), width)
+        }
+        _ => whole,
+    })
+}
+
+/// Returns the help text for `topic`, or the overview for `None`.
+pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
+    let Some(topic) = topic else {
+        return Ok(language.say("help-top"));
+    };
+    if let Some(command) = command_of(&[topic.to_owned()]) {
+        let own = language.say(&format!("help-command-{command}"));
+        return Ok(format!("{own}\n\n{}", language.say("help-global")));
+    }
+    if let Ok(slug) = ErrorCode::from_str(topic) {
+        return Ok(failure(slug, language));
+    }
+    if let Some(check) = CheckId::ALL
+        .iter()
+        .map(|check| check.as_str())
+        .find(|check| *check == topic)
+    {
+        let title = language.text("help-check", &args!["check" => check]);
+        return Ok(format!(
+            "{title}\n\n{}",
+            language.say(&format!("help-check-{check}"))
+        ));
+    }
+    if topic == "flags" {
+        return Ok(language.say("help-global"));
+    }
+    if topic == "exit-codes" {
+        return Ok(exit_codes(language));
+    }
+    if TOPICS.contains(&topic) {
+        return Ok(language.say(&format!("help-topic-{topic}")));
+    }
+    Err(unknown(topic))
+}
+
+fn failure(slug: ErrorCode, language: Language) -> String {
+    let failure = Failure::new(slug);
+    let title = language.text(
+        "help-slug",
+        &args![
+            "slug" => slug.as_str(),
+            "exit" => slug.exit().to_string(),
+            "message" => failure.message(language),
+        ],
+    );
+    let mut text = format!(
+        "{title}\n\n{}\n",
+        language.say(&format!("help-slug-{slug}"))
+    );
+    for hint in failure.hints(language) {
+        text.push_str(&format!(
+            "  {}\n",
+            language.text("failure-hint", &args!["text" => hint])
+        ));
+    }
+    text
+}
+
+fn exit_codes(language: Language) -> String {
+    let mut text = format!("{}\n", language.say("help-topic-exit-codes"));
+    let mut last = None;
+    for slug in ErrorCode::ALL {
+        let exit = if last == Some(slug.exit()) {
+            String::new()
+        } else {
+            slug.exit().to_string()
+        };
+        last = Some(slug.exit());
+        text.push_str(&format!(
+            "{exit:>5}  {:<22} {}\n",
+            slug.as_str(),
+            Failure::new(*slug).message(language)
+        ));
+    }
+    text
+}
+
+fn unknown(topic: &str) -> Failure {
+    let failures = ErrorCode::ALL
+        .iter()
+        .map(|slug| slug.as_str())
+        .chain(CheckId::ALL.iter().map(|check| check.as_str()));
+    let names = names()
+        .into_iter()
+        .chain(TOPICS.iter().copied())
+        .chain(failures);
+    let failure = Failure::new(ErrorCode::NotFound)
+        .detail("topic")
+        .with("topic", topic);
+    match kreisnetz_home::config::nearest(topic, names.map(str::to_owned)) {
+        Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+        None => failure,
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn documents_every_flag_in_both_languages() {
+        let mut grammar = GRAMMAR.clone();
+        grammar.build();
+        for language in Language::ALL {
+            for name in names() {
+                let text = text(Some(name), language).unwrap();
+                let command = grammar.find_subcommand(name).unwrap();
+                let arguments = command.get_arguments().chain(
+                    command
+                        .get_subcommands()
+                        .flat_map(clap::Command::get_arguments),
+                );
+                for long in arguments.filter_map(clap::Arg::get_long) {
+                    assert!(
+                        text.contains(&format!("--{long}")),
+                        "{name} --{long} in {language:?}:\n{text}"
+                    );
+                }
+                for action in command.get_subcommands() {
+                    assert!(
+                        text.contains(action.get_name()),
+                        "{name} {} in {language:?}",
+                        action.get_name()
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn help_pages() {
+        let mut pages = Vec::new();
+        for topic in names().into_iter().map(Some).chain([None, Some("flags")]) {
+            for language in Language::ALL {
+                let global = format!("\n\n{}", language.say("help-global"));
+                pages.push(text(topic, language).unwrap().replace(&global, ""));
+            }
+        }
+        insta::assert_snapshot!(pages.join("\n\n----\n"));
+    }
+
+    #[test]
+    fn overview_fits_screen_and_lists_all_commands() {
+        for language in Language::ALL {
+            let top = text(None, language).unwrap();
+            assert!(top.lines().count() < 24, "{} lines", top.lines().count());
+            assert!(top.lines().all(|line| line.chars().count() <= 80), "{top}");
+            for name in names() {
+                assert!(top.contains(name), "{name} in {language:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn all_topics_errors_and_checks_have_help() {
+        for language in Language::ALL {
+            let checks = CheckId::ALL.iter().map(|check| check.as_str());
+            for topic in TOPICS
+                .iter()
+                .copied()
+                .chain(ErrorCode::ALL.iter().map(|slug| slug.as_str()))
+                .chain(checks)
+            {
+                let text = text(Some(topic), language).unwrap();
+                assert!(
+                    !text.contains("help-") || topic == "exit-codes",
+                    "{topic}: {text}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn command_help_fits_small_window() {
+        let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
+        assert!(page(24).lines().count() < 24, "{}", page(24));
+        assert!(page(60).contains("--jsonl"));
+    }
+
+    #[test]
+    fn unknown_topic_suggests_nearest() {
+        let failure = text(Some("admision"), Language::English).unwrap_err();
+        assert_eq!(
+            (failure.slug(), failure.hints(Language::English)),
+            (
+                ErrorCode::NotFound,
+                vec!["did you mean \"admission\"?".to_owned()]
+            )
+        );
+    }
+}

@@ -1,0 +1,83 @@
+//! Tests of the text output. `INSTA_UPDATE=always cargo test -p kreisnetz --lib` updates the
+//! snapshots.
+#![allow(clippy::unwrap_used)]
+
+mod adopted;
+mod bundles;
+mod comparing;
+mod lists;
+mod node;
+mod proofs;
+mod publisher;
+mod sheets;
+mod writing;
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    Admission, AdoptionCounts, Answer, Document, Entry, Foreign, Freshness, Moment, Publisher,
+    PublisherKind, Source,
+};
+
+use crate::render::screen::Screen;
+
+fn moment(text: &str) -> Moment {
+    text.parse().unwrap()
+}
+
+fn screen(language: Language) -> Screen {
+    let now = moment("2026-11-23T13:00:00Z");
+    Screen {
+        language,
+        width: 80,
+        height: None,
+        is_terminal: true,
+        color: false,
+        accessible: false,
+        now,
+    }
+}
+
+fn answer<T: Document>(data: T) -> Answer<T> {
+    Answer::new(data, moment("2026-11-23T13:00:00Z"), Source::Node)
+}
+
+fn county(slug: &str, name: &str, ags: &str) -> Publisher {
+    Publisher {
+        id: "0".repeat(64),
+        ags: Some(ags.into()),
+        slug: slug.into(),
+        name: name.into(),
+        land: Some(ags[..2].into()),
+        kind: PublisherKind::County,
+        admission: Admission::Founding,
+        disputed: false,
+    }
+}
+
+fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &str) -> Entry {
+    Entry {
+        reference: format!("{}/{slug}", publisher.slug),
+        kind: kind.into(),
+        title: slug.into(),
+        summary: None,
+        lang: "de".into(),
+        version: Some(Foreign::from("2.4.0")),
+        seq: 21,
+        digest: "1".repeat(64),
+        publisher,
+        state: None,
+        freshness: Freshness::Current,
+        silent_since: None,
+        recalled: false,
+        mirror: None,
+        updated: moment(updated),
+        licence: Some("EUPL-1.2".into()),
+        topics: vec!["community".into()],
+        adopters: AdoptionCounts {
+            confirmed: in_use,
+            ..AdoptionCounts::default()
+        },
+        evaluations: 0,
+        files: None,
+    }
+}

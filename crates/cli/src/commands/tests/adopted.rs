@@ -1,0 +1,87 @@
+//! Tests for the output of `adoptions`.
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{AdoptionCost, AdoptionItem, AdoptionsData};
+
+use super::{answer, county, screen};
+use crate::commands::adoptions;
+use crate::render::screen::Screen;
+
+fn adoption(reference: &str, state: &str) -> AdoptionItem {
+    AdoptionItem {
+        files_unconfirmed: false,
+        notices: Vec::new(),
+        reference: reference.into(),
+        adoption_ref: "luechow-dannenberg/nachnutzung".into(),
+        publisher: county("uelzen", "Uelzen", "03360"),
+        stage: "operation".into(),
+        since: None,
+        version: Some("2.1.0".into()),
+        latest_version: None,
+        newer: false,
+        confirm_by: None,
+        note: None,
+        cost: AdoptionCost {
+            once_cents: None,
+            year_cents: None,
+            currency: "EUR".into(),
+            effort_days: None,
+        },
+        held_bytes: 0,
+        total_bytes: 0,
+        silent_since: None,
+        provider_state: Some(state.into()),
+    }
+}
+
+#[test]
+fn marks_withdrawn_and_recalled_entries() {
+    let items = vec![
+        adoption("uelzen/kuubu", "recalled"),
+        adoption("uelzen/bus", "withdrawn"),
+        adoption("uelzen/wiki", "operation"),
+    ];
+    let data = answer(AdoptionsData { items });
+    let text = adoptions::text(&data, &screen(Language::German));
+    let row = |reference: &str| {
+        text.lines()
+            .find(|line| line.contains(reference))
+            .unwrap()
+            .to_owned()
+    };
+    assert!(
+        row("uelzen/kuubu").ends_with("2.1.0 (zurückgerufen)"),
+        "{text}"
+    );
+    assert!(
+        row("uelzen/bus").ends_with("2.1.0 (zurückgezogen)"),
+        "{text}"
+    );
+    assert!(row("uelzen/wiki").ends_with("2.1.0"), "{text}");
+    assert_eq!(
+        adoptions::text(
+            &data,
+            &Screen {
+                is_terminal: false,
+                ..screen(Language::German)
+            },
+        ),
+        "uelzen/kuubu\toperation\t\t2.1.0\t\trecalled\n\
+         uelzen/bus\toperation\t\t2.1.0\t\twithdrawn\n\
+         uelzen/wiki\toperation\t\t2.1.0\t\toperation\n"
+    );
+}
+
+#[test]
+fn blocks_and_silence_are_marked() {
+    let silent = AdoptionItem {
+        silent_since: Some(super::moment("2026-01-01T12:00:00Z")),
+        ..adoption("uelzen/bus", "operation")
+    };
+    let items = vec![adoption("uelzen/kuubu", "blocked"), silent];
+    let text = adoptions::text(&answer(AdoptionsData { items }), &screen(Language::German));
+    assert!(
+        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter verstummt)"),
+        "{text}"
+    );
+}

@@ -1,0 +1,88 @@
+use insta::assert_snapshot;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    ExportData, ImportCounts, ImportData, ImportEnd, ImportRefused, ImportStored, Skipped,
+};
+
+use super::{answer, county, screen};
+use crate::commands::export::bundle;
+use crate::commands::import;
+
+fn imported() -> ImportData {
+    let refused = |publisher, reason: &str| ImportRefused {
+        publisher,
+        id: Some("7f".repeat(32)),
+        reason: reason.to_owned(),
+        message: "a newer node says more\u{1b}[2J".to_owned(),
+    };
+    ImportData {
+        catalogs: ImportCounts {
+            stored: 7,
+            held: 2,
+            refused: 2,
+        },
+        entries: 1_284,
+        refused: vec![
+            refused(
+                Some(county("coesfeld", "Coesfeld", "05558")),
+                "hash_mismatch",
+            ),
+            refused(None, "moon_phase"),
+        ],
+        stored: vec![ImportStored {
+            publisher: county("uelzen", "Uelzen", "03360"),
+            seq: 21,
+        }],
+        end: ImportEnd::CutOff,
+        ..ImportData::default()
+    }
+}
+
+#[test]
+fn import_lists_rejections_with_reasons() {
+    let text = import::text(&answer(imported()), &screen(Language::English));
+    assert_snapshot!(text);
+    let german = import::text(
+        &answer(ImportData {
+            check: true,
+            refused: Vec::new(),
+            end: ImportEnd::Whole,
+            ..imported()
+        }),
+        &screen(Language::German),
+    );
+    assert_snapshot!(german);
+}
+
+#[test]
+fn export_lists_contents_and_skipped_publishers() {
+    let data = ExportData {
+        dry_run: false,
+        file: "kreise.bundle".into(),
+        bytes: 48_944_203,
+        catalogs: 400,
+        entries: 40_000,
+        sha256: "ab".repeat(32),
+        skipped: vec![Skipped {
+            publisher: "loerrach".into(),
+            reason: "no_catalog".into(),
+        }],
+    };
+    assert_snapshot!(bundle::text(
+        &answer(data.clone()),
+        &screen(Language::English)
+    ));
+    let german = bundle::text(
+        &answer(ExportData {
+            skipped: Vec::new(),
+            catalogs: 1,
+            entries: 1,
+            ..data
+        }),
+        &screen(Language::German),
+    );
+    assert!(
+        german.starts_with("✓ kreise.bundle: 1 Katalog, 1 Eintrag, 49 MB\n"),
+        "{german}"
+    );
+}

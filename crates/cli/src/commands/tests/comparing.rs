@@ -1,0 +1,85 @@
+//! Tests for the terminal layout of `compare`.
+
+use insta::assert_snapshot;
+use kreisnetz_api::CompareData;
+use kreisnetz_api::i18n::Language;
+
+use super::{answer, county, entry, screen};
+use crate::commands::compare;
+use crate::render::screen::Screen;
+
+const OFFERS: [(&str, &str, &str, &str); 3] = [
+    ("uelzen", "Uelzen", "03360", "kuubu"),
+    ("coesfeld", "Coesfeld", "05558", "landraeume-software"),
+    (
+        "bernkastel-wittlich",
+        "Bernkastel-Wittlich",
+        "07231",
+        "mitfahrbank",
+    ),
+];
+
+fn compared(count: usize, width: usize) -> String {
+    let offers = OFFERS.iter().take(count);
+    let items: Vec<_> = offers
+        .map(|(slug, name, ags, own)| {
+            entry(
+                county(slug, name, ags),
+                own,
+                "asset",
+                4,
+                "2026-11-11T09:00:00Z",
+            )
+        })
+        .collect();
+    let row = |key: &str, cells: [serde_json::Value; 3]| {
+        let cells: Vec<_> = cells.into_iter().take(count).collect();
+        serde_json::json!({ "key": key, "cells": cells, "differs": true })
+    };
+    let rows = vec![
+        row(
+            "topics",
+            [
+                ["community", "education-work"].into(),
+                ["mobility", "administration"].into(),
+                ["mobility"].into(),
+            ],
+        ),
+        row(
+            "operating_models",
+            [
+                ["self-hosted", "it-provider"].into(),
+                ["it-provider"].into(),
+                serde_json::Value::Null,
+            ],
+        ),
+    ];
+    let text = compare::text(
+        &answer(
+            serde_json::from_value::<CompareData>(
+                serde_json::json!({ "items": items, "rows": rows, "equal": 0 }),
+            )
+            .unwrap(),
+        ),
+        &Screen {
+            width,
+            ..screen(Language::German)
+        },
+    );
+    text.split_once("Weiter:").unwrap().0.to_owned()
+}
+
+#[test]
+fn cells_wrap_and_share_width() {
+    assert_snapshot!(compared(2, 80));
+}
+
+#[test]
+fn headings_split_after_slash() {
+    assert_snapshot!(compared(3, 80));
+}
+
+#[test]
+fn narrow_terminal_stacks_entries() {
+    assert_snapshot!(compared(3, 70));
+}

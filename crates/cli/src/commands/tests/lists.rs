@@ -1,0 +1,512 @@
+use std::collections::BTreeMap;
+
+use insta::assert_snapshot;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    AdopterItem, AdoptersData, AdoptionCounts, Answer, CompareData, FacetValue, FileCounts,
+    Foreign, InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, Signed,
+};
+
+use super::{answer, county, entry, screen};
+use crate::commands::{adopters, compare, inbox, search, show};
+use crate::render::screen::Screen;
+
+fn found() -> Answer<SearchData> {
+    let entries = [
+        entry(
+            county("uelzen", "Uelzen", "03360"),
+            "kuubu",
+            "asset",
+            4,
+            "2026-11-11T09:00:00Z",
+        ),
+        entry(
+            county("vorpommern-greifswald", "Vorpommern-Greifswald", "13075"),
+            "kuubu",
+            "asset",
+            2,
+            "2026-06-20T09:00:00Z",
+        ),
+        entry(
+            county("bernkastel-wittlich", "Bernkastel-Wittlich", "07231"),
+            "landraeume",
+            "service",
+            3,
+            "2026-11-01T09:00:00Z",
+        ),
+    ];
+    let hit = |(rank, entry)| SearchHit {
+        why: kreisnetz_api::HitReason::default(),
+        entry,
+        rank,
+        score: 1.0,
+        snippet: None,
+        usage: Default::default(),
+        stated: None,
+        same_list: Vec::new(),
+    };
+    answer(SearchData {
+        suggestions: Vec::new(),
+        query: "ehrenamtlich".into(),
+        terms: vec!["ehrenamt".into()],
+        words: vec!["ehrenamtlich".into()],
+        not_found: Vec::new(),
+        filters: BTreeMap::new(),
+        total: 3,
+        hidden_expired: 2,
+        catalogs: 41,
+        took_ms: 4,
+        facets: BTreeMap::new(),
+        items: (1..).zip(entries).map(hit).collect(),
+    })
+}
+
+fn kuubu(language: Language) -> Answer<ShowData> {
+    let mut entry = entry(
+        county("uelzen", "Uelzen", "03360"),
+        "kuubu",
+        "asset",
+        4,
+        "2026-11-11T09:00:00Z",
+    );
+    entry.lang = language.tag().to_owned();
+    entry.title = match language {
+        Language::English => "kuubu: a portal for sharing knowledge and skills".into(),
+        Language::German => "kuubu: Portal zur Vermittlung von Wissen und Fähigkeiten".into(),
+    };
+    entry.adopters.on_the_way = 1;
+    entry.files = Some(FileCounts {
+        count: 3,
+        bytes: 148_000_000,
+        held_bytes: 0,
+    });
+    let signed = Signed {
+        epoch: 1,
+        seq: 21,
+        prev: None,
+        root: "2".repeat(64),
+        issued: super::moment("2026-11-11T09:00:00Z"),
+        witnesses: Some(38),
+    };
+    answer(ShowData {
+        entry,
+        description: None,
+        body: serde_json::Map::new(),
+        contact: None,
+        links: Vec::new(),
+        files: Vec::new(),
+        copies: Some(kreisnetz_api::Copies {
+            confirmed: 6,
+            checked: "2026-11-23T09:00:00Z".parse().unwrap(),
+        }),
+        adopters_list: vec![kreisnetz_api::Adopter {
+            publisher: county("coesfeld", "Coesfeld", "05558"),
+            stage: "rollout".into(),
+            since: None,
+            version: None,
+            distance: None,
+            experience: Default::default(),
+        }],
+        ended_list: Vec::new(),
+        costs: Default::default(),
+        alternative: None,
+        size: None,
+        service_judgements_list: Vec::new(),
+        evaluations_list: Vec::new(),
+        judgements_list: Vec::new(),
+        evidence: Vec::new(),
+        stated: None,
+        similar_list: Vec::new(),
+        measures_list: vec![],
+        matches_list: vec![],
+        same_list: Vec::new(),
+        diff: None,
+        versions: Vec::new(),
+        signed,
+    })
+}
+
+#[test]
+fn renders_search_in_both_languages() {
+    assert_snapshot!(search::text(&found(), &screen(Language::English)));
+    assert_snapshot!(search::text(&found(), &screen(Language::German)));
+}
+
+#[test]
+fn piped_hits_are_tab_separated() {
+    let screen = Screen {
+        is_terminal: false,
+        ..screen(Language::German)
+    };
+    assert_eq!(
+        search::text(&found(), &screen),
+        "uelzen/kuubu\tasset\t4\t2026-11-11T09:00:00Z\tfounding\tkuubu\n\
+         vorpommern-greifswald/kuubu\tasset\t2\t2026-06-20T09:00:00Z\tfounding\tkuubu\n\
+         bernkastel-wittlich/landraeume\tservice\t3\t2026-11-01T09:00:00Z\tfounding\tlandraeume\n"
+    );
+}
+
+#[test]
+fn accessible_search_has_one_value_per_line() {
+    let mut found = found();
+    found.data.items.truncate(1);
+    found.data.total = 1;
+    found.data.hidden_expired = 0;
+    let screen = Screen {
+        accessible: true,
+        ..screen(Language::English)
+    };
+    assert_snapshot!(search::text(&found, &screen));
+}
+
+#[test]
+fn long_reference_is_not_truncated() {
+    let mut found = found();
+    let reference =
+        "muehldorf-am-inn/a-very-long-slug-that-somebody-chose-for-a-guide-of-volunteers";
+    found.data.items[0].entry.reference = reference.into();
+    assert!(search::text(&found, &screen(Language::German)).contains(reference));
+}
+
+#[test]
+fn shows_facets_for_many_hits() {
+    let mut found = found();
+    let counts = |values: &[(&str, u64)]| {
+        values
+            .iter()
+            .map(|(value, count)| FacetValue {
+                value: (*value).into(),
+                count: *count,
+            })
+            .collect()
+    };
+    found.data.facets = BTreeMap::from([
+        ("kind".into(), counts(&[("asset", 14), ("service", 6)])),
+        (
+            "topic".into(),
+            counts(&[
+                ("mobility", 9),
+                ("community", 6),
+                ("family-youth", 4),
+                ("administration", 1),
+                ("safety", 1),
+            ]),
+        ),
+        ("land".into(), counts(&[("03", 20)])),
+        (
+            "min_adopters".into(),
+            counts(&[("1", 12), ("2", 5), ("3", 5), ("5", 1)]),
+        ),
+    ]);
+    assert!(
+        !search::text(&found, &screen(Language::German)).contains("--kind"),
+        "three hits are read at a glance"
+    );
+    found.data.total = 20;
+    let text = search::text(&found, &screen(Language::German));
+    let block = text.split_once("Eingrenzen").unwrap().1;
+    assert_snapshot!(block);
+    assert!(
+        text.lines().all(|line| line.chars().count() <= 80),
+        "{text}"
+    );
+    let aloud = search::text(
+        &found,
+        &Screen {
+            accessible: true,
+            ..screen(Language::English)
+        },
+    );
+    assert!(
+        aloud.contains("\n--kind: asset (14), service (6)\n"),
+        "{aloud}"
+    );
+    found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
+    assert!(
+        !search::text(&found, &screen(Language::English)).contains("--kind"),
+        "it was asked for already"
+    );
+}
+
+#[test]
+fn hits_fit_terminal_height() {
+    let mut found = found();
+    found.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
+    found.data.items = vec![found.data.items[0].clone(); 20];
+    found.data.total = 20;
+    for (height, listed) in [(5, 3), (24, 9), (25, 10), (40, 17)] {
+        for color in [false, true] {
+            let screen = Screen {
+                height: Some(height),
+                color,
+                ..screen(Language::German)
+            };
+            let text = search::text(&found, &screen);
+            assert_eq!(text.lines().count(), 2 * listed + 4, "{text}");
+            assert!(text.contains(&format!("--offset {listed}\n")), "{text}");
+        }
+    }
+}
+
+#[test]
+fn reports_unmatched_words() {
+    let mut found = found();
+    found.data.not_found = vec!["Quxolibrax".into()];
+    assert!(
+        search::text(&found, &screen(Language::German))
+            .contains("\nIn keinem Eintrag: „Quxolibrax“\n")
+    );
+}
+
+#[test]
+fn empty_result_shows_hint() {
+    let mut found = found();
+    found.data.items.clear();
+    found.data.total = 0;
+    found.data.hidden_expired = 0;
+    found.data.words.clear();
+    found.data.query.clear();
+    found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
+    assert_eq!(
+        search::text(&found, &screen(Language::English)),
+        "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for expired entries\n"
+    );
+    assert_eq!(
+        search::text(
+            &found,
+            &Screen {
+                is_terminal: false,
+                ..screen(Language::English)
+            }
+        ),
+        ""
+    );
+}
+
+#[test]
+fn explains_empty_file_list() {
+    let (mut data, screen) = (kuubu(Language::English).data, screen(Language::English));
+    data.files.clear();
+    let text = show::files(&data, &screen);
+    assert!(
+        text.contains("6 confirmed copies") && text.contains("not available here"),
+        "{text}"
+    );
+    data.entry.files = None;
+    assert!(show::files(&data, &screen).ends_with("This entry has no files.\n"));
+}
+
+#[test]
+fn discontinued_entry_has_no_adopt_hint() {
+    let mut kuubu = kuubu(Language::English);
+    kuubu.data.entry.state = Some("discontinued".into());
+    assert!(!show::text(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
+}
+
+#[test]
+fn renders_entry_in_both_languages() {
+    assert_snapshot!(show::text(
+        &kuubu(Language::English),
+        &screen(Language::English)
+    ));
+    assert_snapshot!(show::text(
+        &kuubu(Language::German),
+        &screen(Language::German)
+    ));
+    let all = show::all(&kuubu(Language::English), &screen(Language::English));
+    assert!(
+        all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
+        "{all}"
+    );
+    assert!(all.contains("witnessed by 38 other counties"), "{all}");
+}
+
+#[test]
+fn strips_and_reports_control_characters() {
+    let mut kuubu = kuubu(Language::English);
+    kuubu.data.entry.title = "a\u{1b}[2Jb\u{202e}c\nd".into();
+    kuubu.data.entry.licence = Some(Foreign::from("MIT\u{9b}31m\u{2066}"));
+    kuubu.data.description = Some("one\u{1b}]0;x\u{7}\n\ntwo\u{200b}".into());
+    let text = show::all(&kuubu, &screen(Language::English));
+    assert!(text.contains("   a[2Jbc d\n"), "{text}");
+    assert!(text.contains("  one]0;x\n\n  two\n"), "{text}");
+    assert!(
+        text.contains("! invisible characters were removed"),
+        "{text}"
+    );
+    assert_eq!(kreisnetz_api::terminal::block(&text), text);
+
+    let mut found = found();
+    found.data.items[0].entry.title = "x\u{1b}[31m\ty\u{202e}".into();
+    let piped = search::text(
+        &found,
+        &Screen {
+            is_terminal: false,
+            ..screen(Language::English)
+        },
+    );
+    assert!(
+        piped.starts_with("uelzen/kuubu\tasset\t4\t2026-11-11T09:00:00Z\tfounding\tx[31m y\n"),
+        "{piped}"
+    );
+}
+
+#[test]
+fn adopters_are_listed_in_both_languages() {
+    let item = |publisher, stage: &str, since: Option<&str>, confirmed: Option<&str>| AdopterItem {
+        publisher,
+        stage: stage.into(),
+        since: since.map(|day| day.parse().unwrap()),
+        version: Some("2.4.0".into()),
+        confirmed: confirmed.map(|day| day.parse().unwrap()),
+        cost: None,
+        experience: Default::default(),
+    };
+    let adopters = answer(AdoptersData {
+        reference: "uelzen/kuubu".into(),
+        items: vec![
+            item(
+                county("coesfeld", "Coesfeld", "05558"),
+                "operation",
+                Some("2025-03-01"),
+                Some("2026-03-01"),
+            ),
+            item(
+                county("loerrach", "Lörrach", "08336"),
+                "rollout",
+                None,
+                None,
+            ),
+        ],
+        counts: AdoptionCounts {
+            confirmed: 1,
+            unconfirmed: 0,
+            on_the_way: 1,
+            ended: 2,
+        },
+        stated: None,
+        costs: Default::default(),
+    });
+    assert_snapshot!(adopters::text(&adopters, &screen(Language::English)));
+    assert_snapshot!(adopters::text(&adopters, &screen(Language::German)));
+}
+
+fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
+    InboxItem {
+        id: id.into(),
+        what,
+        reference: reference.into(),
+        about: Some("luechow-dannenberg/nachnutzung-kuubu".into()),
+        publisher: None,
+        at: super::moment("2026-11-20T13:00:00Z"),
+        title: Some("kuubu".into()),
+        version_before: Some("2.1.0".into()),
+        version_after: None,
+        stage: None,
+        reason: None,
+        other_users: Vec::new(),
+        problems: Vec::new(),
+        read: false,
+        next: format!("kreisnetz show {reference}"),
+    }
+}
+
+#[test]
+fn inbox_shows_recall_and_next_step() {
+    let recall = InboxItem {
+        reason: Some("recall".into()),
+        ..message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu")
+    };
+    let version = InboxItem {
+        version_after: Some("2.2.0".into()),
+        ..message(InboxKind::NewVersion, "4e5f6071", "coesfeld/landraeume")
+    };
+    let data = answer(InboxData {
+        items: vec![recall, version],
+        unread: 2,
+        read: 0,
+    });
+    assert_snapshot!(inbox::text(&data, &screen(Language::English)));
+    let pipe = Screen {
+        is_terminal: false,
+        ..screen(Language::German)
+    };
+    assert_eq!(
+        inbox::text(&data, &pipe),
+        "0a1b2c3d\trecall\tuelzen/kuubu\t2.1.0 recall\t2026-11-20T13:00:00Z\tkuubu\n\
+         4e5f6071\tnew_version\tcoesfeld/landraeume\t2.1.0 2.2.0\t2026-11-20T13:00:00Z\tkuubu\n"
+    );
+}
+
+#[test]
+fn comparison_labels_rows_and_counts_equal_ones() {
+    let entries = [
+        entry(
+            county("uelzen", "Uelzen", "03360"),
+            "kuubu",
+            "asset",
+            4,
+            "2026-11-11T09:00:00Z",
+        ),
+        entry(
+            county("coesfeld", "Coesfeld", "05558"),
+            "hilfe",
+            "service",
+            2,
+            "2026-06-20T09:00:00Z",
+        ),
+    ];
+    let row = |key: &str, cells: [serde_json::Value; 2]| {
+        let cells: Vec<_> = cells.into();
+        serde_json::json!({ "key": key, "cells": cells, "differs": true })
+    };
+    let rows = vec![
+        row("kind", ["asset".into(), "service".into()]),
+        row(
+            "year",
+            [
+                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": false }),
+                serde_json::Value::Null,
+            ],
+        ),
+        row(
+            "topics",
+            [
+                serde_json::json!(["community"]),
+                serde_json::json!(["mobility"]),
+            ],
+        ),
+    ];
+    let data = answer(
+        serde_json::from_value::<CompareData>(
+            serde_json::json!({ "items": entries.to_vec(), "rows": rows, "equal": 7 }),
+        )
+        .unwrap(),
+    );
+    assert_snapshot!(compare::text(&data, &screen(Language::German)));
+}
+
+#[test]
+fn piped_search_reports_omissions_and_recalls() {
+    let pipe = Screen {
+        is_terminal: false,
+        ..screen(Language::English)
+    };
+    let mut found = found();
+    found.data.total = 170;
+    found.data.items[0].entry.recalled = true;
+    found.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
+    found.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
+    let text = search::text(&found, &pipe);
+    let standings: Vec<_> = text
+        .lines()
+        .filter_map(|row| row.split('\t').nth(4))
+        .collect();
+    assert_eq!(standings, ["recalled", "silent", "founding"]);
+    assert_eq!(
+        search::advice(&found.data, &pipe),
+        "3 of 170 are listed; to go on: --offset 3\n2 expired hidden: --all\n"
+    );
+    (found.data.total, found.data.hidden_expired) = (3, 0);
+    assert_eq!(search::advice(&found.data, &pipe), "");
+}

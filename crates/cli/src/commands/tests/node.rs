@@ -1,0 +1,166 @@
+use insta::assert_snapshot;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    Answer, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members, NodeState, Source,
+    StatusData,
+};
+use serde_json::json;
+
+use super::{answer, county, moment, screen};
+use crate::commands::status;
+use crate::commands::status::monitoring::{self, Monitor};
+use crate::render::screen::Screen;
+
+/// Built from JSON, so that a new optional field needs no change here.
+fn degraded() -> Answer<StatusData> {
+    let charter =
+        json!({ "version": 1, "check_digits": "", "trustees": 0, "needs_trustees": false });
+    let data = json!({
+        "state": "degraded",
+        "version": "1.0.0",
+        "uptime_s": 3 * 86_400 + 7,
+        "publisher": county("luechow-dannenberg", "Lüchow-Dannenberg", "03354"),
+        "network": { "id": "7".repeat(64), "name": "kreisnetz", "charter": charter },
+        "peers": { "connected": 9, "known": 41 },
+        "catalog": { "epoch": 1, "seq": 17, "entries": 12, "issued": "2026-11-16T09:00:00Z", "held_by": 9 },
+        "replica": { "publishers": 41, "entries": 1284, "bytes": 1, "reconciled_at": "2026-11-23T12:59:18Z", "lag_s": 42 },
+        "members": Members { admitted: 41, ..Members::default() },
+        "inbox": {},
+        "proposals": 0,
+        "keys": KeysStatus {
+            check_digits: "4821 0937 5520 1184 7702 3361 9048 2275".into(),
+            ..KeysStatus::default()
+        },
+        "store": { "format": 1, "bytes": 1 },
+        "backup": { "last_at": "2026-11-14T09:00:00Z" },
+        "checks": [
+            { "id": "no_peers", "level": "ok", "message": "no fault found" },
+            { "id": "lag", "level": "warning", "message": "last compared 9 days ago", "hint": "kreisnetz peers" },
+            { "id": "from_tomorrow", "level": "error", "message": "told" },
+        ],
+    });
+    answer(serde_json::from_value(data).unwrap())
+}
+
+#[test]
+fn renders_status_in_both_languages() {
+    assert_snapshot!(status::text(&degraded(), &screen(Language::English)));
+    assert_snapshot!(status::text(&degraded(), &screen(Language::German)));
+}
+
+#[test]
+fn accessible_status_replaces_symbols_with_words() {
+    let screen = Screen {
+        accessible: true,
+        color: true,
+        ..screen(Language::German)
+    };
+    assert_snapshot!(status::text(&degraded(), &screen));
+}
+
+#[test]
+fn stopped_node_shows_no_peers() {
+    let mut stopped = degraded();
+    stopped.source = Source::Store;
+    stopped.data.state = NodeState::NotReady;
+    stopped.data.uptime_s = None;
+    let text = status::text(&stopped, &screen(Language::English));
+    assert!(
+        text.starts_with("not ready   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, not running\n"),
+        "{text}"
+    );
+    assert!(
+        text.contains("not connected, because the node does not run\n"),
+        "{text}"
+    );
+}
+
+#[test]
+fn uses_colour_only_if_enabled() {
+    let coloured = status::text(
+        &degraded(),
+        &Screen {
+            color: true,
+            ..screen(Language::English)
+        },
+    );
+    assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m lag"), "{coloured}");
+    assert!(!status::text(&degraded(), &screen(Language::English)).contains('\u{1b}'));
+}
+
+fn alarmed() -> Answer<StatusData> {
+    let merged = ForeignHead {
+        epoch: 1,
+        seq: 18,
+        digest: "4".repeat(64),
+        issued: moment("2026-11-21T12:00:00Z"),
+        seen: moment("2026-11-22T12:00:00Z"),
+        merged: true,
+        skipped: 0,
+        changed: vec!["kuubu".into(), "falle".into()],
+        changed_count: 5,
+        withdrawn: Vec::new(),
+        recalled: vec!["falle".into()],
+        lost: vec!["kuubu".into()],
+        lost_count: 1,
+    };
+    let withheld = ForeignHead {
+        seq: u64::MAX,
+        merged: false,
+        changed: Vec::new(),
+        changed_count: 0,
+        lost: Vec::new(),
+        lost_count: 0,
+        ..merged.clone()
+    };
+    let mut answer = degraded();
+    answer.data.keys.foreign_heads = ForeignHeads {
+        count: 40,
+        listed: vec![merged, withheld],
+        unsaved: 0,
+    };
+    answer.data.checks = vec![Check {
+        id: "foreign_head".into(),
+        level: Level::Warning,
+        message: "stolen?".into(),
+        hint: Some("otherwise: kreisnetz acknowledge".into()),
+    }];
+    answer
+}
+
+#[test]
+fn foreign_heads_are_listed_with_their_changes() {
+    let text = status::text(&alarmed(), &screen(Language::English));
+    let expected = "\
+Heads signed elsewhere
+  epoch 1, seq 18, dated 21 Nov 2026, seen on 22 Nov 2026
+    foreign changes, now published: kuubu, falle (RECALLED) and 3 more
+    superseded versions, saved under conflicts/: kuubu
+  epoch 1, seq 18446744073709551615, dated 21 Nov 2026, seen on 22 Nov 2026
+    its catalog has not been merged; what it changes is unknown
+  not listed, between the first 16 and the last 16: 38
+Health
+";
+    assert!(text.contains(expected), "{text}");
+}
+
+#[test]
+fn unsaved_entries_are_not_reported_as_saved() {
+    let mut answer = alarmed();
+    answer.data.keys.foreign_heads.unsaved = 1;
+    let text = status::text(&answer, &screen(Language::English));
+    assert!(text.contains("not all saved"), "{text}");
+}
+
+#[test]
+fn monitoring_reports_foreign_heads() {
+    let (line, code) = monitoring::line(Monitor::Nagios, Ok(&alarmed().data), Language::English);
+    assert_eq!(code, 1);
+    for expected in [
+        "kreisnetz acknowledge",
+        "published: kuubu",
+        "foreign_heads=40",
+    ] {
+        assert!(line.contains(expected), "{line}");
+    }
+}

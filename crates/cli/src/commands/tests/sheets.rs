@@ -1,0 +1,162 @@
+//! Checks exported workbooks with an independent reader.
+
+use std::io::Cursor;
+
+use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{CompareData, CostRange, SearchHit, Stated, StatedRange, Sureness, Usage};
+
+use super::{answer, county, entry};
+use crate::render::workbook;
+use kreisnetz_present::sheet::{Sheet, comparison, hits};
+
+fn kuubu() -> SearchHit {
+    let mut entry = entry(
+        county("uelzen", "Uelzen", "03360"),
+        "kuubu",
+        "asset",
+        4,
+        "2026-11-11T09:00:00Z",
+    );
+    entry.title = "=HYPERLINK(\"https://boese.example\")".into();
+    entry.summary = Some("Für Dörfer, Größe 1-2".into());
+    entry.version = Some("2.1.0".into());
+    let year = Some(StatedRange {
+        min: 390_000,
+        max: 510_050,
+        counties: 2,
+    });
+    let stated = Stated {
+        effort_days: None,
+        once_cents: None,
+        year_cents: Some(390_000),
+        adopters: 2,
+        effort_days_range: None,
+        once_cents_range: None,
+        year_cents_range: year,
+    };
+    let mut usage = Usage::default();
+    usage.costs.year = Some(CostRange {
+        min_cents: 390_000,
+        max_cents: 510_050,
+        sureness: Sureness::Settled,
+        at_least: false,
+        missing: Default::default(),
+        sources: 2,
+    });
+    SearchHit {
+        why: kreisnetz_api::HitReason::default(),
+        entry,
+        rank: 1,
+        score: 1.0,
+        snippet: None,
+        usage,
+        stated: Some(stated),
+        same_list: Vec::new(),
+    }
+}
+
+/// Returns the cells below a heading.
+fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
+    let bytes = workbook::bytes(sheet, Language::German).unwrap();
+    let mut workbook: Xlsx<_> = open_workbook_from_rs(Cursor::new(bytes)).unwrap();
+    let range = workbook.worksheet_range_at(0).unwrap().unwrap();
+    let mut rows = range.rows();
+    let place = rows
+        .next()
+        .unwrap()
+        .iter()
+        .position(|cell| *cell == heading)
+        .unwrap();
+    rows.map(|row| row[place].clone()).collect()
+}
+
+#[test]
+fn workbook_preserves_cell_types() {
+    let sheet = hits::sheet(&[kuubu()], Language::German);
+    let text = |heading: &str| match column(&sheet, heading).as_slice() {
+        [Data::String(text)] => text.clone(),
+        other => panic!("{heading}: {other:?}"),
+    };
+    assert_eq!(text("Amtlicher Schlüssel"), "03360");
+    assert_eq!(text("Version"), "2.1.0");
+    assert_eq!(text("Lösung"), "=HYPERLINK(\"https://boese.example\")");
+    assert_eq!(text("Zusammenfassung"), "Für Dörfer, Größe 1-2");
+    assert_eq!(
+        (text("Art").as_str(), text("Handlungsfeld").as_str()),
+        ("Baustein", "Gemeinschaft und Ehrenamt")
+    );
+    assert_eq!(
+        column(&sheet, "Kosten im Jahr, bis (€)"),
+        [Data::Float(5_100.5)]
+    );
+    assert_eq!(column(&sheet, "In fünf Jahren, bis (€)"), [Data::Empty]);
+    let Data::DateTime(updated) = &column(&sheet, "Stand")[0] else {
+        panic!("a day can be sorted")
+    };
+    assert_eq!(updated.to_ymd_hms_milli(), (2026, 11, 11, 0, 0, 0, 0));
+}
+
+#[test]
+fn comparison_keeps_text_and_number_types() {
+    let row = |key: &str, cells: [serde_json::Value; 2]| {
+        let cells: Vec<_> = cells.into();
+        serde_json::json!({ "key": key, "cells": cells, "differs": true })
+    };
+    let rows = vec![
+        row("licence", ["EUPL-1.2".into(), "=MIT".into()]),
+        row("evaluations", [4.into(), 1_200.into()]),
+        row(
+            "year",
+            [
+                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": true }),
+                serde_json::Value::Null,
+            ],
+        ),
+    ];
+    let other = entry(
+        county("coesfeld", "Coesfeld", "05558"),
+        "hilfe",
+        "service",
+        2,
+        "2026-06-20T09:00:00Z",
+    );
+    let data = answer(
+        serde_json::from_value::<CompareData>(
+            serde_json::json!({ "items": vec![kuubu().entry, other], "rows": rows, "equal": 0 }),
+        )
+        .unwrap(),
+    );
+    let sheet = comparison::sheet(&data.data, Language::German);
+    assert_eq!(
+        column(&sheet, "Verglichen"),
+        [
+            "Lizenz",
+            "Evaluationen",
+            "Kosten im Jahr laut Anbieter",
+            "Der Betrag ist"
+        ]
+        .map(|text| Data::String(text.into()))
+    );
+    let cells = [
+        Data::String("=MIT".into()),
+        Data::Float(1_200.0),
+        Data::String("keine Angabe".into()),
+        Data::Empty,
+    ];
+    assert_eq!(column(&sheet, "coesfeld/hilfe"), cells);
+    assert_eq!(
+        column(&sheet, "uelzen/kuubu")[2..],
+        [
+            Data::Float(3_900.0),
+            Data::String("laut Angebot, unvollständig".into())
+        ]
+    );
+}
+
+#[test]
+fn plain_csv_is_not_localised() {
+    let text = hits::csv(&[kuubu()]);
+    assert!(text.starts_with("ref,kind,title,"), "{text}");
+    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,\r\n"), "{text}");
+}

@@ -1,0 +1,206 @@
+use std::collections::BTreeMap;
+
+use insta::assert_snapshot;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    AdoptData, Answer, Change, DraftData, File, Operation, Problem, ProblemLevel, PublishData,
+};
+
+use super::{answer, county, screen};
+use crate::commands::{adopt, draft, publish};
+use crate::render::screen::Screen;
+
+fn plan() -> Answer<PublishData> {
+    let change = |op, slug: &str, kind: &str, before: Option<&str>, after: &str, bytes| Change {
+        op,
+        reference: format!("uelzen/{slug}"),
+        kind: kind.into(),
+        version_before: before.map(Into::into),
+        version_after: Some(after.into()),
+        bytes,
+        digest: None,
+        files: Vec::new(),
+        files_held_by: None,
+    };
+    let args = BTreeMap::from([
+        ("actual".to_owned(), "EUPL".to_owned()),
+        ("nearest".to_owned(), "EUPL-1.2".to_owned()),
+    ]);
+    let problem = Problem::new(
+        ProblemLevel::Warning,
+        "drafts/kuubu.toml",
+        "unknown_value_nearest",
+        args,
+    );
+    answer(PublishData {
+        lapsing: Vec::new(),
+        dry_run: true,
+        publisher: county("uelzen", "Uelzen", "03360"),
+        epoch: 1,
+        seq_before: 21,
+        seq_after: 22,
+        head: None,
+        root: "0".repeat(64),
+        count: 5,
+        changes: vec![
+            change(
+                Operation::Add,
+                "ehrenamtskarte",
+                "service",
+                None,
+                "1.0.0",
+                5_940,
+            ),
+            change(
+                Operation::Change,
+                "kuubu",
+                "asset",
+                Some("2.4.0"),
+                "2.5.0",
+                148_000_000,
+            ),
+        ],
+        problems: vec![problem.at(Some(14), None).in_key("licence")],
+        held_by: Vec::new(),
+        undo: None,
+        shown: String::new(),
+    })
+}
+
+fn adoption() -> Answer<AdoptData> {
+    let file = File {
+        path: "kuubu.tar".into(),
+        size_bytes: 1,
+        sha256: String::new(),
+        blake3: String::new(),
+        held_bytes: 1,
+    };
+    answer(AdoptData {
+        reference: "uelzen/kuubu".into(),
+        version: Some("2.4.0".into()),
+        offered: None,
+        digest: "1".repeat(64),
+        entry: "3".repeat(64),
+        stage: "rollout".into(),
+        adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".into(),
+        epoch: 1,
+        seq: 18,
+        head: Some("2".repeat(64)),
+        files: vec![file],
+        total_bytes: 148_000_000,
+        fetched_bytes: 0,
+        resumed_bytes: 0,
+        holders: Vec::new(),
+        to: None,
+        licence: Some("EUPL-1.2".into()),
+        needs: None,
+        undo: Some("kreisnetz withdraw nachnutzung-kuubu --reason mistake".into()),
+    })
+}
+
+#[test]
+fn renders_publish_dry_run() {
+    assert_snapshot!(publish::text(&plan(), &screen(Language::English)));
+    assert_snapshot!(publish::text(&plan(), &screen(Language::German)));
+}
+
+#[test]
+fn publish_shows_holders_and_undo() {
+    let mut done = plan();
+    done.data.dry_run = false;
+    done.data.changes.truncate(1);
+    done.data.problems.clear();
+    done.data.held_by = vec![
+        county("coesfeld", "Coesfeld", "05558"),
+        county("loerrach", "Lörrach", "08336"),
+    ];
+    done.data.undo = Some("kreisnetz withdraw ehrenamtskarte --reason mistake".into());
+    assert_snapshot!(publish::text(&done, &screen(Language::English)));
+    done.data.held_by.clear();
+    let text = publish::text(&done, &screen(Language::English));
+    assert!(text.contains("No other node is known to hold"), "{text}");
+    done.data.changes.clear();
+    assert_eq!(
+        publish::text(&done, &screen(Language::German)),
+        "Nichts zu veröffentlichen; der Katalog von Uelzen bleibt bei Nr. 21.\n"
+    );
+}
+
+#[test]
+fn warns_if_files_have_no_replicas() {
+    let mut done = plan();
+    done.data.dry_run = false;
+    done.data.changes.remove(0);
+    done.data.problems.clear();
+    done.data.held_by = vec![county("coesfeld", "Coesfeld", "05558")];
+    done.data.changes[0].files_held_by = Some(0);
+    assert_snapshot!(publish::text(&done, &screen(Language::English)));
+    done.data.changes[0].files_held_by = Some(5);
+    let text = publish::text(&done, &screen(Language::German));
+    assert!(
+        text.contains(
+            "\nDie Dateien von kuubu haben auch 5 andere Knoten. → kreisnetz zeige uelzen/kuubu\n"
+        ),
+        "{text}"
+    );
+}
+
+#[test]
+fn withdrawal_plan_suggests_withdraw() {
+    let mut plan = plan();
+    plan.data.problems.clear();
+    plan.data.changes.truncate(1);
+    plan.data.changes[0].op = Operation::Withdraw;
+    let text = publish::text(&plan, &screen(Language::English));
+    assert!(
+        text.contains("  - ehrenamtskarte  service  1.0.0\n"),
+        "{text}"
+    );
+    assert!(
+        text.contains(
+            "To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE --expect 1.21\n"
+        ),
+        "{text}"
+    );
+}
+
+#[test]
+fn renders_adoption_in_both_languages() {
+    assert_snapshot!(adopt::text(&adoption(), &screen(Language::English)));
+    assert_snapshot!(adopt::text(&adoption(), &screen(Language::German)));
+}
+
+#[test]
+fn renders_adoption_dry_run() {
+    let mut plan = adoption();
+    plan.data.head = None;
+    plan.data.fetched_bytes = 120_000_000;
+    plan.data.holders = vec![
+        county("coesfeld", "Coesfeld", "05558"),
+        county("loerrach", "Lörrach", "08336"),
+    ];
+    let screen = Screen {
+        is_terminal: false,
+        ..screen(Language::German)
+    };
+    assert_snapshot!(adopt::text(&plan, &screen));
+    plan.data.fetched_bytes = 0;
+    assert!(adopt::text(&plan, &screen).contains("\n1 Datei, 148 MB: bereits vorhanden.\n"));
+}
+
+#[test]
+fn draft_dry_run_renders_differently() {
+    let made = answer(DraftData {
+        slug: "kuubu".into(),
+        kind: "asset".into(),
+        path: "drafts/kuubu.toml".into(),
+        origin: None,
+        files: Vec::new(),
+        open: vec!["title".into(), "licence".into()],
+        changes: None,
+        kept: Vec::new(),
+        problems: Vec::new(),
+    });
+    assert_snapshot!(draft::plan(&made, &screen(Language::English)));
+    assert_snapshot!(draft::text(&made, &screen(Language::German)));
+}

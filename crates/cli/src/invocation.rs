@@ -1,0 +1,146 @@
+//! Startup of a command: dropping root, loading the settings and opening a session.
+
+use std::io::ErrorKind;
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::county;
+use kreisnetz_home::config::{Loaded, Sources, load};
+use kreisnetz_home::{Home, io_failure, is_absent, read_text};
+use tokio::runtime::Builder;
+
+use crate::args::Global;
+use crate::draft_paths::DraftPaths;
+use crate::output::{Output, is_closed};
+use crate::process::Process;
+use crate::render::screen::Screen;
+use crate::session::Session;
+use crate::{interrupt, style};
+
+/// Maximum size of a county list. The embedded one is about 60,000 bytes.
+const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
+
+/// A parsed command line whose settings are not loaded yet.
+pub(crate) struct Invocation<'a, 'p> {
+    pub(crate) process: &'a mut Process<'p>,
+    pub(crate) global: Global,
+    pub(crate) grammar: &'static clap::Command,
+}
+
+impl Invocation<'_, '_> {
+    /// Drops root, loads the settings and runs `command` on an async runtime.
+    pub(crate) fn run<A>(
+        mut self,
+        command: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure>,
+        args: A,
+    ) -> Result<u8, Failure> {
+        self.drop_root()?;
+        self.with_session(|session| block_on(command(session, args)))
+    }
+
+    pub(crate) fn sources(&self) -> Sources {
+        self.process.sources(self.global.home.as_deref())
+    }
+
+    pub(crate) fn home(&self) -> Home {
+        Home::new(self.sources().place.home)
+    }
+
+    /// If running as root, re-executes the program as the home's owner.
+    pub(crate) fn drop_root(&self) -> Result<(), Failure> {
+        let home = self.home();
+        home.give_to_service_user()?;
+        home.become_owner(&[])
+    }
+
+    /// Loads the settings with `load`, and the home's county list.
+    pub(crate) fn load_with(
+        &self,
+        load: impl FnOnce(Sources) -> Result<Loaded, Failure>,
+    ) -> Result<Loaded, Failure> {
+        let home = self.home();
+        let loaded = load(self.sources()).map_err(|failure| home.explain(failure))?;
+        load_counties(&home)?;
+        Ok(loaded)
+    }
+
+    /// Loads the settings and runs `command`.
+    pub(crate) fn with_session(
+        &mut self,
+        command: impl FnOnce(&mut Session<'_>) -> Result<u8, Failure>,
+    ) -> Result<u8, Failure> {
+        self.with_settings(&self.load_with(load)?, command)
+    }
+
+    /// Runs `command` with the given settings, and prints its error if it fails.
+    pub(crate) fn with_settings(
+        &mut self,
+        loaded: &Loaded,
+        command: impl FnOnce(&mut Session<'_>) -> Result<u8, Failure>,
+    ) -> Result<u8, Failure> {
+        let screen = style::screen(self.process, &self.global, &loaded.config);
+        // Install the handler after dropping root, so that its thread runs as the home's owner. The
+        // command still works if this fails.
+        let _ = interrupt::handle(self.process, &self.global, screen.language);
+        let mut session = self.session(loaded, &screen);
+        match command(&mut session) {
+            Err(failure) if !is_closed(&failure) => {
+                let failure = Home::new(loaded.home()).explain(failure);
+                let failure = DraftPaths::new(loaded, session.global).complete_failure(failure);
+                session.output.failure(&failure);
+                Ok(failure.exit())
+            }
+            result => result,
+        }
+    }
+
+    pub(crate) fn session<'s>(&'s mut self, loaded: &'s Loaded, screen: &'s Screen) -> Session<'s> {
+        Session::new(loaded, &self.global, screen, self.process, self.grammar)
+    }
+
+    /// Returns an output that does not depend on valid settings.
+    pub(crate) fn output(&mut self) -> Output<'_> {
+        Output::fallback(self.process, self.grammar)
+    }
+}
+
+/// Runs a command on a single-threaded runtime.
+pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Result<u8, Failure> {
+    Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(|error| Failure::internal(format!("starting the runtime: {error}")))?
+        .block_on(command)
+}
+
+/// Re-executes as the home's owner to get the configured language, since root does not read the
+/// home's settings. On failure, the language comes from the environment.
+pub(crate) fn try_drop_root(process: &Process<'_>) {
+    let sources = process.sources(style::value_of("--home", process).map(Path::new));
+    let _ = Home::new(sources.place.home).become_owner(&[]);
+}
+
+/// Replaces the embedded county list with the one in the home, if any, so that a change of county
+/// boundaries does not require a new release.
+fn load_counties(home: &Home) -> Result<(), Failure> {
+    if home.is_used_by_root() {
+        return Ok(());
+    }
+    let path = home.counties();
+    let text = match read_text(&path, COUNTIES_BYTES_MAX) {
+        Ok(text) => text,
+        Err(error) if is_absent(&path, &error) => return Ok(()),
+        // Members of the node's group can query the node but not read its home.
+        Err(error) if error.kind() == ErrorKind::PermissionDenied && !home.is_own() => {
+            return Ok(());
+        }
+        Err(error) => return Err(io_failure(&path, &error)),
+    };
+    let invalid = |error| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("counties")
+            .with("path", path.display())
+            .with("why", error)
+    };
+    county::use_list(&text).map_err(invalid)
+}

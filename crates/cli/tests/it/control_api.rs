@@ -1,0 +1,59 @@
+//! HTTP behaviour of the control API that the command line does not use.
+
+use std::process::Command;
+
+use crate::town::{Node, Town};
+
+/// Sends a request with curl. Returns the status and media type, and the body.
+fn send(node: &Node, socket: &str, path: &str, options: &[&str]) -> (String, String) {
+    let output = Command::new("curl")
+        .args([
+            "-s",
+            "--noproxy",
+            "*",
+            "-w",
+            "\n%{http_code} %{content_type}",
+        ])
+        .arg("--unix-socket")
+        .arg(node.home.join("run").join(socket))
+        .args(options)
+        .arg(format!("http://node{path}"))
+        .output()
+        .unwrap();
+    let text = String::from_utf8(output.stdout).unwrap();
+    let (body, head) = text.rsplit_once('\n').unwrap();
+    (head.to_owned(), body.to_owned())
+}
+
+#[test]
+fn read_socket_refuses_writes() {
+    let town = Town::of(1);
+    let post = |socket, path| send(&town.nodes[0], socket, path, &["-d", "{}"]).0;
+    assert_eq!(post("read.sock", "/v1/stop"), "404 application/json");
+    assert_eq!(post("read.sock", "/v1/vouch"), "405 application/json");
+    assert_eq!(post("read.sock", "/v1/inbox/all"), "404 application/json");
+    assert_eq!(
+        post("control.sock", "/v1/inbox/all"),
+        "200 application/json"
+    );
+}
+
+#[test]
+fn retry_replays_first_response() {
+    let town = Town::of(1);
+    let node = &town.nodes[0];
+    node.publish_service("rufbus", "Rufbus");
+    let seq = || node.status()["catalog"]["seq"].as_u64().unwrap();
+    let before = seq();
+    let withdraw = |header| {
+        let body = r#"{"slug": "rufbus", "reason": "mistake"}"#;
+        let options = ["-H", header, "-H", "Accept: application/jsonl", "-d", body];
+        send(node, "control.sock", "/v1/withdraw", &options)
+    };
+    let (head, body) = withdraw("If-Match: \"1.999\"");
+    assert_eq!(head, "412 application/json", "{body}");
+    let first = withdraw("Idempotency-Key: one");
+    assert_eq!(first.0, "200 application/jsonl", "{}", first.1);
+    assert_eq!(withdraw("Idempotency-Key: one"), first);
+    assert_eq!(seq(), before + 1);
+}

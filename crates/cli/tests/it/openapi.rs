@@ -1,0 +1,55 @@
+//! The OpenAPI document, checked against a real node.
+
+use std::path::Path;
+use std::process::Command;
+
+use crate::assets::{adopt, wait_known, write_asset};
+use crate::foreign::curl;
+use crate::paper::address_of;
+use crate::portals::SOFTWARE;
+use crate::prerequisites::python;
+use crate::town::Town;
+
+/// Options of `st run` for CI. The variable `SCHEMATHESIS_OPTIONS` replaces them.
+const SHORT_RUN: &str = "--seed 1 --max-examples 3";
+
+#[test]
+fn read_socket_describes_only_get() {
+    let town = Town::of(1);
+    let document: serde_json::Value =
+        serde_json::from_slice(&curl(&town.nodes[0], "/v1/openapi.json")).unwrap();
+    let vouch = &document["paths"]["/v1/vouch"];
+    assert!(vouch["get"].is_object() && vouch["post"].is_null());
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn schemathesis_finds_nothing() {
+    let python = python();
+    let town = Town::of(2);
+    let (peer, node) = (&town.nodes[0], &town.nodes[1]);
+    write_asset(peer, 4, 4_096);
+    peer.draft("software", SOFTWARE);
+    peer.publish();
+    node.publish_service("landraeume", "LandRäume");
+    wait_known(&[node]);
+    adopt(node, &["--stage", "interest"]).ok();
+
+    let options = std::env::var("SCHEMATHESIS_OPTIONS").unwrap_or_else(|_| SHORT_RUN.to_owned());
+    let output = Command::new(python)
+        .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/tests/foreign/fuzz_api.py"))
+        .arg(node.home.join("run/control.sock"))
+        .arg(address_of(peer))
+        .args(options.split_whitespace())
+        .current_dir(town.folder())
+        .env("no_proxy", "127.0.0.1")
+        .output()
+        .unwrap();
+    println!("{}", String::from_utf8_lossy(&output.stdout));
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    assert!(!node.log().contains("panicked"), "{}", node.log());
+}

@@ -1,0 +1,125 @@
+//! Search facets that a kind derives from its fields.
+
+use super::{Schema, Shape};
+use crate::tree::{Tree, TreeMap};
+use crate::vocabulary::Vocabulary;
+
+/// Number of Länder. Their codes start at 1.
+const LAENDER: u8 = 16;
+
+/// A search facet of one kind. Kinds that use the same name share the facet.
+#[derive(Clone, Copy, Debug)]
+pub struct Facet {
+    /// The name used with `--where`.
+    pub name: &'static str,
+    source: Source,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Source {
+    Field(&'static str),
+    IfOpen,
+    Computed(&'static [&'static str], fn(&TreeMap) -> Vec<String>),
+}
+
+/// The values that a facet can have.
+#[derive(Clone, Copy, Debug)]
+pub enum FacetValues {
+    Terms(&'static Vocabulary),
+    /// Two-digit Land codes.
+    Laender,
+    Codes(&'static [&'static str]),
+    /// Any text.
+    Open,
+}
+
+impl Facet {
+    /// Creates a facet from the body field at a dotted path, such as `course.level`.
+    pub(super) const fn field(name: &'static str, path: &'static str) -> Self {
+        Self {
+            name,
+            source: Source::Field(path),
+        }
+    }
+
+    /// Creates a facet that is `yes` while the entry's state is `open`.
+    pub(super) const fn if_open(name: &'static str) -> Self {
+        Self {
+            name,
+            source: Source::IfOpen,
+        }
+    }
+
+    /// Creates a facet that is computed from the body. Empty `codes` allow any value.
+    pub(super) const fn computed(
+        name: &'static str,
+        codes: &'static [&'static str],
+        compute: fn(&TreeMap) -> Vec<String>,
+    ) -> Self {
+        Self {
+            name,
+            source: Source::Computed(codes, compute),
+        }
+    }
+
+    /// Returns the path of the field that supplies the values, if there is one.
+    pub(super) const fn path(&self) -> Option<&'static str> {
+        match self.source {
+            Source::Field(path) => Some(path),
+            Source::IfOpen | Source::Computed(..) => None,
+        }
+    }
+
+    fn shape(&self, schema: &Schema) -> Option<Shape> {
+        schema.shape_at(self.path()?)
+    }
+
+    /// Returns the possible values of this facet of `schema`.
+    #[must_use]
+    pub fn values(&self, schema: &Schema) -> FacetValues {
+        match (self.source, self.shape(schema)) {
+            (Source::IfOpen, _) => FacetValues::Codes(&["yes"]),
+            (Source::Computed(codes, _), _) if !codes.is_empty() => FacetValues::Codes(codes),
+            (_, Some(Shape::Term(terms) | Shape::ScoreOf(terms))) => FacetValues::Terms(terms),
+            (_, Some(Shape::State(life))) => FacetValues::Terms(life.labels()),
+            (_, Some(Shape::Land)) => FacetValues::Laender,
+            _ => FacetValues::Open,
+        }
+    }
+
+    /// Returns the values for an entry of `schema` with the given body and state.
+    pub(crate) fn extract(
+        &self,
+        schema: &Schema,
+        body: &TreeMap,
+        state: Option<&str>,
+    ) -> Vec<String> {
+        let found = match self.source {
+            Source::Field(path) => body.select(path),
+            Source::IfOpen if state == Some("open") => return vec!["yes".to_owned()],
+            Source::IfOpen => return Vec::new(),
+            Source::Computed(_, compute) => return compute(body),
+        };
+        match self.shape(schema) {
+            // An entry that lists no Land applies in all of them.
+            Some(Shape::Land) if found.is_empty() => {
+                (1..=LAENDER).map(|land| format!("{land:02}")).collect()
+            }
+            Some(Shape::ScoreOf(terms)) => terms
+                .values()
+                .filter(|term| {
+                    found
+                        .iter()
+                        .filter_map(|scores| scores.as_map())
+                        .any(|scores| scores.get(term).is_some())
+                })
+                .map(str::to_owned)
+                .collect(),
+            _ => found
+                .into_iter()
+                .filter_map(Tree::as_text)
+                .map(str::to_owned)
+                .collect(),
+        }
+    }
+}

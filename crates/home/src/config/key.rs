@@ -1,0 +1,235 @@
+//! The metadata of a setting, and the validation of its values.
+
+use std::net::SocketAddr;
+
+use ipnet::IpNet;
+use kreisnetz_net::dial_rules::socket_of;
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_net::proxy::Proxy;
+use libp2p::Multiaddr;
+use libp2p::multiaddr::Protocol;
+use toml::Value;
+
+use super::units::{Rate, Share, Size, Span};
+
+/// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
+macro_rules! settings {
+    (@reload Reload) => { true };
+    (@reload Restart) => { false };
+    ($(
+        $(#[doc = $section_doc:literal])+
+        $section:ident: $struct:ident {$(
+            $(#[doc = $doc:literal])+
+            $name:ident: $type:ty = $default:tt, $kind:expr, $reload:ident;
+        )+}
+    )+) => {
+        /// The typed values of all settings.
+        #[derive(Clone, Debug, Deserialize, PartialEq)]
+        pub struct Config {
+            $(pub $section: $struct,)+
+        }
+
+        $(
+            $(#[doc = $section_doc])+
+            #[derive(Clone, Debug, Deserialize, PartialEq)]
+            pub struct $struct {
+                $($(#[doc = $doc])+ pub $name: $type,)+
+            }
+        )+
+
+        pub(super) const SECTIONS: &[Section] = &[$(Section {
+            name: stringify!($section),
+            doc: concat!($($section_doc),+),
+            keys: &[$(Key {
+                name: concat!(stringify!($section), ".", stringify!($name)),
+                reload: settings!(@reload $reload),
+                doc: concat!($($doc),+),
+                kind: $kind,
+                default: stringify!($default),
+            }),+],
+        }),+];
+    };
+}
+pub(super) use settings;
+
+/// A table of the config file.
+pub(super) struct Section {
+    pub(super) name: &'static str,
+    pub(super) doc: &'static str,
+    pub(super) keys: &'static [Key],
+}
+
+/// The metadata of a setting.
+#[derive(Debug)]
+pub struct Key {
+    /// `section.key`.
+    pub name: &'static str,
+    /// Whether a change takes effect on SIGHUP.
+    pub reload: bool,
+    pub(super) doc: &'static str,
+    pub(super) kind: Kind,
+    /// A TOML literal.
+    pub(super) default: &'static str,
+}
+
+/// The values that a setting accepts. Bounds are inclusive.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Kind {
+    Switch,
+    Count(i64, i64),
+    Duration(&'static str, &'static str),
+    Choice(&'static [&'static str]),
+    Text(Format),
+    List(Format),
+}
+
+/// The syntax of a string.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Format {
+    /// Message id of the error, without `problem-`.
+    problem: &'static str,
+    accepts: fn(&str) -> bool,
+    /// Regular expression for the JSON Schema. Only quantities have one.
+    pub(super) pattern: Option<&'static str>,
+}
+
+impl Format {
+    const fn new(problem: &'static str, accepts: fn(&str) -> bool) -> Self {
+        Self {
+            problem,
+            accepts,
+            pattern: None,
+        }
+    }
+
+    const fn pattern(mut self, pattern: &'static str) -> Self {
+        self.pattern = Some(pattern);
+        self
+    }
+}
+
+pub(super) const ANY: Format = Format::new("config_wrong_text", |_| true);
+pub(super) const NON_EMPTY: Format = Format::new("config_wrong_text", |text| !text.is_empty());
+
+pub(super) const SIZE: Format =
+    Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok())
+        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$");
+pub(super) const SHARE: Format =
+    Format::new("config_wrong_share", |text| text.parse::<Share>().is_ok())
+        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^[0-9]{1,3}%$");
+pub(super) const RATE: Format =
+    Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok())
+        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^none$");
+
+/// One email address, or empty.
+pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
+    let is_part = |part: &str| {
+        !part.is_empty() && !part.contains(|c: char| c.is_whitespace() || "@<>,;:".contains(c))
+    };
+    let parts = text.split_once('@');
+    text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
+});
+
+pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {
+    matches!(text, "env" | "none") || Proxy::new(text, "", None).is_ok()
+});
+
+/// Any multiaddress, including DNS names.
+pub(super) const ADDRESS: Format = Format::new("config_wrong_address", |text| {
+    text.parse::<Multiaddr>().is_ok()
+});
+
+/// A multiaddress with an IP address and a supported transport, and without a peer id.
+pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |text| {
+    text.parse().is_ok_and(|address: Multiaddr| {
+        socket_of(&address).is_ok() && !address.iter().any(|part| matches!(part, Protocol::P2p(_)))
+    })
+});
+
+/// A multiaddress that ends in a peer id.
+pub(super) const PEER: Format =
+    Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
+
+/// A CIDR range without host bits. `10.1.0.0/8` is probably a typo.
+pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
+    text.parse().is_ok_and(|net: IpNet| net == net.trunc())
+});
+
+pub(super) const HOST_PORT: Format = Format::new("config_wrong_host_port", |text| {
+    let is_named = |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok();
+    text.parse::<SocketAddr>().is_ok() || text.split_once(':').is_some_and(is_named)
+});
+
+pub(super) const OPTIONAL_IP_PORT: Format = Format::new("config_wrong_host_port", |text| {
+    text.is_empty() || text.parse::<SocketAddr>().is_ok()
+});
+
+impl Key {
+    /// Whether the value is free text, which may reveal a name, an address or a password.
+    #[must_use]
+    pub const fn is_private(&self) -> bool {
+        matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.pattern.is_none())
+    }
+
+    /// Splits the name into section and key.
+    pub(super) fn parts(&self) -> (&'static str, &'static str) {
+        self.name.split_once('.').unwrap_or((self.name, ""))
+    }
+
+    /// Returns the name of the environment variable.
+    pub(super) fn variable(&self) -> String {
+        let name = self.name.to_ascii_uppercase().replace('.', "__");
+        format!("KREISNETZ_{name}")
+    }
+
+    pub(super) fn default_value(&self) -> Value {
+        self.parse(self.default)
+    }
+
+    /// Parses an environment variable or argument. Strings need no quotes, and a list of one item
+    /// needs no brackets.
+    pub(super) fn parse(&self, text: &str) -> Value {
+        let literal = text.trim().parse::<Value>().ok();
+        match self.kind {
+            Kind::Switch | Kind::Count(..) => literal,
+            Kind::List(_) => literal
+                .filter(Value::is_array)
+                .or_else(|| Some(vec![text].into())),
+            _ => literal.filter(Value::is_str),
+        }
+        .unwrap_or_else(|| text.into())
+    }
+
+    pub(super) fn accepts(&self, value: &Value) -> bool {
+        match (self.kind, value) {
+            (Kind::Switch, Value::Boolean(_)) => true,
+            (Kind::Count(min, max), Value::Integer(count)) => (min..=max).contains(count),
+            (Kind::Duration(min, max), Value::String(text)) => {
+                let span = |text: &str| text.parse::<Span>().ok();
+                span(text).is_some_and(|value| (span(min)..=span(max)).contains(&Some(value)))
+            }
+            (Kind::Choice(allowed), Value::String(text)) => allowed.contains(&text.as_str()),
+            (Kind::Text(format), Value::String(text)) => (format.accepts)(text),
+            (Kind::List(format), Value::Array(items)) => items
+                .iter()
+                .all(|item| item.as_str().is_some_and(format.accepts)),
+            _ => false,
+        }
+    }
+
+    /// Returns the id and the arguments of the message that describes the accepted values.
+    pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
+        let bounds = |min, max| vec![("least", min), ("limit", max)];
+        match self.kind {
+            Kind::Switch => ("config_wrong_switch", vec![]),
+            Kind::Count(min, max) => (
+                "config_wrong_count",
+                bounds(min.to_string(), max.to_string()),
+            ),
+            Kind::Duration(min, max) => ("config_wrong_duration", bounds(min.into(), max.into())),
+            Kind::Choice(allowed) => ("config_wrong_choice", vec![("allowed", allowed.join(", "))]),
+            Kind::List(format) if format.problem == ANY.problem => ("config_wrong_list", vec![]),
+            Kind::Text(format) | Kind::List(format) => (format.problem, vec![]),
+        }
+    }
+}

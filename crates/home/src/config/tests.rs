@@ -1,0 +1,495 @@
+//! Tests of loading, editing and reloading, and the generator of `config/node.toml`.
+
+use std::fs;
+use std::path::Path;
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::i18n::Language;
+
+use super::key::Kind;
+use super::settings::{SECTIONS, keys};
+use super::*;
+use crate::MACHINE_HOME;
+
+const SAMPLE_HEADER: &str = "\
+# kreisnetz: every setting with its default.
+#
+# Copy what you change to config.toml in the home folder, or to /etc/kreisnetz/config.toml for the machine.
+# Durations and sizes need a unit (30s 5min 12h 7d, 64MiB 2GiB).
+# \"(reload)\": a change takes effect on SIGHUP. All others need a restart.
+";
+
+/// Renders the sample file, with `prefix` before each assignment.
+fn sample(prefix: &str) -> String {
+    let comment = |text: &str| {
+        let options = textwrap::Options::new(120).initial_indent("# ");
+        let options = options.word_splitter(textwrap::WordSplitter::NoHyphenation);
+        textwrap::fill(text.trim(), options.subsequent_indent("# "))
+    };
+    let mut text = SAMPLE_HEADER.to_owned();
+    for section in SECTIONS {
+        text += &format!("\n{}\n[{}]\n", comment(section.doc), section.name);
+        for key in section.keys {
+            let values = match key.kind {
+                Kind::Count(min, max) => format!(" From {min} to {max}."),
+                Kind::Duration(min, max) => format!(" From {min} to {max}."),
+                Kind::Choice(allowed) => format!(" One of: {}.", allowed.join(", ")),
+                _ => String::new(),
+            };
+            let reload = if key.reload { " (reload)" } else { "" };
+            let comment = comment(&format!("{}{values}{reload}", key.doc));
+            let (name, default) = (key.parts().1, key.default_value());
+            text += &format!("{comment}\n{prefix}{name} = {default}\n");
+        }
+    }
+    text
+}
+
+fn sources(home: &Path, variables: &[(&str, &str)]) -> Sources {
+    let variables = variables
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+        .collect();
+    Sources {
+        place: HomeLocation {
+            home: home.to_path_buf(),
+            named: true,
+        },
+        system: home.join("etc"),
+        variables,
+    }
+}
+
+fn home(config: &str) -> tempfile::TempDir {
+    let home = tempfile::tempdir().unwrap();
+    fs::write(home.path().join("config.toml"), config).unwrap();
+    home
+}
+
+#[test]
+fn sample_is_up_to_date() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../config/node.toml");
+    if std::env::var_os("UPDATE_TEXTS").is_some() {
+        fs::write(path, sample("#")).unwrap();
+    }
+    assert!(
+        fs::read_to_string(path).unwrap() == sample("#"),
+        "config/node.toml is stale; run UPDATE_TEXTS=1 cargo test -p kreisnetz-home sample"
+    );
+}
+
+#[test]
+fn sample_loads_as_defaults() {
+    for (prefix, layer) in [("#", "default"), ("", "home")] {
+        let home = home(&sample(prefix));
+        let loaded = load(sources(home.path(), &[])).unwrap();
+        assert_eq!(loaded.config, Config::default());
+        for item in loaded.describe(None).items {
+            assert_eq!(item.origin.layer, layer, "{}", item.key);
+        }
+    }
+}
+
+#[test]
+fn accepted_values_fit_field_types() {
+    let home = home("");
+    for key in keys() {
+        let values = match key.kind {
+            Kind::Count(min, max) => vec![min.to_string(), max.to_string()],
+            Kind::Duration(min, max) => vec![min.to_owned(), max.to_owned()],
+            Kind::Choice(allowed) => allowed.iter().map(ToString::to_string).collect(),
+            _ => continue,
+        };
+        for value in values {
+            let loaded = load(sources(home.path(), &[(&key.variable(), &value)]));
+            assert!(loaded.is_ok(), "{} = {value}: {loaded:?}", key.name);
+        }
+    }
+}
+
+#[test]
+fn ignores_empty_unknown_section() {
+    let home = home("[search]\n#limit = 20\n");
+    load(sources(home.path(), &[])).unwrap();
+}
+
+#[test]
+fn listeners_cannot_share_an_address() {
+    for (text, key) in [
+        (
+            "[control]\nread_socket = 'run/control.sock'",
+            "control.read_socket",
+        ),
+        ("[web]\nsocket = 'run/read.sock'", "web.socket"),
+        ("[web]\nsocket = 'a'\nproposals = 'a'", "web.proposals"),
+        (
+            "web.enabled = true\n[metrics]\nenabled = true\nlisten = '127.0.0.1:8480'",
+            "metrics.listen",
+        ),
+    ] {
+        let home = home(text);
+        let failure = load(sources(home.path(), &[]))
+            .unwrap()
+            .require_separate()
+            .unwrap_err();
+        assert!(
+            failure.message(Language::English).starts_with(key),
+            "{failure}"
+        );
+    }
+}
+
+#[test]
+fn reports_all_errors_with_lines() {
+    let home = home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
+    let failure = load(sources(home.path(), &[])).unwrap_err();
+    assert_eq!(failure.slug(), ErrorCode::ConfigInvalid);
+    let found: Vec<_> = failure
+        .problems()
+        .iter()
+        .map(|problem| (problem.line, problem.text(Language::English)))
+        .collect();
+    assert_eq!(
+        found[0],
+        (
+            Some(2),
+            "unknown key \"network.lisen\"; did you mean \"network.listen\"?".to_owned()
+        )
+    );
+    assert_eq!(found[1].0, Some(3));
+    assert_eq!(
+        found[2],
+        (
+            Some(5),
+            "unknown key \"nod\"; did you mean \"node\"?".to_owned()
+        )
+    );
+}
+
+#[test]
+fn unknown_key_has_own_error_code() {
+    let home = home("network.lisen = []\n");
+    let failure = load(sources(home.path(), &[])).unwrap_err();
+    assert_eq!(
+        (failure.slug(), failure.exit()),
+        (ErrorCode::ConfigUnknownKey, 13)
+    );
+    assert_eq!(
+        failure.hints(Language::English),
+        ["did you mean \"network.listen\"?"]
+    );
+}
+
+#[test]
+fn environment_overrides_file() {
+    let home = home("[backup]\nkeep = 5\n");
+    let variables = [
+        ("KREISNETZ_BACKUP__KEEP", "8"),
+        ("KREISNETZ_NODE__COUNTY", "03360"),
+    ];
+    let loaded = load(sources(home.path(), &variables)).unwrap();
+    assert_eq!(loaded.config.backup.keep, 8);
+    assert_eq!(
+        loaded.config.node.county, "03360",
+        "an unquoted string is not parsed as a number"
+    );
+    let data = loaded.describe(find("backup.keep").ok());
+    assert_eq!(
+        data.items[0].origin.file.as_deref(),
+        Some("KREISNETZ_BACKUP__KEEP")
+    );
+}
+
+#[test]
+fn mistyped_variable_gets_suggestion() {
+    let home = home("");
+    let failure = load(sources(home.path(), &[("KREISNETZ_BACKUP__KEEPS", "7")])).unwrap_err();
+    assert_eq!(failure.slug(), ErrorCode::ConfigUnknownKey);
+    assert!(
+        failure.problems()[0]
+            .message
+            .contains("KREISNETZ_BACKUP__KEEP\"?"),
+        "{:?}",
+        failure.problems()
+    );
+}
+
+#[test]
+fn named_home_ignores_system_config() {
+    let home = home("");
+    fs::create_dir_all(home.path().join("etc/conf.d")).unwrap();
+    fs::write(home.path().join("etc/config.toml"), "[backup]\nkeep = 5\n").unwrap();
+    fs::write(
+        home.path().join("etc/conf.d/50-x.toml"),
+        "[backup]\nkeep = 6\n",
+    )
+    .unwrap();
+    let mut sources = sources(home.path(), &[]);
+    assert_eq!(load(sources.clone()).unwrap().config.backup.keep, 7);
+    sources.place.named = false;
+    assert_eq!(
+        load(sources).unwrap().config.backup.keep,
+        6,
+        "conf.d comes after config.toml"
+    );
+}
+
+#[test]
+fn unreadable_conf_d_is_an_error() {
+    use std::os::unix::fs::symlink;
+
+    // Root ignores permissions, so make the reads fail by other means.
+    let damages: [fn(&Path); 3] = [
+        |folder| fs::write(folder, "").unwrap(),
+        |folder| symlink("unmounted", folder).unwrap(),
+        |folder| {
+            fs::create_dir(folder).unwrap();
+            symlink("unmounted", folder.join("50-x.toml")).unwrap();
+        },
+    ];
+    for damage in damages {
+        let home = home("");
+        fs::create_dir(home.path().join("etc")).unwrap();
+        damage(&home.path().join("etc/conf.d"));
+        let mut sources = sources(home.path(), &[]);
+        sources.place.named = false;
+        let message = load(sources).unwrap_err().message(Language::English);
+        assert!(message.contains("conf.d"), "{message}");
+    }
+}
+
+#[test]
+fn rejects_overlong_socket_path() {
+    let home = tempfile::tempdir().unwrap();
+    let deep = home.path().join("x".repeat(100));
+    let failure = load(sources(&deep, &[])).unwrap_err();
+    assert_eq!(failure.problems()[0].slug, "config_path_too_long");
+}
+
+#[test]
+fn group_socket_uses_runtime_directory() {
+    let home = home("");
+    let of = |variables: &[(&str, &str)], named| {
+        let mut sources = sources(home.path(), variables);
+        sources.place.named = named;
+        load(sources).unwrap().group_socket()
+    };
+    let given = [("RUNTIME_DIRECTORY", "/run/kreisnetz-uelzen:/run/other")];
+    assert_eq!(
+        of(&given, false),
+        Some("/run/kreisnetz-uelzen/read.sock".into())
+    );
+    assert_eq!(of(&given, true), None);
+    assert_eq!(of(&[], false), None, "a user's own node");
+    let machine = HomeLocation {
+        home: MACHINE_HOME.into(),
+        named: false,
+    };
+    let machine = Sources {
+        place: machine,
+        ..sources(home.path(), &[])
+    };
+    assert_eq!(
+        load(machine).unwrap().group_socket(),
+        Some("/run/kreisnetz/read.sock".into())
+    );
+}
+
+#[test]
+fn set_validates_and_keeps_comments() {
+    let text = "# our node\n[backup]\nkeep = 5 # few\n";
+    let home = home(text);
+    let loaded = load(sources(home.path(), &[])).unwrap();
+    assert_eq!(
+        loaded
+            .set("backup.keep", "0", false, false)
+            .unwrap_err()
+            .slug(),
+        ErrorCode::ConfigInvalid
+    );
+    assert_eq!(
+        fs::read_to_string(home.path().join("config.toml")).unwrap(),
+        text
+    );
+    let loaded = loaded.set("backup.keep", "9", false, false).unwrap();
+    assert_eq!(loaded.config.backup.keep, 9);
+    loaded
+        .set("node.contact", "digital@uelzen.example", false, false)
+        .unwrap();
+    let after = fs::read_to_string(home.path().join("config.toml")).unwrap();
+    assert_eq!(
+        after,
+        "# our node\n[backup]\nkeep = 9 # few\n\n[node]\ncontact = \"digital@uelzen.example\"\n"
+    );
+    assert_eq!(
+        loaded
+            .set("backup.kep", "9", false, false)
+            .unwrap_err()
+            .slug(),
+        ErrorCode::NotFound
+    );
+}
+
+#[test]
+fn schema_covers_all_keys() {
+    let schema = schema();
+    for key in keys() {
+        let (section, name) = key.parts();
+        assert!(
+            schema["properties"][section]["properties"][name].is_object(),
+            "{}",
+            key.name
+        );
+    }
+}
+
+#[test]
+fn applies_only_reloadable_settings() {
+    let home = home("[backup]\nkeep = 5\n");
+    let file = home.path().join("config.toml");
+    let running = load(sources(home.path(), &[])).unwrap();
+    fs::write(
+        &file,
+        "[log]\nlevel = \"debug\"\n[network]\nconnections_in = 9\n",
+    )
+    .unwrap();
+    let Reloaded {
+        loaded,
+        changed,
+        waiting,
+    } = running.reload().unwrap();
+    assert_eq!(
+        (changed, waiting),
+        (
+            vec!["log.level", "backup.keep"],
+            vec!["network.connections_in"]
+        )
+    );
+    assert_eq!(loaded.config.backup.keep, 7);
+    assert_eq!(loaded.config.network.connections_in, 128);
+
+    fs::write(&file, "[backup]\nkeep = many\n").unwrap();
+    loaded.reload().unwrap_err();
+    fs::write(&file, "[log]\nlevel = \"debug\"\n").unwrap();
+    let again = loaded.reload().unwrap();
+    assert_eq!((again.changed, again.waiting), (vec![], vec![]));
+}
+
+/// Returns the message id with which `literal` is rejected.
+fn rejection(name: &str, literal: &str) -> Option<&'static str> {
+    let key = find(name).unwrap();
+    (!key.accepts(&literal.parse().unwrap())).then(|| key.expectation().0)
+}
+
+#[test]
+fn limits_can_only_be_lowered() {
+    assert_eq!(rejection("network.connections_in", "64"), None);
+    assert_eq!(
+        rejection("network.connections_in", "129"),
+        Some("config_wrong_count")
+    );
+    assert_eq!(rejection("replication.reconcile_every", "\"1d\""), None);
+    assert_eq!(
+        rejection("replication.reconcile_every", "\"25h\""),
+        Some("config_wrong_duration")
+    );
+}
+
+#[test]
+fn rejects_duration_without_unit() {
+    assert_eq!(
+        rejection("replication.reconcile_every", "300"),
+        Some("config_wrong_duration")
+    );
+    assert_eq!(
+        rejection("replication.reconcile_every", "\"300\""),
+        Some("config_wrong_duration")
+    );
+}
+
+#[test]
+fn validates_proxy_url() {
+    for valid in [
+        "none",
+        "env",
+        "http://proxy.intern:3128",
+        "proxy.intern:3128",
+    ] {
+        assert_eq!(
+            rejection("proxy.url", &format!("\"{valid}\"")),
+            None,
+            "{valid}"
+        );
+    }
+    assert_eq!(
+        rejection("proxy.url", "\"socks5://proxy.intern\""),
+        Some("config_wrong_proxy")
+    );
+}
+
+#[test]
+fn validates_cidr_ranges() {
+    assert_eq!(
+        rejection("network.private_ranges", "[\"10.0.0.0/8\", \"fd00::/8\"]"),
+        None
+    );
+    for invalid in [
+        "10.0.0.0",
+        "10.0.0.0/33",
+        "10.0.0.0/+8",
+        "10.1.0.0/8",
+        "fd00::1/8",
+    ] {
+        assert_eq!(
+            rejection("network.private_ranges", &format!("[\"{invalid}\"]")),
+            Some("config_wrong_range"),
+            "{invalid}"
+        );
+    }
+}
+
+#[test]
+fn rejects_unusable_addresses() {
+    for invalid in ["8481", "127.0.0.1", "127.0.0.1:80999", ":8481", "::1"] {
+        assert_eq!(
+            rejection("metrics.listen", &format!("\"{invalid}\"")),
+            Some("config_wrong_host_port"),
+            "{invalid}"
+        );
+    }
+    for valid in ["127.0.0.1:8481", "[::1]:8481", "localhost:8481"] {
+        assert_eq!(
+            rejection("metrics.listen", &format!("\"{valid}\"")),
+            None,
+            "{valid}"
+        );
+    }
+    for invalid in [
+        "/ip4/0.0.0.0/udp/4480",
+        "/ip4/0.0.0.0/tcp/99999",
+        "/ip4/10.0.0/tcp/4480",
+        "/dns4/uelzen.example/tcp/4480",
+    ] {
+        assert_eq!(
+            rejection("network.listen", &format!("[\"{invalid}\"]")),
+            Some("config_wrong_address"),
+            "{invalid}"
+        );
+    }
+    assert_eq!(
+        rejection("network.external", "[\"/dns4/uelzen.example/tcp/443\"]"),
+        None
+    );
+    assert_eq!(
+        rejection("network.bootstrap", "[\"/ip4/203.0.113.10/tcp/4480\"]"),
+        Some("config_wrong_peer")
+    );
+}
+
+#[test]
+fn single_list_item_needs_no_brackets() {
+    let key = find("network.private_ranges").unwrap();
+    for text in ["10.0.0.0/8", "[\"10.0.0.0/8\"]"] {
+        assert_eq!(key.parse(text), toml::Value::from(vec!["10.0.0.0/8"]));
+    }
+}

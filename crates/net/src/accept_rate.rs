@@ -1,0 +1,153 @@
+//! Rate-limits inbound connections per IP block. No I/O.
+//!
+//! TCP and QUIC have separate budgets. The source address of an initial QUIC datagram can be
+//! spoofed, and must not let an attacker exhaust a county's TCP budget.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::ip_block::IpBlock;
+use super::translate::Carrier;
+
+/// Rate for unknown blocks. Allows a burst of 20 connections.
+const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
+
+/// Rate for blocks in which a member was seen. Allows a burst of 120, because counties share data
+/// centres.
+const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
+
+/// Burst tolerance: how far a block may run ahead of the steady rate.
+const ARRIVAL_BURST: Duration = Duration::from_secs(60);
+
+/// How long a block keeps the higher rate after a member was seen in it.
+const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
+
+/// Maximum number of tracked blocks. New blocks are refused while the table is full.
+const BLOCKS_MAX: usize = 16_384;
+
+/// Minimum interval between sweeps for idle blocks.
+const SWEEP_EVERY: Duration = Duration::from_secs(1);
+
+#[derive(Debug, Default)]
+struct BlockState {
+    /// Theoretical arrival time per carrier (generic cell rate algorithm, ITU-T I.371).
+    tat: [Duration; 4],
+    near_member_until: Duration,
+}
+
+/// Rate limiter state for all blocks.
+#[derive(Debug, Default)]
+pub(super) struct AcceptRate {
+    blocks: BTreeMap<IpBlock, BlockState>,
+    swept: Duration,
+}
+
+impl AcceptRate {
+    /// Returns whether a new connection is within the rate limit, and counts it if so.
+    pub(super) fn take(&mut self, now: Duration, block: IpBlock, carrier: Carrier) -> bool {
+        let Some(state) = self.state(now, block) else {
+            return false;
+        };
+        let every = if now < state.near_member_until {
+            ARRIVAL_EVERY_NEAR_MEMBER
+        } else {
+            ARRIVAL_EVERY
+        };
+        let tat = &mut state.tat[carrier as usize];
+        let next = (*tat).max(now) + every;
+        let is_conforming = next - now <= ARRIVAL_BURST;
+        if is_conforming {
+            *tat = next;
+        }
+        is_conforming
+    }
+
+    /// Records that a member connected from `block`.
+    pub(super) fn member_seen(&mut self, now: Duration, block: IpBlock) {
+        if let Some(state) = self.state(now, block) {
+            state.near_member_until = now + MEMBER_REMEMBERED;
+        }
+    }
+
+    /// Whether a member was connected from this block recently.
+    pub(super) fn is_near_member(&self, now: Duration, block: IpBlock) -> bool {
+        let state = self.blocks.get(&block);
+        state.is_some_and(|state| now < state.near_member_until)
+    }
+
+    fn state(&mut self, now: Duration, block: IpBlock) -> Option<&mut BlockState> {
+        if self.blocks.len() >= BLOCKS_MAX && !self.blocks.contains_key(&block) {
+            if now.saturating_sub(self.swept) >= SWEEP_EVERY {
+                self.swept = now;
+                self.blocks.retain(|_, state| {
+                    state.near_member_until > now || state.tat.iter().any(|tat| *tat > now)
+                });
+            }
+            if self.blocks.len() >= BLOCKS_MAX {
+                return None;
+            }
+        }
+        Some(self.blocks.entry(block).or_default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::{IpAddr, Ipv4Addr};
+    use std::time::Duration;
+
+    use super::{AcceptRate, BLOCKS_MAX};
+    use crate::ip_block::IpBlock;
+    use crate::translate::Carrier;
+
+    const STRANGER: IpBlock = IpBlock::Ip(IpAddr::V4(Ipv4Addr::new(127, 0, 0, 9)));
+
+    fn at(seconds: u64) -> Duration {
+        Duration::from_secs(seconds)
+    }
+
+    /// Returns how many connections are accepted before the first refusal.
+    fn arrived(arrivals: &mut AcceptRate, now: Duration, carrier: Carrier) -> usize {
+        std::iter::from_fn(|| arrivals.take(now, STRANGER, carrier).then_some(())).count()
+    }
+
+    #[test]
+    fn allows_burst_then_steady_rate() {
+        let mut arrivals = AcceptRate::default();
+        for (second, expected) in [(100, 20), (102, 0), (103, 1), (112, 3), (1000, 20)] {
+            assert_eq!(arrived(&mut arrivals, at(second), Carrier::Tcp), expected);
+        }
+    }
+
+    #[test]
+    fn quic_and_tcp_budgets_are_separate() {
+        let mut arrivals = AcceptRate::default();
+        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Quic), 20);
+        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Tcp), 20);
+    }
+
+    #[test]
+    fn member_block_gets_larger_burst() {
+        let mut arrivals = AcceptRate::default();
+        arrivals.member_seen(at(0), STRANGER);
+        assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 120);
+        assert_eq!(
+            arrived(&mut arrivals, at(24 * 3600 + 1), Carrier::Tcp),
+            20,
+            "the higher rate expires after a day"
+        );
+    }
+
+    #[test]
+    fn table_is_bounded_and_recovers() {
+        let mut arrivals = AcceptRate::default();
+        for number in 0..2 * u32::try_from(BLOCKS_MAX).unwrap() {
+            let block = IpBlock::Ip(IpAddr::V4(Ipv4Addr::from(number)));
+            arrivals.take(at(5), block, Carrier::Quic);
+        }
+        assert_eq!(arrivals.blocks.len(), BLOCKS_MAX);
+        assert!(!arrivals.take(at(5), STRANGER, Carrier::Quic));
+        assert!(arrivals.take(at(9), STRANGER, Carrier::Quic));
+        assert_eq!(arrivals.blocks.len(), 1, "idle blocks are evicted");
+    }
+}

@@ -1,0 +1,60 @@
+//! Detects dialled peers that never send their gossip subscriptions. No I/O.
+//!
+//! gossipsub sends subscriptions only on the first connection to a peer. When a node is killed, its
+//! peers keep the dead QUIC connection for up to a minute. If the node restarts within that time,
+//! they treat its new connection as a second one and send no subscriptions. The node would then
+//! never forward anything to them.
+//!
+//! Peers normally subscribe immediately, so the node disconnects from any that do not. By the next
+//! dial, the peer has dropped the dead connection.
+
+use std::time::Duration;
+
+use libp2p::PeerId;
+
+use super::deadlines::Deadlines;
+
+/// Subscription timeout. Many times longer than a node needs even when starting alongside hundreds
+/// of others.
+const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
+
+/// Dialled peers that have not subscribed yet. Bounded by the connection limits.
+#[derive(Debug, Default)]
+pub(super) struct SubscriptionTimeouts(Deadlines);
+
+impl SubscriptionTimeouts {
+    /// Starts the timeout when the first connection to a peer is outbound.
+    pub(super) fn dialled(&mut self, now: Duration, peer: PeerId) {
+        self.0.set(peer, now + SUBSCRIBED_WITHIN);
+    }
+
+    /// Cancels the timeout when the peer subscribes or disconnects.
+    pub(super) fn cancel(&mut self, peer: &PeerId) {
+        self.0.remove(peer);
+    }
+
+    /// Removes and returns the peers that timed out.
+    pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
+        self.0.take_overdue(now)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::SubscriptionTimeouts;
+    use crate::test_peers::{COESFELD, UELZEN, peer};
+
+    #[test]
+    fn times_out_only_unsubscribed_peers() {
+        let at = Duration::from_secs;
+        let mut subscriptions = SubscriptionTimeouts::default();
+        subscriptions.dialled(at(0), peer(UELZEN));
+        subscriptions.dialled(at(0), peer(COESFELD));
+        subscriptions.cancel(&peer(COESFELD));
+        assert!(subscriptions.take_overdue(at(14)).is_empty());
+        assert_eq!(subscriptions.take_overdue(at(15)), [peer(UELZEN)]);
+        assert!(subscriptions.take_overdue(at(99)).is_empty());
+    }
+}

@@ -1,0 +1,137 @@
+//! Decides which member to evict when all inbound slots are taken. No I/O.
+//!
+//! Counties that cannot accept connections compete for the slots of the few reachable nodes. A
+//! refused node retries soon only if it needs the connection (see [`super::dialler`]), so a prompt
+//! retry is granted a slot. The longest-connected member is evicted: it has had the most time to
+//! find other peers, and can retry in turn.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use libp2p::PeerId;
+
+/// The window in which a second attempt counts as a retry. The first second is excluded, because
+/// one dial over two transports arrives twice.
+const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
+
+/// After a member has been admitted by evicting another, it can neither be evicted nor evict again
+/// for this long.
+const PROTECTED_FOR: Duration = Duration::from_secs(600);
+
+/// An inbound connection from a member.
+#[derive(Clone, Copy, Debug)]
+pub struct InboundConnection<C> {
+    pub connection: C,
+    pub peer: PeerId,
+    /// When the connection was established.
+    pub since: Duration,
+}
+
+/// The latest outcome for each member that found all slots taken.
+#[derive(Debug, Default)]
+pub struct Eviction(BTreeMap<PeerId, Outcome>);
+
+#[derive(Clone, Copy, Debug)]
+enum Outcome {
+    Rejected(Duration),
+    Admitted(Duration),
+}
+
+impl Eviction {
+    /// Handles a member that connects while all slots are taken. `taken` lists the members'
+    /// connections. Returns the connection to evict, or `None` to refuse the new one.
+    pub fn evict_for<C>(
+        &mut self,
+        now: Duration,
+        peer: PeerId,
+        taken: impl Iterator<Item = InboundConnection<C>>,
+    ) -> Option<C> {
+        self.0.retain(|_, last| !last.is_expired(now));
+        let evicted = match self.0.get(&peer) {
+            Some(Outcome::Rejected(at)) if RETRY_WINDOW.contains(&now.saturating_sub(*at)) => taken
+                .filter(|inbound| !matches!(self.0.get(&inbound.peer), Some(Outcome::Admitted(_))))
+                // Prefer the peer's own old connection, which it must have lost.
+                .min_by_key(|inbound| (inbound.peer != peer, inbound.since)),
+            Some(_) => return None,
+            None => None,
+        };
+        let last = match evicted {
+            Some(_) => Outcome::Admitted(now),
+            None => Outcome::Rejected(now),
+        };
+        self.0.insert(peer, last);
+        evicted.map(|inbound| inbound.connection)
+    }
+}
+
+impl Outcome {
+    fn is_expired(&self, now: Duration) -> bool {
+        match self {
+            Self::Rejected(at) => now.saturating_sub(*at) >= RETRY_WINDOW.end,
+            Self::Admitted(at) => now.saturating_sub(*at) >= PROTECTED_FOR,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use libp2p::PeerId;
+
+    use super::{Eviction, InboundConnection};
+    use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
+
+    /// Simulates a connection attempt and returns the evicted peer.
+    fn connects(
+        eviction: &mut Eviction,
+        second: u64,
+        newcomer: PeerId,
+        taken: &[PeerId],
+    ) -> Option<PeerId> {
+        let inbound = |(since, peer): (u64, &PeerId)| InboundConnection {
+            connection: *peer,
+            peer: *peer,
+            since: Duration::from_secs(since),
+        };
+        let taken = (0..).zip(taken).map(inbound);
+        eviction.evict_for(Duration::from_secs(second), newcomer, taken)
+    }
+
+    #[test]
+    fn admitted_member_is_protected_ten_minutes() {
+        let (uelzen, coesfeld) = (peer(UELZEN), peer(COESFELD));
+        let others = [numbered(1), numbered(2)];
+        let mut eviction = Eviction::default();
+        assert_eq!(connects(&mut eviction, 100, uelzen, &others), None);
+        assert_eq!(
+            connects(&mut eviction, 105, uelzen, &others),
+            Some(numbered(1))
+        );
+        for second in [200, 205, 210] {
+            assert_eq!(connects(&mut eviction, second, uelzen, &others), None);
+        }
+        assert_eq!(connects(&mut eviction, 300, coesfeld, &[uelzen]), None);
+        assert_eq!(connects(&mut eviction, 305, coesfeld, &[uelzen]), None);
+        assert_eq!(
+            connects(&mut eviction, 310, coesfeld, &[uelzen, numbered(2)]),
+            Some(numbered(2))
+        );
+        assert_eq!(connects(&mut eviction, 705, uelzen, &others), None);
+        assert_eq!(
+            connects(&mut eviction, 710, uelzen, &others),
+            Some(numbered(1))
+        );
+    }
+
+    #[test]
+    fn reconnect_evicts_own_stale_connection() {
+        let mut eviction = Eviction::default();
+        let taken = [numbered(1), peer(UELZEN)];
+        assert_eq!(connects(&mut eviction, 100, peer(UELZEN), &taken), None);
+        assert_eq!(
+            connects(&mut eviction, 105, peer(UELZEN), &taken),
+            Some(peer(UELZEN))
+        );
+    }
+}

@@ -1,0 +1,33 @@
+//! The trait implemented by all queries, and the context they run in.
+
+use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::failure::Failure;
+
+use super::{HomeView, QueryView, RunningNode};
+
+/// A read-only endpoint that works on a running node and on the store of a stopped one.
+pub trait Query: Endpoint {
+    /// Runs the query. May block.
+    ///
+    /// # Errors
+    ///
+    /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
+    fn run(&self, context: &Context<'_>) -> Result<Self::Response, Failure>;
+
+    /// Returns a publisher that a running node should first look up from its peers, if it is
+    /// unknown locally.
+    fn publisher_to_look_up(&self) -> Option<&str> {
+        None
+    }
+}
+
+/// The data available to a query.
+#[derive(Clone, Copy, Debug)]
+pub struct Context<'a> {
+    /// The stored catalogs and everything derived from them.
+    pub catalogs: &'a QueryView,
+    /// The home's paths and settings.
+    pub home: &'a HomeView,
+    /// `None` if the node is stopped.
+    pub node: Option<&'a dyn RunningNode>,
+}

@@ -1,0 +1,37 @@
+//! Charters.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::{Chain, Terms, Trustee};
+use kreisnetz_identity::Identity;
+
+/// Returns a trustee without addresses.
+#[must_use]
+pub fn trustee(identity: &Arc<Identity>) -> Trustee {
+    Trustee {
+        identity: Arc::clone(identity),
+        addresses: Vec::new(),
+    }
+}
+
+/// Returns the first charter of the founders' network. All founders are members, and the first
+/// `trustees` of them are its trustees.
+#[must_use]
+pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain {
+    let (trustees, others) = founders.split_at(trustees);
+    let terms = Terms {
+        name: name.to_owned(),
+        trustees: trustees.iter().map(trustee).collect(),
+        former_trustees: others.iter().map(|other| other.publisher()).collect(),
+        ..Terms::default()
+    };
+    Chain::found(founders[0].network(), terms).expect("valid charter")
+}
+
+/// Founds the network of `chain` again with edited terms. The result needs no signatures.
+#[must_use]
+pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
+    let mut terms = chain.terms().clone();
+    edit(&mut terms);
+    Chain::found(chain.network(), terms).expect("valid charter")
+}

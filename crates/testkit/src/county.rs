@@ -1,0 +1,218 @@
+//! A publisher that signs its catalog in memory.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kreisnetz_catalog::{
+    Change, Delta, Head, Leaf, LeafTree, Revision, Since, VerifiedUpdate, parse_head, seen_root,
+    verify_head,
+};
+use kreisnetz_identity::{
+    Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp, Verified,
+    cose,
+};
+
+use super::{START, network};
+use crate::keys::{identity, key, numbered_key, signer};
+
+/// A publisher with its keys and catalog. A clone acts as a second machine with the same key.
+#[derive(Clone, Debug)]
+pub struct County {
+    root: Arc<SecretKey>,
+    pub signer: Arc<Signer>,
+    update: Option<VerifiedUpdate>,
+    /// The leaves under the latest head.
+    pub leaves: Vec<Leaf>,
+    /// Every entry that was ever published.
+    pub entries: BTreeMap<Digest, Vec<u8>>,
+}
+
+/// The county of the golden files and of the examples in docs/protocol.md.
+#[must_use]
+pub fn uelzen() -> County {
+    County::with_keys(network(), "03360", "Landkreis Uelzen", key(1), key(7))
+}
+
+#[must_use]
+pub fn coesfeld() -> County {
+    County::with_keys(network(), "05558", "Kreis Coesfeld", key(20), key(21))
+}
+
+/// Signs `head` as it is, whatever catalog it describes.
+#[must_use]
+pub fn sign_head(head: &Head, signer: &Signer) -> Verified<Head> {
+    verified(&cose::sign1(head, signer.key()), signer)
+}
+
+fn verified(head: &[u8], signer: &Signer) -> Verified<Head> {
+    let head = parse_head(head).expect("well-formed head");
+    verify_head(head, signer.identity()).expect("valid head")
+}
+
+impl County {
+    /// Returns county `number` of the default network. `number` must be below 1,000.
+    #[must_use]
+    pub fn new(number: usize) -> Self {
+        Self::in_network(number, network())
+    }
+
+    #[must_use]
+    pub fn in_network(number: usize, network: NetworkId) -> Self {
+        let (ags, name) = (format!("03{number:03}"), format!("County {number}"));
+        let [root, key] = [0, FIRST_EPOCH].map(|epoch| numbered_key(number, epoch));
+        Self::with_keys(network, &ags, &name, root, key)
+    }
+
+    /// Returns a publisher in its first epoch. See [`identity`] for `ags`.
+    #[must_use]
+    pub fn with_keys(
+        network: NetworkId,
+        ags: &str,
+        name: &str,
+        root: SecretKey,
+        key: SecretKey,
+    ) -> Self {
+        let identity = identity(network, ags, name, &root);
+        Self {
+            signer: Arc::new(signer(&identity, &root, key, FIRST_EPOCH)),
+            root: Arc::new(root),
+            update: None,
+            leaves: Vec::new(),
+            entries: BTreeMap::new(),
+        }
+    }
+
+    /// Returns the same publisher with an empty catalog, and a signing key that depends on `epoch`.
+    #[must_use]
+    pub fn in_epoch(&self, epoch: u64) -> Self {
+        if epoch == self.signer.epoch() {
+            return self.without_catalog(Arc::clone(&self.signer));
+        }
+        let seed = Digest::of_parts(&[&*self.root.seed(), &epoch.to_be_bytes()]);
+        let key = SecretKey::from_seed(seed.as_bytes());
+        self.without_catalog(Arc::new(signer(self.identity(), &self.root, key, epoch)))
+    }
+
+    fn without_catalog(&self, signer: Arc<Signer>) -> Self {
+        Self {
+            root: Arc::clone(&self.root),
+            signer,
+            update: None,
+            leaves: Vec::new(),
+            entries: BTreeMap::new(),
+        }
+    }
+
+    #[must_use]
+    pub fn identity(&self) -> &Arc<Identity> {
+        self.signer.identity()
+    }
+
+    #[must_use]
+    pub fn publisher(&self) -> PublisherId {
+        self.signer.publisher()
+    }
+
+    /// Returns the update that led to the latest head.
+    #[must_use]
+    pub fn update(&self) -> &VerifiedUpdate {
+        self.update.as_ref().expect("published catalog")
+    }
+
+    #[must_use]
+    pub fn head(&self) -> &Verified<Head> {
+        self.update().head()
+    }
+
+    fn seq(&self) -> u64 {
+        self.update.as_ref().map_or(0, |update| update.head().seq)
+    }
+
+    /// Signs the next head, issued at [`START`].
+    pub fn publish(&mut self, changes: Vec<Change>) -> Verified<Head> {
+        self.publish_at(changes, START)
+    }
+
+    pub fn publish_at(&mut self, changes: Vec<Change>, issued: Timestamp) -> Verified<Head> {
+        self.sign(self.revise(changes, 0), issued, seen_root(&[]))
+    }
+
+    /// Signs the next head, issued `seq` seconds after [`START`], and returns the delta from the
+    /// previous head.
+    pub fn publish_delta(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
+        let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
+        self.sign(revision, START.plus(seq + 1), seen_root(&[]));
+        self.delta(match seq {
+            0 => Since::Nothing,
+            _ => Since::Held(seq),
+        })
+    }
+
+    /// Returns the next revision, for [`Self::sign`].
+    #[must_use]
+    pub fn revise(&self, changes: Vec<Change>, purge_floor: u64) -> Revision {
+        let (prev, empty) = (self.update.as_ref(), LeafTree::default());
+        let held = prev.map_or(&empty, VerifiedUpdate::tree);
+        Revision::after(prev.map(VerifiedUpdate::head), held, changes, purge_floor)
+            .expect("valid changes")
+    }
+
+    /// Signs `revision` and makes it the current catalog.
+    pub fn sign(&mut self, revision: Revision, issued: Timestamp, seen: Digest) -> Verified<Head> {
+        let empty = LeafTree::default();
+        let held = self.update.as_ref().map_or(&empty, VerifiedUpdate::tree);
+        let entry = |digest: &Digest| self.entries.get(digest).cloned();
+        let update = revision.sign(&self.signer, issued, seen, held, entry);
+        let update = self.update.insert(update.expect("valid catalog"));
+        self.leaves = update.leaves().to_vec();
+        self.entries.extend(update.entries().clone());
+        update.head().clone()
+    }
+
+    /// Publishes the same leaves under a new delegation, as `recover` does.
+    pub fn recover(&mut self, epoch: u64, key: SecretKey) {
+        self.signer = Arc::new(signer(self.identity(), &self.root, key, epoch));
+        let revision = Revision::first_of_epoch(&self.leaves, Vec::new());
+        self.sign(revision.expect("valid leaves"), START, seen_root(&[]));
+    }
+
+    /// Signs an edited copy of the latest head without checking it. Starts from the head of an
+    /// empty catalog if nothing was published.
+    pub fn forge(&self, edit: impl FnOnce(&mut Head)) -> Vec<u8> {
+        let mut head = match &self.update {
+            Some(update) => Head::clone(update.head()),
+            None => Head::first(&self.signer, START),
+        };
+        edit(&mut head);
+        cose::sign1(&head, self.signer.key())
+    }
+
+    /// Verifies an encoded head of this publisher.
+    #[must_use]
+    pub fn verify(&self, head: &[u8]) -> Verified<Head> {
+        verified(head, &self.signer)
+    }
+
+    /// Returns a valid head of an empty catalog with sequence number `seq`.
+    #[must_use]
+    pub fn head_at(&self, seq: u64) -> Verified<Head> {
+        let mut head = Head::first(&self.signer, START);
+        (head.seq, head.prev) = (seq, (seq > 1).then(Digest::default));
+        sign_head(&head, &self.signer)
+    }
+
+    /// Returns the delta that an honest peer would send.
+    #[must_use]
+    pub fn delta(&self, since: Since) -> Delta {
+        let mut leaves = self.leaves.clone();
+        leaves.retain(|leaf| leaf.rev() > since.seq());
+        let live = leaves.iter().filter_map(Leaf::entry);
+        let entries = live.map(|(digest, _)| self.entries[&digest].clone());
+        Delta {
+            head: self.head().clone(),
+            since,
+            entries: entries.collect(),
+            leaves,
+        }
+    }
+}

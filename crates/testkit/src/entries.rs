@@ -1,0 +1,52 @@
+//! Minimal entries, and the changes that publish and withdraw them.
+
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::Slug;
+
+const KIND: &str = "asset";
+
+#[must_use]
+pub fn slug(text: &str) -> Slug {
+    text.parse().expect("valid slug")
+}
+
+/// Encodes an asset that has only a title. Catalogs accept it, but it fails the schema check.
+#[must_use]
+pub fn entry(slug: &str, title: &str) -> Vec<u8> {
+    #[derive(serde::Serialize)]
+    struct Entry<'a> {
+        v: u64,
+        kind: &'a str,
+        slug: &'a str,
+        title: &'a str,
+    }
+    kreisnetz_canonical::encode(&Entry {
+        v: 1,
+        kind: KIND,
+        slug,
+        title,
+    })
+}
+
+/// Returns the change that publishes [`entry`].
+#[must_use]
+pub fn put(slug: &str, title: &str) -> Change {
+    put_encoded(slug, KIND, entry(slug, title))
+}
+
+#[must_use]
+pub fn put_encoded(slug: &str, kind: &str, entry: Vec<u8>) -> Change {
+    Change::Put {
+        slug: self::slug(slug),
+        kind: kind.to_owned(),
+        entry,
+    }
+}
+
+#[must_use]
+pub fn withdraw(slug: &str, reason: &str) -> Change {
+    Change::Withdraw {
+        slug: self::slug(slug),
+        reason: reason.to_owned(),
+    }
+}

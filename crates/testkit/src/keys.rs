@@ -1,0 +1,45 @@
+//! Keys, inceptions and delegations.
+
+use std::sync::Arc;
+
+use kreisnetz_identity::{Ags, Class, Identity, NetworkId, SecretKey, Signer};
+
+/// Returns the key whose seed repeats `byte`.
+#[must_use]
+pub fn key(byte: u8) -> SecretKey {
+    prefixed_key(&[], byte)
+}
+
+/// Returns the key whose seed is `prefix`, padded to 32 bytes with `fill`.
+#[must_use]
+pub fn prefixed_key(prefix: &[u8], fill: u8) -> SecretKey {
+    let mut seed = [fill; 32];
+    seed[..prefix.len()].copy_from_slice(prefix);
+    SecretKey::from_seed(&seed)
+}
+
+/// Returns the signing key of publisher `number` in `epoch`, or its root key for epoch 0.
+#[must_use]
+pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
+    let prefix = [number as u64, epoch].map(u64::to_be_bytes);
+    prefixed_key(prefix.as_flattened(), 0)
+}
+
+/// Creates an identity with one root key: a county or a municipality depending on the length of
+/// `ags`, or a partner if `ags` is empty.
+#[must_use]
+pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
+    let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));
+    let class = match ags {
+        Some(ags) if ags.is_municipality() => Class::Municipality,
+        Some(_) => Class::County,
+        None => Class::Partner,
+    };
+    Arc::new(Identity::create(network, class, ags, name, &[root], 1).expect("valid inception"))
+}
+
+/// Delegates to `key` for `epoch`.
+#[must_use]
+pub fn signer(identity: &Arc<Identity>, root: &SecretKey, key: SecretKey, epoch: u64) -> Signer {
+    Signer::delegate(Arc::clone(identity), &[root], key, epoch).expect("valid delegation")
+}

@@ -1,0 +1,497 @@
+//! Decides which members to challenge for which assets, and when. Does no I/O.
+//!
+//! A member is challenged as soon as it is expected to hold an asset. Once it has passed, it is
+//! left alone until the daily renewal. If it fails, it is retried until the asset has enough copies.
+//!
+//! Repeated challenges are limited independently of the number of assets. All retries to a member
+//! share one exponential back-off, and all renewals share one rate limit.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use kreisnetz_catalog::STEWARDS;
+use kreisnetz_identity::{Digest, PublisherId};
+use tokio::time::Instant;
+
+/// Maximum number of assets per round. Keeps a guest below the rate limit for `Have` and `Manifest`
+/// requests.
+pub(super) const ROUND_ASSETS_MAX: usize = 12;
+/// Age at which an audit is renewed.
+pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
+/// Average interval between rounds with renewals. Allows 8,640 renewals a day.
+const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
+/// Number of additional rounds with renewals that may run at once, for example after a restart.
+const RENEW_BURST: u32 = 4;
+/// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
+const RETRY_MIN: Duration = Duration::from_secs(5);
+const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
+/// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
+const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
+/// Grace period before a reachable steward that lacks the files is replaced.
+const LACKING_GRACE: Duration = Duration::from_secs(15 * 60);
+
+/// An asset's publisher and manifest digest.
+pub(super) type AssetKey = (PublisherId, Digest);
+pub(super) type Members = BTreeSet<PublisherId>;
+/// Whether each member that was reached passed its challenge.
+pub(super) type Results = BTreeMap<PublisherId, bool>;
+
+/// An asset that this node stores or is shortlisted for.
+#[derive(Clone, Debug)]
+pub(super) struct Watched {
+    pub(super) key: AssetKey,
+    pub(super) is_own: bool,
+    /// The members expected to hold the files.
+    pub(super) targets: Members,
+    pub(super) stewards: Vec<PublisherId>,
+    /// The holders in the stored audit.
+    pub(super) holders: Members,
+    /// Age of the stored audit in seconds, if there is one.
+    pub(super) age: Option<u64>,
+}
+
+/// The challenges for one asset in a round.
+#[derive(Clone, Debug)]
+pub(super) struct Due {
+    pub(super) key: AssetKey,
+    pub(super) members: Members,
+    /// Whether the result replaces the stored audit instead of amending it.
+    pub(super) is_full: bool,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Schedule {
+    assets: BTreeMap<AssetKey, Asset>,
+    peers: BTreeMap<PublisherId, Peer>,
+    connected: Members,
+    /// When the rate limit on renewals will have recovered completely.
+    renewals_until: Option<Instant>,
+    retry_at: Option<Instant>,
+}
+
+#[derive(Debug, Default)]
+struct Asset {
+    replicas: BTreeMap<PublisherId, Replica>,
+    /// Whether a full audit has run since startup.
+    is_audited: bool,
+}
+
+/// One member's copy of one asset.
+#[derive(Debug, Default)]
+struct Replica {
+    is_confirmed: bool,
+    is_passed_over: bool,
+    lacking_since: Option<Instant>,
+    backoff: Backoff,
+}
+
+/// A member that failed a challenge for any asset.
+#[derive(Debug)]
+struct Peer {
+    failed_at: Instant,
+    unreachable_since: Option<Instant>,
+    backoff: Backoff,
+}
+
+#[derive(Debug, Default)]
+struct Backoff {
+    failures: u32,
+    until: Option<Instant>,
+}
+
+impl Backoff {
+    fn fail(&mut self, now: Instant) {
+        let pause = RETRY_MIN.saturating_mul(1 << self.failures.min(16));
+        self.until = Some(now + pause.min(RETRY_MAX));
+        self.failures = self.failures.saturating_add(1);
+    }
+}
+
+impl Peer {
+    fn is_unreachable(&self) -> bool {
+        self.unreachable_since.is_some()
+    }
+
+    fn has_exceeded_grace(&self, replica: &Replica) -> bool {
+        let exceeds = |since: Option<Instant>, grace| {
+            since.is_some_and(|since| self.failed_at >= since + grace)
+        };
+        exceeds(self.unreachable_since, UNREACHABLE_GRACE)
+            || exceeds(replica.lacking_since, LACKING_GRACE)
+    }
+}
+
+impl Schedule {
+    /// Sets the connected members. A new connection ends the back-off of an unreachable member.
+    pub(super) fn set_connected(&mut self, connected: Members) {
+        // Failures while this node was offline do not count.
+        let is_back = self.connected.is_empty() && !connected.is_empty();
+        self.peers.retain(|id, peer| {
+            let is_new = connected.contains(id) && !self.connected.contains(id);
+            !(peer.is_unreachable() && (is_back || is_new))
+        });
+        self.connected = connected;
+    }
+
+    /// Returns the next round, and forgets all assets that are not in `watched`.
+    pub(super) fn plan(&mut self, watched: &[Watched], now: Instant) -> Vec<Due> {
+        self.synchronize(watched);
+        let renewals = self.renewals(watched, now);
+        let mut candidates = Vec::new();
+        self.retry_at = None;
+        for asset in watched {
+            let is_full = asset.age.is_none() || renewals.contains(&asset.key);
+            let (failures, members) = if is_full {
+                (0, self.all_reachable(asset, now))
+            } else {
+                self.unconfirmed(asset, now)
+            };
+            let due = Due {
+                key: asset.key,
+                members,
+                is_full,
+            };
+            candidates.push(((failures, !asset.is_own), due));
+        }
+        candidates.sort_by_key(|(order, _)| *order);
+        // One asset is enough to find out whether a member is still unreachable.
+        let mut probed = Members::new();
+        let round = candidates.into_iter().filter_map(|(_, mut due)| {
+            due.members
+                .retain(|id| !self.is_unreachable(id) || probed.insert(*id) || due.is_full);
+            (due.is_full || !due.members.is_empty()).then_some(due)
+        });
+        let round: Vec<Due> = round.take(ROUND_ASSETS_MAX).collect();
+        if round.iter().any(|due| renewals.contains(&due.key)) {
+            self.renewals_until = Some(self.renewals_until.unwrap_or(now).max(now) + RENEW_PAUSE);
+        }
+        round
+    }
+
+    /// Records the results of a round.
+    pub(super) fn record(&mut self, round: &[Due], results: &[Results], now: Instant) {
+        let [mut unreachable, mut reached, mut lacking, mut changed] =
+            [(); 4].map(|()| Members::new());
+        for (due, results) in round.iter().zip(results) {
+            let Some(asset) = self.assets.get_mut(&due.key) else {
+                continue;
+            };
+            asset.is_audited |= due.is_full;
+            for (id, replica) in &mut asset.replicas {
+                match results.get(id) {
+                    Some(true) => {
+                        changed.extend((!replica.is_confirmed).then_some(*id));
+                        *replica = Replica {
+                            is_confirmed: true,
+                            ..Replica::default()
+                        };
+                    }
+                    Some(false) => {
+                        changed.extend(replica.lacking_since.is_none().then_some(*id));
+                        lacking.insert(*id);
+                        replica.is_confirmed = false;
+                        replica.lacking_since.get_or_insert(now);
+                        replica.backoff.fail(now);
+                    }
+                    None if due.members.contains(id) => {
+                        unreachable.insert(*id);
+                        replica.is_confirmed = false;
+                    }
+                    None => replica.is_confirmed &= !due.is_full,
+                }
+            }
+            reached.extend(results.keys());
+        }
+        // The back-off starts over only after a change, so it grows while the network is idle.
+        self.peers.retain(|id, _| !changed.contains(id));
+        for (_, peer) in self.peers.iter_mut().filter(|(id, _)| reached.contains(id)) {
+            peer.unreachable_since = None;
+        }
+        for id in unreachable.union(&lacking) {
+            let peer = self.peers.entry(*id).or_insert(Peer {
+                failed_at: now,
+                unreachable_since: None,
+                backoff: Backoff::default(),
+            });
+            peer.failed_at = now;
+            peer.backoff.fail(now);
+            if unreachable.contains(id) {
+                peer.unreachable_since.get_or_insert(now);
+            }
+        }
+    }
+
+    /// Returns when the next retry is due, as of the last [`Self::plan`].
+    pub(super) const fn retry_at(&self) -> Option<Instant> {
+        self.retry_at
+    }
+
+    /// Returns the members whose copy is confirmed.
+    pub(super) fn holders(&self, key: &AssetKey) -> Members {
+        self.members(key, |replica| replica.is_confirmed)
+    }
+
+    /// Returns the members that have failed for longer than their grace period.
+    pub(super) fn passed_over(&self, key: &AssetKey) -> Members {
+        self.members(key, |replica| replica.is_passed_over)
+    }
+
+    fn members(&self, key: &AssetKey, filter: impl Fn(&Replica) -> bool) -> Members {
+        let replicas = self.assets.get(key).into_iter().flat_map(|it| &it.replicas);
+        let chosen = replicas.filter(|(_, replica)| filter(replica));
+        chosen.map(|(id, _)| *id).collect()
+    }
+
+    fn is_unreachable(&self, id: &PublisherId) -> bool {
+        self.peers.get(id).is_some_and(Peer::is_unreachable)
+    }
+
+    /// Tracks exactly the targets of the watched assets, and passes over those that keep failing.
+    fn synchronize(&mut self, watched: &[Watched]) {
+        let mut before = std::mem::take(&mut self.assets);
+        for Watched {
+            key,
+            targets,
+            holders,
+            ..
+        } in watched
+        {
+            let mut asset = before.remove(key).unwrap_or_default();
+            asset.replicas.retain(|id, _| targets.contains(id));
+            for id in targets {
+                let replica = asset.replicas.entry(*id).or_insert_with(|| Replica {
+                    is_confirmed: holders.contains(id),
+                    ..Replica::default()
+                });
+                let peer = self.peers.get(id).filter(|_| !self.connected.is_empty());
+                replica.is_passed_over |=
+                    !replica.is_confirmed && peer.is_some_and(|it| it.has_exceeded_grace(replica));
+            }
+            self.assets.insert(*key, asset);
+        }
+    }
+
+    /// Returns the assets to renew now, oldest audit first. A restart makes all audits due.
+    fn renewals(&self, watched: &[Watched], now: Instant) -> BTreeSet<AssetKey> {
+        if self.renewals_until > Some(now + RENEW_BURST * RENEW_PAUSE) {
+            return BTreeSet::new();
+        }
+        let is_due = |asset: &&Watched| {
+            let is_audited = self.assets[&asset.key].is_audited;
+            (asset.age).is_some_and(|age| age > RENEW_SECONDS || !is_audited)
+        };
+        let mut due: Vec<&Watched> = watched.iter().filter(is_due).collect();
+        due.sort_by_key(|asset| Reverse(asset.age));
+        let oldest = due.into_iter().take(ROUND_ASSETS_MAX);
+        oldest.map(|asset| asset.key).collect()
+    }
+
+    /// Returns all targets except unreachable ones in back-off. A new asset of our own skips no
+    /// target, because its stewards may depend on the connection to fetch it.
+    fn all_reachable(&self, asset: &Watched, now: Instant) -> Members {
+        let is_new = asset.is_own && asset.age.is_none();
+        let is_skipped = |peer: &Peer| peer.is_unreachable() && peer.backoff.until > Some(now);
+        let targets = asset.targets.iter().copied();
+        targets
+            .filter(|id| is_new || !self.peers.get(id).is_some_and(is_skipped))
+            .collect()
+    }
+
+    /// Returns the unconfirmed targets that are due, and the lowest failure count among them.
+    fn unconfirmed(&mut self, asset: &Watched, now: Instant) -> (u32, Members) {
+        let holders = self.holders(&asset.key);
+        let is_complete = asset.stewards.iter().all(|id| holders.contains(id))
+            && holders.len() >= asset.targets.len().min(STEWARDS);
+        let (mut failures, mut members) = (u32::MAX, Members::new());
+        for (id, replica) in &self.assets[&asset.key].replicas {
+            let is_retry = replica.lacking_since.is_some() || self.is_unreachable(id);
+            if replica.is_confirmed || (is_retry && is_complete) {
+                continue;
+            }
+            let peer_until = self.peers.get(id).and_then(|peer| peer.backoff.until);
+            match peer_until.max(replica.backoff.until) {
+                Some(at) if is_retry && at > now => {
+                    self.retry_at = Some(self.retry_at.unwrap_or(at).min(at));
+                }
+                _ => {
+                    members.insert(*id);
+                    failures = failures.min(replica.backoff.failures);
+                }
+            }
+        }
+        (failures, members)
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    const GOOD: PublisherId = PublisherId::from_bytes([1; 32]);
+    const LACKING: PublisherId = PublisherId::from_bytes([2; 32]);
+    const DEAD: PublisherId = PublisherId::from_bytes([3; 32]);
+    const MINUTE: Duration = Duration::from_secs(60);
+    const HOUR: Duration = Duration::from_secs(60 * 60);
+
+    /// An auditor in virtual time, whose assets all have the same three stewards.
+    struct Auditor {
+        schedule: Schedule,
+        watched: Vec<Watched>,
+        /// How each reachable member responds.
+        responses: Results,
+        now: Instant,
+    }
+
+    impl Auditor {
+        fn with_assets(count: usize) -> Self {
+            let mut auditor = Self {
+                schedule: Schedule::default(),
+                watched: Vec::new(),
+                responses: [(GOOD, true), (LACKING, false)].into(),
+                now: Instant::now(),
+            };
+            auditor.schedule.set_connected([GOOD].into());
+            for _ in 0..count {
+                auditor.publish();
+            }
+            auditor
+        }
+
+        fn publish(&mut self) -> AssetKey {
+            let key = (GOOD, Digest::of(&self.watched.len().to_be_bytes()));
+            self.watched.push(Watched {
+                key,
+                is_own: true,
+                targets: [GOOD, LACKING, DEAD].into(),
+                stewards: vec![GOOD, LACKING, DEAD],
+                holders: Members::new(),
+                age: None,
+            });
+            key
+        }
+
+        /// Runs for `duration` and counts the challenges to `GOOD`, `LACKING` and `DEAD`.
+        fn run(&mut self, duration: Duration) -> [usize; 3] {
+            let (end, mut challenged) = (self.now + duration, Vec::<PublisherId>::new());
+            while self.now < end {
+                let round = self.schedule.plan(&self.watched, self.now);
+                let respond = |due: &Due| {
+                    let mut results = self.responses.clone();
+                    results.retain(|id, _| due.members.contains(id));
+                    results
+                };
+                let results: Vec<Results> = round.iter().map(respond).collect();
+                self.schedule.record(&round, &results, self.now);
+                for due in &round {
+                    challenged.extend(&due.members);
+                    let asset = self.watched.iter_mut().find(|it| it.key == due.key);
+                    let asset = asset.unwrap();
+                    asset.holders = self.schedule.holders(&due.key);
+                    asset.age = if due.is_full { Some(0) } else { asset.age };
+                }
+                self.now = if round.is_empty() {
+                    self.schedule
+                        .retry_at()
+                        .unwrap_or(end)
+                        .min(end)
+                        .min(self.now + MINUTE)
+                } else {
+                    self.now + Duration::from_secs(3)
+                };
+            }
+            [GOOD, LACKING, DEAD].map(|id| challenged.iter().filter(|it| **it == id).count())
+        }
+    }
+
+    #[test]
+    fn retries_skip_confirmed_holders() {
+        let [good, lacking, _] = Auditor::with_assets(20).run(HOUR);
+        assert_eq!(good, 20);
+        assert!(lacking > 20);
+    }
+
+    #[test]
+    fn retries_decay_regardless_of_asset_count() {
+        for count in [ROUND_ASSETS_MAX, 200] {
+            let mut auditor = Auditor::with_assets(count);
+            auditor.run(2 * MINUTE);
+            let [_, lacking, _] = auditor.run(2 * HOUR);
+            assert!(lacking <= 7 * ROUND_ASSETS_MAX, "{lacking} challenges");
+            assert_eq!(auditor.run(HOUR), [0, ROUND_ASSETS_MAX, 1]);
+        }
+    }
+
+    #[test]
+    fn new_copy_is_confirmed_despite_long_backoff() {
+        let mut auditor = Auditor::with_assets(30);
+        auditor.run(2 * HOUR);
+        let key = auditor.publish();
+        assert_eq!(auditor.run(Duration::from_secs(1))[2], 1);
+        auditor.responses.insert(LACKING, true);
+        auditor.run(RETRY_MIN);
+        assert_eq!(auditor.schedule.holders(&key), [GOOD, LACKING].into());
+    }
+
+    #[test]
+    fn new_connection_ends_backoff() {
+        let mut auditor = Auditor::with_assets(30);
+        auditor.run(2 * HOUR);
+        auditor.responses.insert(DEAD, true);
+        auditor.schedule.set_connected([GOOD, DEAD].into());
+        assert_eq!(auditor.run(MINUTE)[2], 30);
+    }
+
+    #[test]
+    fn renewals_are_rate_limited() {
+        let mut auditor = Auditor::with_assets(200);
+        auditor.run(2 * MINUTE);
+        for asset in &mut auditor.watched {
+            asset.age = Some(RENEW_SECONDS + 1);
+        }
+        assert_eq!(auditor.run(MINUTE)[0], 5 * ROUND_ASSETS_MAX);
+        assert_eq!(auditor.run(2 * RENEW_PAUSE)[0], 2 * ROUND_ASSETS_MAX);
+        assert_eq!(auditor.run(HOUR)[0], 200 - 7 * ROUND_ASSETS_MAX);
+    }
+
+    #[test]
+    fn restart_drops_lost_copies() {
+        let mut auditor = Auditor::with_assets(1);
+        auditor.run(MINUTE);
+        auditor.schedule = Schedule::default();
+        auditor.responses.clear();
+        auditor.run(MINUTE);
+        assert_eq!(auditor.watched[0].holders, Members::new());
+    }
+
+    #[test]
+    fn replaces_failing_stewards_after_grace() {
+        let mut auditor = Auditor::with_assets(0);
+        let key = auditor.publish();
+        for (duration, expected) in [
+            (UNREACHABLE_GRACE, vec![]),
+            (LACKING_GRACE - UNREACHABLE_GRACE, vec![DEAD]),
+            (LACKING_GRACE, vec![LACKING, DEAD]),
+        ] {
+            auditor.run(duration);
+            assert_eq!(Vec::from_iter(auditor.schedule.passed_over(&key)), expected);
+        }
+        auditor.responses.extend([(LACKING, true), (DEAD, true)]);
+        auditor.run(HOUR);
+        assert_eq!(auditor.schedule.passed_over(&key), Members::new());
+        assert_eq!(auditor.schedule.retry_at(), None);
+    }
+
+    #[test]
+    fn offline_node_replaces_no_steward() {
+        let mut auditor = Auditor::with_assets(0);
+        let key = auditor.publish();
+        auditor.schedule.set_connected(Members::new());
+        auditor.responses.clear();
+        auditor.run(HOUR);
+        auditor.schedule.set_connected([GOOD].into());
+        auditor.run(UNREACHABLE_GRACE);
+        assert_eq!(auditor.schedule.passed_over(&key), Members::new());
+    }
+}

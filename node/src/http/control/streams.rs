@@ -1,0 +1,135 @@
+//! The endpoints that stream their request or response: files, bundles and fetch progress.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use axum::body::Body;
+use axum::http::{HeaderName, HeaderValue, StatusCode};
+use futures::{StreamExt, stream};
+use kreisnetz_api::endpoint::kind::Stream;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResult, Event, ExportRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
+    ImportRequest, Moment, Unit,
+};
+use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
+use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
+use tokio::sync::{mpsc, watch};
+use tokio_util::task::AbortOnDropHandle;
+
+use super::call::{Call, Serve};
+use crate::http::download;
+use crate::http::reply::{self, IntoReply, Reply};
+use crate::service::Node;
+
+/// Header on bundle responses: the export plan as JSON.
+pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
+
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
+
+impl Serve<Stream> for FileRequest {
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let (file, size) = node.open_file(call.parse()?).await?;
+        Ok(download::reply(file, size, &call.headers, ()))
+    }
+}
+
+impl Serve<Stream> for ExportRequest {
+    /// An error mid-stream truncates the body, which the client detects by the missing trailer.
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let export = node.export(call.parse()?).await?;
+        let plan = serde_json::to_string(&export.plan)
+            .ok()
+            .and_then(|plan| HeaderValue::from_str(&plan).ok());
+        let mut reply = reply::octet_stream(export.chunks);
+        reply
+            .headers_mut()
+            .extend(plan.map(|plan| (PLAN_HEADER, plan)));
+        Ok(reply)
+    }
+}
+
+impl Serve<Stream> for ImportRequest {
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let (sender, receiver) = chunks::queue();
+        let import = node.import(call.parse()?, ChunkReader::new(receiver));
+        let (result, ()) = tokio::join!(import, forward_bundle(call.stream, sender));
+        Ok(result?.into_reply())
+    }
+}
+
+/// Drains the body even if the import ends early, because a client that is still sending does not
+/// read the response.
+async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
+    let (mut body, mut size) = (body.into_data_stream(), 0);
+    while let Some(chunk) = body.next().await {
+        size += chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
+        let chunk = if size > BUNDLE_BYTES_MAX {
+            Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX))
+        } else {
+            chunk.map_err(|error| Failure::internal(format!("receiving the bundle: {error}")))
+        };
+        let is_error = chunk.is_err();
+        let _ = chunks.send(chunk).await;
+        if is_error {
+            return;
+        }
+    }
+}
+
+impl Serve<Stream> for FetchRequest {
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let request = call.parse()?;
+        let (sender, mut progress) = watch::channel(FetchProgress::default());
+        let fetch = async move { node.fetch(request, sender).await };
+        if !call.wants_lines() {
+            return Ok(fetch.await?.into_reply());
+        }
+        // A disconnect aborts the fetch. Data fetched so far is kept.
+        let mut fetch = AbortOnDropHandle::new(tokio::spawn(fetch));
+        // Delay the response until a transfer has started, so that early errors get a status code.
+        let started = async {
+            tokio::time::sleep(PROGRESS_INTERVAL).await;
+            progress.wait_for(|now| now.total > 0).await.is_ok()
+        };
+        tokio::select! {
+            result = &mut fetch => return Ok(result.map_err(Failure::internal)??.into_lines("fetch")),
+            true = started => {}
+        }
+        let events = stream::iter([reply::start_event("fetch")])
+            .chain(fetch_events(fetch, progress))
+            .map(|event| Ok::<_, Infallible>(reply::line(&event)));
+        let body = Body::from_stream(events);
+        Ok(reply::with_type(StatusCode::OK, reply::JSON_LINES, body))
+    }
+}
+
+/// Yields progress events until the fetch ends, and then its result.
+fn fetch_events(
+    fetch: AbortOnDropHandle<ApiResult<FetchData>>,
+    progress: watch::Receiver<FetchProgress>,
+) -> impl futures::Stream<Item = Event> {
+    stream::unfold(Some((fetch, progress)), |state| async {
+        let (mut fetch, progress) = state?;
+        let result = tokio::time::timeout(PROGRESS_INTERVAL, &mut fetch).await;
+        let at = Moment::now();
+        match result.map(|joined| joined.map_err(Failure::internal).flatten()) {
+            Ok(Ok(response)) => Some((reply::summary_event(&response.data), None)),
+            Ok(Err(failure)) => Some((Event::Error { at, failure }, None)),
+            Err(_) => {
+                let current = *progress.borrow();
+                let event = Event::Progress {
+                    at,
+                    phase: "fetch".to_owned(),
+                    done: current.done,
+                    total: Some(current.total),
+                    unit: Unit::Bytes,
+                    rate: None,
+                    eta_s: None,
+                    sources: Some(current.sources),
+                };
+                Some((event, Some((fetch, progress))))
+            }
+        }
+    })
+}

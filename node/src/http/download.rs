@@ -1,0 +1,105 @@
+//! Streams a file as an HTTP response, optionally from an offset.
+
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
+
+use crate::http::reply::{Reply, octet_stream};
+
+const BUFFER_BYTES: usize = 64 * 1024;
+
+/// Responds with a file of `size` bytes as an attachment, honouring `Range: bytes=N-`.
+///
+/// `permit` is held until the last byte is queued or the client stops reading.
+pub(crate) fn reply(
+    mut file: File,
+    size: u64,
+    request_headers: &HeaderMap,
+    permit: impl Send + 'static,
+) -> Reply {
+    let range_start = request_headers
+        .get(header::RANGE)
+        .and_then(|range| range_start(range, size));
+    let offset = range_start.unwrap_or(0);
+    let (sender, receiver) = chunks::queue();
+    let mut writer = ChunkWriter::new(sender);
+    tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        let sent = file
+            .seek(SeekFrom::Start(offset))
+            .map_err(read_failure)
+            .and_then(|_| copy(file.take(size - offset), &mut writer));
+        if let Err(failure) = sent {
+            writer.fail(failure);
+        }
+    });
+    let mut reply = octet_stream(receiver);
+    let headers = reply.headers_mut();
+    for (name, value) in [
+        (header::CONTENT_DISPOSITION, "attachment"),
+        (
+            header::CONTENT_SECURITY_POLICY,
+            "sandbox; default-src 'none'; frame-ancestors 'none'",
+        ),
+        (header::ACCEPT_RANGES, "bytes"),
+    ] {
+        headers.insert(name, HeaderValue::from_static(value));
+    }
+    headers.insert(header::CONTENT_LENGTH, (size - offset).into());
+    if range_start.is_some()
+        && let Ok(range) = format!("bytes {offset}-{}/{size}", size - 1).parse()
+    {
+        headers.insert(header::CONTENT_RANGE, range);
+        *reply.status_mut() = StatusCode::PARTIAL_CONTENT;
+    }
+    reply
+}
+
+/// Like [`io::copy`], but distinguishes a damaged file from a client that stopped reading.
+fn copy(mut file: impl Read, client: &mut impl Write) -> Result<(), Failure> {
+    let write_failure = |error| chunks::failure_of(error, "sending a file");
+    let mut buffer = vec![0; BUFFER_BYTES];
+    loop {
+        match file.read(&mut buffer) {
+            Ok(0) => return client.flush().map_err(write_failure),
+            Ok(length) => client.write_all(&buffer[..length]).map_err(write_failure)?,
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
+            Err(error) => return Err(read_failure(error)),
+        }
+    }
+}
+
+fn read_failure(error: io::Error) -> Failure {
+    Failure::new(ErrorCode::StoreDamaged).with("why", error)
+}
+
+/// Parses `bytes=N-`. Other ranges are ignored, as RFC 9110 §14.2 allows.
+fn range_start(range: &HeaderValue, size: u64) -> Option<u64> {
+    let start = range
+        .to_str()
+        .ok()?
+        .strip_prefix("bytes=")?
+        .strip_suffix('-')?
+        .parse()
+        .ok()?;
+    (start < size).then_some(start)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_read_errors_mean_damage() {
+        let directory = File::open("/").unwrap();
+        let unreadable = copy(directory, &mut io::sink()).unwrap_err();
+        assert_eq!(unreadable.slug(), ErrorCode::StoreDamaged);
+        let mut full_client = &mut [0_u8; 2][..];
+        let unwritable = copy(&b"content"[..], &mut full_client).unwrap_err();
+        assert_ne!(unwritable.slug(), ErrorCode::StoreDamaged);
+    }
+}

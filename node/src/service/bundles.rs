@@ -1,0 +1,109 @@
+//! Exports and imports bundles of catalogs.
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    Answer, ApiResult, ExportRequest, ImportData, ImportEnd, ImportRequest, Moment, Source,
+};
+use kreisnetz_home::charter_file::Update;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_net::handle::NetworkHandle;
+use kreisnetz_replica::bundle::chunks::ChunkReader;
+use kreisnetz_replica::bundle::{Export, Importing};
+use kreisnetz_replica::storage::{Import, Imported, StorageHandle};
+use tokio::runtime::Handle;
+
+use super::{Node, stopping};
+
+impl Node {
+    /// Starts exporting catalogs as a bundle.
+    pub(crate) async fn export(&self, request: ExportRequest) -> Result<Export, Failure> {
+        let permit = Arc::clone(&self.exports)
+            .try_acquire_owned()
+            .map_err(|_| ErrorCode::NodeBusy)?;
+        self.read(move |catalogs| catalogs.export(&request, permit))
+            .await
+    }
+
+    /// Verifies a bundle's catalogs and stores the newer ones.
+    pub(crate) async fn import(
+        &self,
+        request: ImportRequest,
+        bundle: ChunkReader,
+    ) -> ApiResult<ImportData> {
+        let permit = Arc::clone(&self.imports)
+            .try_acquire_owned()
+            .map_err(|_| ErrorCode::NodeBusy)?;
+        let (store_view, storage, net, now) = (
+            self.store_view.clone(),
+            self.storage.clone(),
+            self.net.clone(),
+            self.clock.now(),
+        );
+        let runtime = Handle::current();
+        // The import continues with the data it has received even if the caller disconnects.
+        let data = tokio::task::spawn_blocking(move || {
+            let bundle = Importing::open(&store_view.reader, bundle)?;
+            // Apply the charter first, because it determines which catalogs are accepted.
+            let has_new_charter = match bundle.charter().filter(|_| !request.check) {
+                Some(chain) => {
+                    runtime.block_on(storage.update_charter(Update::Extend(chain.into())))?
+                }
+                None => false,
+            };
+            let (derived, membership) = (store_view.derived(), store_view.membership());
+            let mut deliver = |parts| runtime.block_on(deliver(&storage, &net, parts));
+            let importing = Importing::new(
+                &store_view.reader,
+                (&derived, &membership),
+                (!request.check).then_some(&mut deliver),
+            );
+            let data = importing.run(bundle)?;
+            runtime.block_on(storage.settled())?;
+            drop(permit);
+            Ok::<_, Failure>((data, has_new_charter))
+        });
+        let (data, has_new_charter) = data.await.map_err(Failure::internal)??;
+        let answer = import_answer(data, moment_of(now));
+        Ok(if has_new_charter {
+            answer.warn("bundle_charter", None)
+        } else {
+            answer
+        })
+    }
+}
+
+/// Stores parts of a bundle durably, then notifies the network of the new heads and identities.
+async fn deliver(
+    storage: &StorageHandle,
+    net: &NetworkHandle,
+    parts: Vec<Import>,
+) -> Result<Vec<Imported>, Failure> {
+    let identities = parts
+        .iter()
+        .filter_map(|part| match part {
+            Import::Catalog { identity, .. } => Some(Arc::clone(identity)),
+            Import::Own(_) => None,
+        })
+        .collect();
+    let outcomes = storage.import(parts).await?;
+    let heads = outcomes
+        .iter()
+        .filter_map(Imported::head)
+        .cloned()
+        .collect();
+    net.imported(heads, identities).await.map_err(stopping)?;
+    Ok(outcomes)
+}
+
+/// Wraps the result in a response, with a warning if the bundle was truncated or altered.
+fn import_answer(data: ImportData, as_of: Moment) -> Answer<ImportData> {
+    let end = data.end;
+    let answer = Answer::new(data, as_of, Source::Node);
+    match end {
+        ImportEnd::Whole => answer,
+        ImportEnd::CutOff => answer.warn("bundle_cut_off", None),
+        ImportEnd::Altered => answer.warn("bundle_altered", None),
+    }
+}

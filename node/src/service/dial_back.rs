@@ -1,0 +1,122 @@
+//! Tests reachability by asking connected peers to dial back.
+
+use std::collections::BTreeMap;
+
+use futures::future::try_join_all;
+use kreisnetz_api::{ReachData, Unreached};
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::dial_rules::display_address;
+use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
+use kreisnetz_net::translate::Direction;
+use kreisnetz_protocol::DialBackResult;
+
+/// Maximum number of peers asked to dial back.
+const ASKED_MAX: usize = 4;
+/// Failures on the dialling peer's side, which imply nothing about our reachability.
+const OF_THE_PEER: [DialFailure; 8] = [
+    DialFailure::ProxyPassword,
+    DialFailure::ProxyRefused,
+    DialFailure::ProxyUnreachable,
+    DialFailure::OwnLimit,
+    DialFailure::NotAllowed,
+    DialFailure::NoAddress,
+    DialFailure::NoIpv6,
+    DialFailure::Unreachable,
+];
+
+/// Asks a few peers to dial this node and returns the result for each address. An address counts as
+/// untested if all failures were on the peers' side.
+pub(super) async fn ask_peers(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
+    let mut peers = net.peers().await?;
+    peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));
+    // Prefer peers that we dialled directly: they are the most likely to be able to dial out.
+    peers.sort_by_key(|peer| {
+        !matches!(
+            peer.link,
+            Link::Connected {
+                direction: Direction::Outbound,
+                is_proxied: false,
+                ..
+            }
+        )
+    });
+    let asked = peers
+        .iter()
+        .take(ASKED_MAX)
+        .map(|peer| net.request_dial_back(peer.peer));
+    Ok(summarise(try_join_all(asked).await?.into_iter().flatten()))
+}
+
+/// Keeps the most informative result for each address. Malformed results are ignored.
+fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachData {
+    let mut data = ReachData::default();
+    let mut results: BTreeMap<String, Vec<Option<DialFailure>>> = BTreeMap::new();
+    for response in responses {
+        data.asked += 1;
+        for DialBackResult { address, failure } in response {
+            let known = DialFailure::ALL
+                .into_iter()
+                .find(|known| known.as_str() == failure);
+            if let (Ok(address), true) = (address.parse(), known.is_some() || failure.is_empty()) {
+                results
+                    .entry(display_address(&address))
+                    .or_default()
+                    .push(known);
+            }
+        }
+    }
+    let is_of_the_peer = |failure: &DialFailure| OF_THE_PEER.contains(failure);
+    for (address, results) in results {
+        let best = results
+            .into_iter()
+            .min_by_key(|result| result.map(|failure| (is_of_the_peer(&failure), failure)));
+        let Some(failure) = best.flatten() else {
+            data.reached.push(address);
+            continue;
+        };
+        let list = if is_of_the_peer(&failure) {
+            &mut data.untested
+        } else {
+            &mut data.unreached
+        };
+        list.push(Unreached {
+            address: Some(address),
+            reason: failure.as_str().to_owned(),
+        });
+    }
+    data
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn summary(failures: &[&str]) -> ReachData {
+        summarise(failures.iter().map(|failure| {
+            vec![DialBackResult {
+                address: "/ip6/2003:e5::1/tcp/4480".to_owned(),
+                failure: (*failure).to_owned(),
+            }]
+        }))
+    }
+
+    #[test]
+    fn peer_without_ipv6_is_inconclusive() {
+        let alone = summary(&["no_ipv6"]);
+        assert_eq!((alone.unreached.len(), alone.untested.len()), (0, 1));
+        assert_eq!(
+            summary(&["no_ipv6", "timed_out"]).unreached[0].reason,
+            "timed_out"
+        );
+        assert_eq!(summary(&["no_ipv6", "", "refused"]).reached.len(), 1);
+    }
+
+    #[test]
+    fn ignores_unknown_reasons() {
+        let expected = ReachData {
+            asked: 1,
+            ..ReachData::default()
+        };
+        assert_eq!(summary(&["call 0900 123"]), expected);
+    }
+}

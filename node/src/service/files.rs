@@ -1,0 +1,60 @@
+//! Fetches and opens the files of assets.
+
+use std::fs::File;
+
+use kreisnetz_api::endpoint::Cbor;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResult, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+};
+use kreisnetz_replica::files::NamedAsset;
+use tokio::sync::watch;
+
+use super::{Handler, Node};
+use crate::assets::Chosen;
+
+impl Handler for ManifestRequest {
+    async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
+        let asset = node.asset(self.reference, self.entry).await?;
+        node.assets.list_of(asset).await.map(Cbor)
+    }
+}
+
+impl Node {
+    /// Performs or plans a fetch of an asset's files, reporting to `progress`.
+    pub(crate) async fn fetch(
+        &self,
+        request: FetchRequest,
+        progress: watch::Sender<FetchProgress>,
+    ) -> ApiResult<FetchData> {
+        let _permit = self
+            .fetches
+            .try_acquire()
+            .map_err(|_| ErrorCode::NodeBusy)?;
+        let asset = self.asset(request.reference, request.entry).await?;
+        let data = self
+            .assets
+            .answer(asset, Chosen::of(request.path), request.dry_run, &progress)
+            .await?;
+        Ok(self.respond(data))
+    }
+
+    /// Opens a fully downloaded file and returns it with its size.
+    pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
+        let asset = self.asset(request.reference, request.entry).await?;
+        self.assets.open_file(asset, request.path).await
+    }
+
+    /// Resolves a reference to an asset. `entry` optionally selects a specific revision by digest.
+    async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
+        let digest = entry
+            .map(|digest| {
+                digest
+                    .parse()
+                    .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", &digest))
+            })
+            .transpose()?;
+        self.read(move |catalogs| catalogs.asset(&reference, digest))
+            .await
+    }
+}

@@ -1,0 +1,76 @@
+//! Handlers that change who is a member: the charter and the local policy.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResult, CharterData, CharterOperation, SetTrustRequest, TrustData, TrustRequest,
+};
+use kreisnetz_catalog::CHAIN_BYTES_MAX;
+use kreisnetz_catalog::admission::Register;
+use kreisnetz_home::policy;
+
+use super::{BODY_BYTES_MAX, Handler, Node};
+
+impl Handler for CharterOperation {
+    /// A charter file in hexadecimal, plus the other fields.
+    const BODY_BYTES_MAX: usize = 2 * CHAIN_BYTES_MAX + BODY_BYTES_MAX;
+
+    async fn handle(self, node: &Node) -> ApiResult<CharterData> {
+        let (answer, update) = node.read(move |catalogs| catalogs.charter(&self)).await?;
+        if let Some(update) = update {
+            node.storage.update_charter(update).await?;
+        }
+        Ok(answer)
+    }
+}
+
+impl Handler for SetTrustRequest {
+    async fn handle(self, node: &Node) -> ApiResult<TrustData> {
+        let decision = policy::decision(self.rule.as_deref())?;
+        let query = TrustRequest {
+            county: self.county,
+        };
+        let before = node.query(query.clone()).await?;
+        let id = before
+            .data
+            .publisher
+            .id
+            .parse()
+            .map_err(|_| Failure::internal("invalid publisher id"))?;
+        if id == node.store_view.membership().own {
+            return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
+        }
+        let path = policy::path(&node.home, &node.settings().loaded.config);
+        let (file, view, today) = (path.clone(), node.store_view.clone(), node.clock.today());
+        let lapsing = tokio::task::spawn_blocking(move || {
+            let (policy, _) = policy::plan(&file, id, decision, today)?;
+            let change = |register: &mut Register| register.set_policy(policy);
+            Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
+        });
+        let mut lapsing = lapsing.await.map_err(Failure::internal)??;
+        lapsing.retain(|other| other.id != before.data.publisher.id);
+        if !self.dry_run {
+            let storage = node.storage.clone();
+            // Run in a separate task: a client disconnect cancels this future, but once the policy
+            // is written, it must also be applied.
+            let applying = tokio::spawn(async move {
+                let decide = move || policy::decide(&path, id, decision, today);
+                let policy = tokio::task::spawn_blocking(decide).await;
+                storage.admit(policy.map_err(Failure::internal)??).await
+            });
+            applying.await.map_err(Failure::internal)??;
+        }
+        let mut answer = if self.dry_run {
+            before.clone()
+        } else {
+            node.query(query).await?
+        };
+        if self.dry_run {
+            decision.foresee(&mut answer.data, node.clock.today());
+        }
+        answer.data.dry_run = self.dry_run;
+        answer.data.decided = self.rule;
+        answer.data.lapsing = lapsing;
+        answer.data.undo = policy::undo(&before.data, decision);
+        Ok(answer)
+    }
+}

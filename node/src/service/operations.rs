@@ -1,0 +1,128 @@
+//! Handlers for events, proofs, the inbox, peers and the process itself.
+
+use std::time::Duration;
+
+use kreisnetz_api::endpoint::{Cbor, Json, Method};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    Answer, ApiResult, DialRequest, EventsData, EventsRequest, InboxData, InboxRequest, Moment,
+    OpenApiRequest, PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest, ReadRequest,
+    Source, StopRequest, VersionData, VersionRequest, openapi,
+};
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_query::READ_MEMORY;
+
+use super::{Handler, Node, dial_back, stopping};
+use crate::network_memory;
+
+/// Maximum duration of a long poll in seconds, as documented on `EventsRequest::wait`.
+const EVENTS_WAIT_MAX: u64 = 60;
+/// Timeout for collecting witnesses. The network layer's own timeout is shorter.
+const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
+
+impl Handler for VersionRequest {
+    async fn handle(self, _node: &Node) -> ApiResult<VersionData> {
+        Ok(Answer::new(
+            VersionData::current(),
+            Moment::now(),
+            Source::Node,
+        ))
+    }
+}
+
+impl Handler for OpenApiRequest {
+    async fn handle(self, _node: &Node) -> Result<Json, Failure> {
+        Ok(openapi::json(&[Method::Get, Method::Post]))
+    }
+}
+
+impl Handler for EventsRequest {
+    async fn handle(self, node: &Node) -> ApiResult<EventsData> {
+        let deadline =
+            tokio::time::Instant::now() + Duration::from_secs(self.wait.min(EVENTS_WAIT_MAX));
+        let mut changed = node.store_view.changes();
+        let mut request = self;
+        loop {
+            let query = request.clone();
+            let answer = node.read(move |catalogs| catalogs.events(&query)).await?;
+            let is_ready = request.after.is_none()
+                || !answer.data.items.is_empty()
+                || !answer.warnings.is_empty();
+            let advanced = request.after != Some(answer.data.next);
+            if is_ready || tokio::time::Instant::now() >= deadline {
+                return Ok(answer);
+            }
+            request.after = Some(answer.data.next);
+            if !advanced
+                && tokio::time::timeout_at(deadline, changed.changed())
+                    .await
+                    .is_ok_and(|result| result.is_err())
+            {
+                return Ok(answer);
+            }
+        }
+    }
+}
+
+impl Handler for ProofRequest {
+    /// First asks peers for witnesses: their heads that attest to a head of the publisher. On
+    /// timeout, the proof contains only witnesses that were already stored.
+    async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
+        let reference = self.reference.clone();
+        let publisher = node
+            .read(move |catalogs| catalogs.subject_of(&reference))
+            .await?;
+        let witnesses =
+            tokio::time::timeout(WITNESSES_TIMEOUT, node.net.witnesses(publisher)).await;
+        for bytes in witnesses.unwrap_or(Ok(Vec::new())).map_err(stopping)? {
+            let outcome = node.storage.keep_witness(bytes).await?;
+            tracing::debug!(%publisher, ?outcome, "received a witness");
+        }
+        node.query(self).await
+    }
+}
+
+impl Handler for ReadRequest {
+    async fn handle(self, node: &Node) -> ApiResult<InboxData> {
+        if !self.dry_run {
+            let id = self.id.clone();
+            let ids = node.read(move |catalogs| catalogs.read_ids(&id)).await?;
+            let bytes = serde_json::to_vec(&ids).map_err(Failure::internal)?;
+            node.storage.remember(READ_MEMORY, bytes).await?;
+        }
+        node.query(InboxRequest { lang: self.lang }).await
+    }
+}
+
+impl Handler for DialRequest {
+    async fn handle(self, node: &Node) -> ApiResult<PeersData> {
+        let invalid = |why: String| {
+            Failure::new(ErrorCode::Usage)
+                .detail("address")
+                .with("address", &self.address)
+                .with("why", why)
+        };
+        let contact = Contact::parse(&self.address).map_err(|error| invalid(error.to_string()))?;
+        node.net
+            .dial(contact)
+            .await
+            .map_err(stopping)?
+            .map_err(|failure| invalid(failure.as_str().to_owned()))?;
+        network_memory::write(&node.storage, &node.net.memory().await.map_err(stopping)?).await;
+        node.query(PeersRequest::default()).await
+    }
+}
+
+impl Handler for ReachRequest {
+    async fn handle(self, node: &Node) -> ApiResult<ReachData> {
+        let data = dial_back::ask_peers(&node.net).await.map_err(stopping)?;
+        Ok(node.respond(data))
+    }
+}
+
+impl Handler for StopRequest {
+    async fn handle(self, node: &Node) -> Result<(), Failure> {
+        node.parts.stop();
+        Ok(())
+    }
+}

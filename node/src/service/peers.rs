@@ -1,0 +1,124 @@
+//! Converts the network's peer reports into the `peers` response.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::{Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, Unreached};
+use kreisnetz_net::dial_rules::display_address;
+use kreisnetz_net::dialler;
+use kreisnetz_net::handle::{Link, PeerReport};
+use kreisnetz_net::translate::{Carrier, Direction};
+
+use kreisnetz_home::system::clock::moment_of;
+
+/// Converts peer reports to API items. `owners` maps peer ids to their publishers, if known.
+pub(super) fn items(reports: &[PeerReport], owners: &BTreeMap<String, Publisher>) -> Vec<PeerItem> {
+    reports.iter().map(|report| item(report, owners)).collect()
+}
+
+fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
+    let peer_id = report.peer.to_string();
+    let (connected, retry_at) = match &report.link {
+        Link::Connected {
+            carrier,
+            is_proxied,
+            address,
+            since,
+            ..
+        } => {
+            let path = if *is_proxied {
+                PeerPath::Proxy
+            } else {
+                PeerPath::Direct
+            };
+            (Some((*carrier, path, address.to_string(), *since)), None)
+        }
+        Link::Backoff { retry_at } => (None, Moment::from_unix(retry_at.as_secs()).ok()),
+        Link::Dialling | Link::Idle | Link::Refused => (None, None),
+    };
+    PeerItem {
+        publisher: owners.get(&peer_id).cloned(),
+        peer_id,
+        version: report.version.clone(),
+        state: if report.addresses.is_empty() && report.link == Link::Idle {
+            PeerState::Unreachable
+        } else {
+            state(&report.link)
+        },
+        path: connected.as_ref().map(|(_, path, ..)| *path),
+        transport: connected.as_ref().map(|(carrier, ..)| transport(*carrier)),
+        address: connected
+            .as_ref()
+            .map(|(_, _, address, _)| address.clone())
+            .or_else(|| report.addresses.first().map(ToString::to_string)),
+        outbound: matches!(
+            report.link,
+            Link::Connected {
+                direction: Direction::Outbound,
+                ..
+            }
+        ),
+        since: connected.map(|(.., since)| moment_of(since)),
+        rtt_ms: report
+            .round_trip
+            .map(|time| u64::try_from(time.as_millis()).unwrap_or(u64::MAX)),
+        heads_behind: report.compared.map(|(behind, _)| behind as u64),
+        heads_ahead: report.compared.map(|(_, ahead)| ahead as u64),
+        reconciled_at: report.reconciled_at.map(moment_of),
+        offence_points: points(report.points),
+        retry_at,
+        unreached: report.unreached.as_ref().map(unreached),
+    }
+}
+
+/// Converts a dial failure to its API form, with a human-readable address.
+fn unreached(peer: &dialler::Unreached) -> Unreached {
+    Unreached {
+        address: peer.address.as_ref().map(display_address),
+        reason: peer.failure.as_str().to_owned(),
+    }
+}
+
+const fn state(link: &Link) -> PeerState {
+    match link {
+        Link::Connected { .. } => PeerState::Connected,
+        Link::Dialling => PeerState::Dialling,
+        Link::Backoff { .. } | Link::Idle => PeerState::Backoff,
+        Link::Refused => PeerState::Banned,
+    }
+}
+
+const fn transport(carrier: Carrier) -> PeerTransport {
+    match carrier {
+        Carrier::Quic => PeerTransport::Quic,
+        Carrier::Tcp | Carrier::Tunnel => PeerTransport::Tcp,
+        Carrier::Https => PeerTransport::Https,
+    }
+}
+
+/// Converts a standing, which falls below 0 with each offence, into positive offence points.
+fn points(standing: f64) -> u64 {
+    let lost = (-standing).max(0.0).round();
+    // Standing is bounded, so this is at most 100.
+    format!("{lost:.0}").parse().unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_api::i18n::{Args, Language};
+    use kreisnetz_net::dial_failure::DialFailure;
+
+    #[test]
+    fn dial_failures_are_translated() {
+        for (language, reason) in Language::ALL
+            .into_iter()
+            .flat_map(|language| DialFailure::ALL.map(|reason| (language, reason)))
+        {
+            assert!(
+                language
+                    .try_text(&format!("unreached-{}", reason.as_str()), &Args::default())
+                    .is_some(),
+                "{reason:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! Handlers that change the county's own catalog.
+
+use kreisnetz_api::{
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, FetchRequest,
+    PublishData, PublishRequest, VouchData, VouchRequest, WithdrawRequest,
+};
+use kreisnetz_catalog::CATALOG_BYTES_MAX;
+use tokio::sync::watch;
+
+use super::{Handler, Node, take_over};
+
+impl Handler for PublishRequest {
+    /// The request may contain the drafts of a full catalog.
+    const BODY_BYTES_MAX: usize = 2 * CATALOG_BYTES_MAX as usize;
+
+    async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        let Some(from) = self.from.clone() else {
+            return node.authoring.publish(self).await;
+        };
+        let (mut answer, entries) = node.authoring.take_over(from, self).await?;
+        if !answer.data.dry_run {
+            let drafts = node
+                .home
+                .resolve(&node.settings().loaded.config.node.drafts);
+            let warnings = take_over::complete(entries, &node.assets, &node.store_view, drafts);
+            answer.warnings.extend(warnings.await);
+        }
+        Ok(answer)
+    }
+}
+
+impl Handler for WithdrawRequest {
+    async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.authoring.withdraw(self).await
+    }
+}
+
+impl Handler for AcknowledgeRequest {
+    async fn handle(self, node: &Node) -> ApiResult<AcknowledgeData> {
+        node.authoring.acknowledge(self).await
+    }
+}
+
+impl Handler for AdoptRequest {
+    async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
+        if self.dry_run || self.no_files {
+            return node.authoring.adopt(self).await;
+        }
+        let plan = node
+            .authoring
+            .adopt(AdoptRequest {
+                dry_run: true,
+                ..self.clone()
+            })
+            .await?
+            .data;
+        if plan.total_bytes == 0 {
+            return node.authoring.adopt(self).await;
+        }
+        // An adoption claims that the files are stored here. Sign it only after they are fully on
+        // disk, and only for the version that was fetched.
+        let files = FetchRequest {
+            reference: plan.reference,
+            entry: Some(plan.digest),
+            path: None,
+            dry_run: false,
+        };
+        let fetched = node.fetch(files, watch::Sender::default()).await?.data;
+        let mut answer = node
+            .authoring
+            .adopt(AdoptRequest {
+                shown: self.shown.or(Some(plan.entry)),
+                ..self
+            })
+            .await?;
+        answer.data.brought(fetched);
+        Ok(answer)
+    }
+}
+
+impl Handler for VouchRequest {
+    async fn handle(self, node: &Node) -> ApiResult<VouchData> {
+        node.look_up(&self.county).await;
+        node.authoring.vouch(self).await
+    }
+}

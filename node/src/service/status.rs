@@ -1,0 +1,90 @@
+//! Provides queries with the data that only a running node has.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::Part;
+use kreisnetz_api::{PeerItem, Publisher};
+use kreisnetz_catalog::Position;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_query::{ChangedSettings, RunningNode, RuntimeStatus};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::storage::StoreView;
+use libp2p::PeerId;
+use tokio::runtime::Handle;
+
+use super::{NodeState, peers, stopping};
+
+impl RunningNode for NodeState {
+    fn status(&self) -> Result<RuntimeStatus, Failure> {
+        let network = Handle::current().block_on(self.net.status());
+        let settings = self.settings();
+        let mut failed = self.parts.failed();
+        if !settings.loaded.control_socket().exists() {
+            // The socket file was deleted and cannot be recreated.
+            failed.push(Part::Control);
+        }
+        Ok(RuntimeStatus {
+            uptime_seconds: self.started.elapsed().as_secs(),
+            network: network.map_err(stopping)?,
+            held_by: Some(self.authoring.holders() as u64),
+            failed,
+            lost_files: self.lost_files(),
+            is_erasure_overdue: self.store_view.is_erasure_overdue(),
+            space: self.room.space(),
+            changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
+                to_reload: read.changed,
+                to_restart: read.waiting,
+            }),
+        })
+    }
+
+    fn peers(&self) -> Result<Vec<PeerItem>, Failure> {
+        let reports = Handle::current().block_on(self.net.peers());
+        let owners = owners(&self.store_view, &self.book);
+        Ok(peers::items(&reports.map_err(stopping)?, &owners))
+    }
+
+    fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure> {
+        Handle::current()
+            .block_on(self.net.heard(publisher))
+            .map_err(stopping)
+    }
+
+    fn files(&self, asset: NamedAsset) -> Result<Vec<kreisnetz_api::File>, Failure> {
+        Handle::current().block_on(self.assets.known_files(asset))
+    }
+}
+
+impl NodeState {
+    fn lost_files(&self) -> Vec<String> {
+        let needed = [
+            self.home.signing_key_in_use(),
+            self.home.transport_key(),
+            self.home.charter(),
+            self.home.blobs(),
+        ];
+        let lost = self
+            .store_view
+            .files
+            .lost()
+            .into_iter()
+            .chain(needed.into_iter().filter(|path| !path.exists()));
+        lost.map(|path| path.display().to_string()).collect()
+    }
+}
+
+/// Maps peer ids to their publishers.
+fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
+    let (derived, membership) = (store_view.derived(), store_view.membership());
+    let owners = book.owners(&membership);
+    let of = |peer| {
+        Some((
+            PeerId::to_string(peer),
+            membership.publisher(derived.publisher(owners.of(peer).next()?)?),
+        ))
+    };
+    owners.peers().filter_map(of).collect()
+}

@@ -1,0 +1,89 @@
+//! Sends inquiries, e.g. for conflicts or witnesses, and handles the responses.
+
+use kreisnetz_identity::PublisherId;
+
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::inquiries::{Inquiry, InquiryKind};
+use crate::limits::WITNESS_PEERS_MAX;
+use crate::requests::Purpose;
+use crate::{Notice, Output, Reason, Request, Response};
+
+impl<P: Clone + Ord> Engine<P> {
+    /// Queues an inquiry, unless it is already queued or in flight.
+    pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
+        let inquiry = Inquiry { publisher, kind };
+        let is_in_flight = (self.requests.inquiries()).any(|other| other == (peer, inquiry));
+        if !is_in_flight && !self.inquiries.push(peer, inquiry) {
+            self.out(Output::Notice(Notice::Refused {
+                peer: peer.clone(),
+                publisher: Some(publisher),
+                reason: Reason::Quota,
+            }));
+        }
+    }
+
+    /// Asks connected peers for heads that witness this publisher's head.
+    pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
+        let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
+        if peers.is_empty() {
+            return self.out(Output::WitnessesGathered { publisher });
+        }
+        for peer in peers {
+            self.inquire(&peer, publisher, InquiryKind::Witness);
+        }
+    }
+
+    pub(super) fn start_inquiries(&mut self) {
+        while let Some((peer, inquiry)) = self.inquiries.pop(
+            |peer| self.sessions.is_connected(peer),
+            |peer| self.requests.has_small_slot(peer),
+        ) {
+            let publisher = inquiry.publisher;
+            let request = match inquiry.kind {
+                InquiryKind::Conflict => Request::Conflict { publisher },
+                InquiryKind::Witness => Request::Witness { publisher },
+                InquiryKind::Offer(head) => match self.offers.head(publisher, head) {
+                    Some(head) => Request::Offer(head.to_vec()),
+                    None => continue,
+                },
+            };
+            self.send(&peer, &request, Purpose::Inquiry(inquiry));
+        }
+    }
+
+    pub(super) fn inquiry_response(
+        &mut self,
+        peer: &P,
+        inquiry: Inquiry,
+        response: Response,
+    ) -> Handled {
+        let publisher = inquiry.publisher;
+        match (inquiry.kind, response) {
+            (_, Response::Absent | Response::Busy(_)) => {}
+            (InquiryKind::Conflict, Response::Conflict(bytes)) => {
+                self.conflict_received(peer, publisher, &bytes)?;
+            }
+            (InquiryKind::Offer(head), Response::End) => self.offers.acknowledged(publisher, head),
+            (InquiryKind::Witness, Response::Witness(bytes)) => self.out(Output::Witnessed {
+                peer: peer.clone(),
+                publisher,
+                bytes,
+            }),
+            _ => return Err(Reason::UnexpectedResponse),
+        }
+        self.inquiry_ended(inquiry);
+        Ok(Flow::Close)
+    }
+
+    /// Reports when the last witness inquiry for a publisher has completed or failed.
+    pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
+        if inquiry.kind == InquiryKind::Witness
+            && !self.inquiries.contains(inquiry)
+            && !self.requests.inquiries().any(|(_, other)| other == inquiry)
+        {
+            let publisher = inquiry.publisher;
+            self.out(Output::WitnessesGathered { publisher });
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! Sends reconciliation requests and handles their responses.
+
+use kreisnetz_catalog::FrontierItem;
+use rand_core::Rng;
+
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::frontier::bucket_of;
+use crate::inquiries::InquiryKind;
+use crate::limits::{BACKOFF_MS_MAX, BUSY_MS_MAX, IDLE_MS_MAX};
+use crate::reconcile::{Difference, ReconcileStep, Reconciliation};
+use crate::requests::{Pool, Purpose};
+use crate::{Buckets, Hello, Notice, Output, Reason, Request, Response};
+
+impl<P: Clone + Ord> Engine<P> {
+    pub(super) fn start_reconciles(&mut self) {
+        let now = self.now.millis;
+        let active = self.requests.in_pool(Pool::Reconcile);
+        let ready = self.reconciles.take_due(
+            active.map(|pending| &pending.sent.peer),
+            |peer| self.sessions.is_connected(peer) && self.backoff.until(peer) <= now,
+            |peer| self.followed.has_node(peer),
+        );
+        for (peer, step) in ready {
+            // A pending greeting overrides the planned step: only a greeting makes the peer
+            // reconcile in return.
+            let step = if self.charters.to_greet.remove(&peer) || self.sessions.owes_greeting(&peer)
+            {
+                ReconcileStep::Greet
+            } else {
+                step
+            };
+            let (request, buckets) = match step {
+                ReconcileStep::Greet => (Request::Hello(self.hello()), None),
+                ReconcileStep::List if self.is_long() => (Request::Fingerprints, None),
+                ReconcileStep::List | ReconcileStep::FullList => (Request::Frontier, None),
+                ReconcileStep::Lists(buckets) => (Request::Lists(buckets), Some(buckets)),
+            };
+            let purpose = Purpose::Reconcile(Reconciliation::new(buckets));
+            self.send(&peer, &request, purpose);
+        }
+    }
+
+    pub(super) fn reconcile_response(
+        &mut self,
+        peer: &P,
+        state: &mut Reconciliation,
+        response: Response,
+    ) -> Handled {
+        let now = self.now.millis;
+        match response {
+            Response::Hello(hello) if !state.is_greeted => {
+                state.is_greeted = true;
+                return self.hello_response(peer, &hello);
+            }
+            Response::Frontier(items) => state.add_items(items)?,
+            Response::Fingerprints(theirs) => {
+                state.set_fingerprints(&self.knowledge.frontier.fingerprints(), &theirs)?;
+            }
+            Response::End => {
+                self.compare(peer, state);
+                return Ok(Flow::Ended);
+            }
+            Response::Busy(millis) => {
+                self.backoff.defer(peer, now + millis.min(BUSY_MS_MAX));
+                self.reconciles.plan(peer, ReconcileStep::Greet);
+                return Ok(Flow::Ended);
+            }
+            _ => return Err(Reason::UnexpectedResponse),
+        }
+        Ok(Flow::Continue(now + IDLE_MS_MAX))
+    }
+
+    fn hello_response(&mut self, peer: &P, hello: &Hello) -> Handled {
+        let (ours, now) = (self.hello(), self.now.millis);
+        if hello.network != ours.network {
+            return Err(Reason::WrongNetwork);
+        }
+        self.sessions.set_owes_greeting(peer, false, now);
+        self.compare_charter(peer, hello);
+        if hello.fingerprint != ours.fingerprint {
+            return Ok(Flow::Continue(now + IDLE_MS_MAX));
+        }
+        self.reconciled(peer, (0, 0), self.is_own_listed());
+        Ok(Flow::Close)
+    }
+
+    /// Compares a complete response with our frontier, and schedules the resulting requests.
+    fn compare(&mut self, peer: &P, theirs: &Reconciliation) {
+        if let Some(differing) = theirs.differing {
+            // Request the differing buckets, unless the frontiers have converged in the meantime.
+            if differing.count() > 0 {
+                return self.reconciles.plan(peer, ReconcileStep::after(differing));
+            }
+            return self.reconciled(peer, (0, 0), self.is_own_listed());
+        }
+        let difference = Difference::between(
+            &self.knowledge.frontier,
+            |publisher| self.is_member(publisher),
+            &theirs.items,
+            theirs.buckets,
+        );
+        for (publisher, target) in &difference.remote_newer {
+            self.want(*publisher, *target, peer, self.now.millis, false);
+        }
+        for publisher in &difference.conflicts {
+            self.inquire(peer, *publisher, InquiryKind::Conflict);
+        }
+        let counts = (difference.remote_newer.len(), difference.local_newer);
+        self.reconciled(peer, counts, self.holds_own(&theirs.items, theirs.buckets));
+    }
+
+    /// Whether our own head is part of the frontier. Peers do not keep the heads of non-members.
+    pub(super) fn is_own_listed(&self) -> bool {
+        self.own()
+            .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
+    }
+
+    /// Whether a peer's frontier list shows that it has our latest head. `of` is the set of buckets
+    /// covered by a partial list.
+    fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
+        let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
+            return false;
+        };
+        if of.is_some_and(|buckets| !buckets.contains(bucket_of(&own))) {
+            return true;
+        }
+        let there = theirs
+            .iter()
+            .find(|item| item.publisher == own)
+            .map(|item| item.rank);
+        there == self.knowledge.frontier.rank(&own)
+    }
+
+    fn reconciled(&mut self, peer: &P, (behind, ahead): (usize, usize), holds_own: bool) {
+        self.backoff.forget(peer);
+        self.record_comparison();
+        self.out(Output::Notice(Notice::Reconciled {
+            peer: peer.clone(),
+            behind,
+            ahead,
+            holds_own,
+        }));
+    }
+
+    pub(super) fn back_off(&mut self, peer: &P) {
+        let entropy = &mut self.entropy;
+        let jitter = |wait| wait - wait / 4 + entropy.next_u64() % (wait / 2);
+        self.backoff
+            .failed(peer, self.now.millis, BACKOFF_MS_MAX, jitter);
+    }
+}

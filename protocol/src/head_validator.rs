@@ -1,0 +1,92 @@
+//! Validates a head from a peer, cheapest checks first. See "Checks on a head" in docs/protocol.md.
+
+use kreisnetz_catalog::{Admission, Head, HeadError, Membership, Rank, Ranked, parse_head};
+use kreisnetz_identity::{PublisherId, Signed, Verified};
+
+use crate::{Config, Knowledge, Reason};
+
+/// Borrowed engine state needed for validation.
+pub(crate) struct HeadValidator<'a> {
+    pub(crate) config: &'a Config,
+    pub(crate) admission: &'a Admission,
+    pub(crate) knowledge: &'a Knowledge,
+}
+
+/// A head that was not accepted.
+#[derive(Debug)]
+pub(crate) struct Rejection {
+    pub(crate) reason: Reason,
+    /// Unverified publisher and rank, or `None` if the head could not be parsed.
+    pub(crate) claims: Option<(PublisherId, Rank)>,
+    /// The head itself, if it is valid and has the same epoch as the stored head but a lower rank.
+    /// Such a head may reveal a fork.
+    pub(crate) lower: Option<Box<Verified<Head>>>,
+}
+
+impl HeadValidator<'_> {
+    /// Returns the head if it is valid and outranks the stored one. Timestamps are ignored.
+    pub(crate) fn validate(&self, bytes: &[u8]) -> Result<Verified<Head>, Rejection> {
+        let head = parse_head(bytes).map_err(|error| Rejection {
+            reason: parse_reason(&error),
+            claims: None,
+            lower: None,
+        })?;
+        let (publisher, rank) = (head.claims().publisher, head.rank());
+        let rejection = |reason, lower| Rejection {
+            reason,
+            claims: Some((publisher, rank)),
+            lower,
+        };
+        let held = self.knowledge.head(&publisher).map(|held| held.rank());
+        let head = self
+            .check_claims(head.claims(), rank, held)
+            .and_then(|()| self.verify(head))
+            .map_err(|reason| rejection(reason, None))?;
+        if Some(rank) > held {
+            Ok(head)
+        } else {
+            Err(rejection(Reason::Old, Some(Box::new(head))))
+        }
+    }
+
+    /// Whether a publisher is a member, or an unblocked former member whose catalog is still
+    /// stored.
+    pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
+        match self.admission.membership(publisher) {
+            Membership::Pending => self.knowledge.head(publisher).is_some(),
+            membership => membership.is_member(),
+        }
+    }
+
+    fn check_claims(&self, head: &Head, rank: Rank, held: Option<Rank>) -> Result<(), Reason> {
+        if head.network != self.config.network {
+            Err(Reason::WrongNetwork)
+        } else if !self.accepts(&head.publisher) {
+            Err(Reason::Unadmitted)
+        } else if held == Some(rank) {
+            Err(Reason::Known)
+        } else if held.is_some_and(|held| rank.epoch < held.epoch)
+            || self.config.is_former_epoch(&head.publisher, rank.epoch)
+        {
+            Err(Reason::Old)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn verify(&self, head: Signed<Head>) -> Result<Verified<Head>, Reason> {
+        let identity = self.knowledge.identities.get(&head.claims().publisher);
+        let identity = identity.ok_or(Reason::NeedIdentity)?;
+        self.config
+            .check
+            .check(head, identity)
+            .map_err(|_| Reason::BadSignature)
+    }
+}
+
+pub(crate) const fn parse_reason(error: &HeadError) -> Reason {
+    match error {
+        HeadError::UnknownVersion(_) => Reason::UnknownVersion,
+        HeadError::Cose(_) | HeadError::Bounds(_) => Reason::Malformed,
+    }
+}

@@ -1,0 +1,258 @@
+//! Encoding of `[type, body]` messages, and the macro that derives it from a table.
+
+use kreisnetz_catalog::{Fingerprint, FrontierItem, Leaf, Rank};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_bytes::{ByteBuf, Bytes};
+
+/// Error decoding a message.
+#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
+pub enum MessageError {
+    /// The message type is unknown to this version. Not an offence.
+    #[error("unknown message type {0}; upgrade kreisnetz")]
+    UnknownType(u64),
+    /// The message is not valid deterministic CBOR for its type, or exceeds a limit.
+    #[error("malformed: {0}")]
+    Malformed(String),
+}
+
+/// Defines a message enum with its `encode` and `decode`. Each row has the form
+///
+/// ```text
+/// TYPE => Variant, bytes <= LIMIT, if CONDITION, policy = POLICY;
+/// ```
+///
+/// The variant has no fields (body `[]`), one field (the body itself) or two (an array), whose
+/// types implement [`Field`]. The clauses after it are optional. A message is malformed if it
+/// exceeds `bytes`, which defaults to the limit of the enum, or violates the condition. The
+/// condition and the policy can refer to the fields.
+macro_rules! messages {
+    (@body) => { [0_u64; 0] };
+    (@body $($field:ident)+) => { ($($field.to_wire()),+) };
+    (
+        $(#[$meta:meta])*
+        pub enum $name:ident, bytes <= $limit:ident $(, policy: $policy_type:ty)? {$(
+            $(#[$variant_meta:meta])*
+            $code:literal => $variant:ident
+            $(($value:ident: $value_type:ty))?
+            $({ $($(#[$field_meta:meta])* $field:ident: $field_type:ty),+ $(,)? })?
+            $(, bytes <= $variant_limit:ident)?
+            $(, if $condition:expr)?
+            $(, policy = $policy:expr)?;
+        )+}
+    ) => {
+        $(#[$meta])*
+        pub enum $name {$(
+            $(#[$variant_meta])*
+            $variant $(($value_type))? $({ $($(#[$field_meta])* $field: $field_type),+ })?,
+        )+}
+
+        #[allow(dead_code, unused_parens, unused_variables, clippy::double_parens, clippy::unused_unit)]
+        #[deny(unreachable_patterns, reason = "each type code is used once")]
+        impl $name {
+            const TYPES: &[u64] = &[$($code),+];
+
+            #[must_use]
+            pub fn encode(&self) -> Vec<u8> {
+                match self {$(
+                    Self::$variant $(($value))? $({ $($field),+ })? => {
+                        let (code, body): (u64, _) = ($code, messages!(@body $($value)? $($($field)+)?));
+                        kreisnetz_canonical::encode(&(code, body))
+                    }
+                )+}
+            }
+
+            #[doc = concat!("Decodes a message of up to [`", stringify!($limit), "`] bytes.")]
+            ///
+            /// # Errors
+            ///
+            /// Returns [`MessageError`] if the message is malformed or of an unknown type.
+            pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
+                match peek(bytes, $limit)? {
+                    $($code => {
+                        let limit = $limit $(.min($variant_limit))?;
+                        let ($($value)? $($($field),+)?): ($($value_type)? $($($field_type),+)?) =
+                            fields(bytes, limit)?;
+                        $(require($condition, stringify!($condition))?;)?
+                        Ok(Self::$variant $(($value))? $({ $($field),+ })?)
+                    })+
+                    unknown => Err(MessageError::UnknownType(unknown)),
+                }
+            }
+
+            pub(crate) fn policy(&self) -> ($($policy_type)?) {
+                match self {$(
+                    Self::$variant $(($value))? $({ $($field),+ })? => ($($policy)?),
+                )+}
+            }
+        }
+    };
+}
+pub(super) use messages;
+
+/// A type that can be part of a message body.
+pub(super) trait Field {
+    type Wire: DeserializeOwned;
+
+    fn from_wire(wire: Self::Wire) -> Self;
+
+    fn to_wire(&self) -> impl Serialize;
+}
+
+/// Marks a [`Field`] whose serde representation is its wire format.
+pub(super) trait Plain: Serialize + DeserializeOwned {}
+
+impl Plain for u64 {}
+impl Plain for Digest {}
+impl Plain for Fingerprint {}
+impl Plain for FrontierItem {}
+impl Plain for Leaf {}
+impl Plain for PublisherId {}
+
+impl<T: Plain> Field for T {
+    type Wire = Self;
+
+    fn from_wire(wire: Self) -> Self {
+        wire
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        self
+    }
+}
+
+/// The body of a variant without fields.
+impl Field for () {
+    type Wire = [u64; 0];
+
+    fn from_wire(_: Self::Wire) -> Self {}
+
+    fn to_wire(&self) -> impl Serialize {
+        [0_u64; 0]
+    }
+}
+
+impl<A: Field, B: Field> Field for (A, B) {
+    type Wire = (A::Wire, B::Wire);
+
+    fn from_wire((a, b): Self::Wire) -> Self {
+        (A::from_wire(a), B::from_wire(b))
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        (self.0.to_wire(), self.1.to_wire())
+    }
+}
+
+impl<T: Field> Field for Vec<T> {
+    type Wire = Vec<T::Wire>;
+
+    fn from_wire(wire: Self::Wire) -> Self {
+        wire.into_iter().map(T::from_wire).collect()
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        Vec::from_iter(self.iter().map(T::to_wire))
+    }
+}
+
+/// A byte string.
+impl Field for Vec<u8> {
+    type Wire = ByteBuf;
+
+    fn from_wire(wire: ByteBuf) -> Self {
+        wire.into_vec()
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        Bytes::new(self)
+    }
+}
+
+/// Unix seconds.
+impl Field for Timestamp {
+    type Wire = u64;
+
+    fn from_wire(seconds: u64) -> Self {
+        Self::from_seconds(seconds)
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        self.as_seconds()
+    }
+}
+
+impl Field for Option<Rank> {
+    type Wire = OptionalRank;
+
+    fn from_wire(wire: OptionalRank) -> Self {
+        match wire {
+            OptionalRank::None(_) => None,
+            OptionalRank::Some(rank) => Some(rank),
+        }
+    }
+
+    fn to_wire(&self) -> impl Serialize {
+        self.map_or(OptionalRank::None([]), OptionalRank::Some)
+    }
+}
+
+/// CBOR `[]` or `[epoch, seq, digest]`.
+#[derive(Deserialize, Serialize)]
+#[serde(untagged, try_from = "RankRow")]
+pub(super) enum OptionalRank {
+    None([u64; 0]),
+    Some(Rank),
+}
+
+#[derive(Deserialize)]
+struct RankRow(
+    #[serde(default)] Option<u64>,
+    #[serde(default)] Option<u64>,
+    #[serde(default)] Option<Digest>,
+);
+
+impl TryFrom<RankRow> for OptionalRank {
+    type Error = &'static str;
+
+    fn try_from(row: RankRow) -> Result<Self, Self::Error> {
+        match row {
+            RankRow(None, ..) => Ok(Self::None([])),
+            RankRow(Some(epoch), Some(seq), Some(digest)) => {
+                Ok(Self::Some(Rank { epoch, seq, digest }))
+            }
+            _ => Err("incomplete rank"),
+        }
+    }
+}
+
+/// Returns the type of a message without reading its body.
+pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
+    kreisnetz_canonical::leading_number(bytes)
+        .filter(|_| bytes.len() <= limit)
+        .ok_or_else(|| {
+            MessageError::Malformed(format!(
+                "expected a [type, body] array of up to {limit} bytes"
+            ))
+        })
+}
+
+pub(crate) fn body<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
+    let (_, body): (u64, T) =
+        kreisnetz_canonical::decode_extensible(bytes, limit).map_err(malformed)?;
+    Ok(body)
+}
+
+pub(super) fn fields<T: Field>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
+    body(bytes, limit).map(T::from_wire)
+}
+
+pub(super) fn require(is_met: bool, condition: &str) -> Result<(), MessageError> {
+    let error = || MessageError::Malformed(format!("expected {condition}"));
+    is_met.then_some(()).ok_or_else(error)
+}
+
+pub(super) fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
+    MessageError::Malformed(error.to_string())
+}

@@ -1,0 +1,279 @@
+//! The table of outbound requests that await a response.
+//!
+//! Every request of the engine has exactly one row here, from sending until it completes, fails,
+//! times out or is cancelled. `engine/responses.rs` handles all of these cases.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_catalog::Head;
+use kreisnetz_identity::{PublisherId, Verified};
+
+use crate::RequestId;
+use crate::inquiries::Inquiry;
+use crate::limits::{IDLE_MS_MAX, LATE_MS, REQUEST_MS_MAX, SMALL_REQUESTS_PER_PEER};
+use crate::pull::Pull;
+use crate::reconcile::Reconciliation;
+
+/// The immutable part of a row.
+#[derive(Clone, Debug)]
+pub(crate) struct Sent<P> {
+    pub(crate) id: RequestId,
+    pub(crate) peer: P,
+    /// Time of sending.
+    pub(crate) at: u64,
+}
+
+impl<P> Sent<P> {
+    /// Time after which the first frame counts as a congestion signal.
+    pub(crate) const fn late_at(&self) -> u64 {
+        self.at + LATE_MS
+    }
+
+    pub(crate) const fn first_frame_deadline(&self) -> u64 {
+        self.at + IDLE_MS_MAX
+    }
+
+    /// Deadline for the next frame of a catalog whose last progress was at `progress`.
+    pub(crate) fn next_frame_deadline(&self, progress: u64) -> u64 {
+        (progress + IDLE_MS_MAX).min(self.at + REQUEST_MS_MAX)
+    }
+}
+
+/// Why a request was sent, and the part of its response received so far.
+#[derive(Debug)]
+pub(crate) enum Purpose {
+    Reconcile(Reconciliation),
+    /// The inception of a publisher whose catalog is wanted.
+    Identity(PublisherId),
+    Delta(DeltaPull),
+    Batch(Vec<PublisherId>),
+    /// One of our own catalogs that lost a fork.
+    Loser {
+        head: Box<Verified<Head>>,
+        /// `None` until the first frame.
+        pull: Option<Box<Pull>>,
+    },
+    /// Newer charter versions, for the queue with this index.
+    Charter(usize),
+    Inquiry(Inquiry),
+    /// The inception of a non-member.
+    UnknownIdentity(PublisherId),
+    Clock,
+}
+
+/// Progress of a request for one catalog.
+#[derive(Debug)]
+pub(crate) struct DeltaPull {
+    pub(crate) publisher: PublisherId,
+    /// `None` until the head arrives.
+    pub(crate) pull: Option<Box<Pull>>,
+    /// Time until which the bytes received so far satisfy the minimum transfer rate. Set by the
+    /// first frame.
+    pub(crate) credit_until: Option<u64>,
+}
+
+/// Requests that share a concurrency limit.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Pool {
+    Reconcile,
+    Fetch,
+    Batch,
+    Loser,
+    Charter(usize),
+    /// Limited by [`SMALL_REQUESTS_PER_PEER`].
+    Small,
+}
+
+impl Purpose {
+    const fn pool(&self) -> Pool {
+        match self {
+            Self::Reconcile(_) => Pool::Reconcile,
+            Self::Identity(_) | Self::Delta(_) => Pool::Fetch,
+            Self::Batch(_) => Pool::Batch,
+            Self::Loser { .. } => Pool::Loser,
+            Self::Charter(queue) => Pool::Charter(*queue),
+            Self::Inquiry(_) | Self::UnknownIdentity(_) | Self::Clock => Pool::Small,
+        }
+    }
+
+    /// Returns the publisher that the request is about, if there is exactly one.
+    pub(crate) fn publisher(&self) -> Option<PublisherId> {
+        match self {
+            Self::Identity(publisher)
+            | Self::UnknownIdentity(publisher)
+            | Self::Delta(DeltaPull { publisher, .. })
+            | Self::Inquiry(Inquiry { publisher, .. }) => Some(*publisher),
+            Self::Loser { head, .. } => Some(head.publisher),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct Pending<P> {
+    pub(crate) sent: Sent<P>,
+    pub(crate) purpose: Purpose,
+    /// Deadline for the next frame.
+    pub(crate) deadline: u64,
+}
+
+/// Outstanding requests by ID, indexed by deadline and by pool.
+#[derive(Debug)]
+pub(crate) struct Requests<P> {
+    last_id: u64,
+    pending: BTreeMap<RequestId, Pending<P>>,
+    by_deadline: BTreeSet<(u64, RequestId)>,
+    by_pool: BTreeSet<(Pool, RequestId)>,
+}
+
+impl<P: Clone + Eq> Requests<P> {
+    pub(crate) const fn new() -> Self {
+        Self {
+            last_id: 0,
+            pending: BTreeMap::new(),
+            by_deadline: BTreeSet::new(),
+            by_pool: BTreeSet::new(),
+        }
+    }
+
+    /// Adds a request under a new ID.
+    pub(crate) fn start(&mut self, peer: P, purpose: Purpose, now: u64) -> Sent<P> {
+        self.last_id += 1;
+        let id = RequestId(self.last_id);
+        let sent = Sent { id, peer, at: now };
+        self.insert(Pending {
+            sent: sent.clone(),
+            purpose,
+            deadline: sent.first_frame_deadline(),
+        });
+        sent
+    }
+
+    /// Adds a row, or puts back one that was removed to process a frame.
+    pub(crate) fn insert(&mut self, pending: Pending<P>) {
+        let id = pending.sent.id;
+        self.by_deadline.insert((pending.deadline, id));
+        self.by_pool.insert((pending.purpose.pool(), id));
+        self.pending.insert(id, pending);
+    }
+
+    /// Returns `None` if the request has already ended.
+    pub(crate) fn remove(&mut self, id: RequestId) -> Option<Pending<P>> {
+        let pending = self.pending.remove(&id)?;
+        self.by_deadline.remove(&(pending.deadline, id));
+        self.by_pool.remove(&(pending.purpose.pool(), id));
+        Some(pending)
+    }
+
+    /// Removes all requests to a peer, oldest first.
+    pub(crate) fn remove_peer(&mut self, peer: &P) -> Vec<Pending<P>> {
+        let sent = self.pending.values().map(|pending| &pending.sent);
+        let ids = Vec::from_iter(sent.filter(|sent| sent.peer == *peer).map(|sent| sent.id));
+        ids.into_iter().filter_map(|id| self.remove(id)).collect()
+    }
+
+    /// Removes the request with the earliest deadline, if it has timed out.
+    pub(crate) fn pop_expired(&mut self, now: u64) -> Option<Pending<P>> {
+        let (_, id) = *self.by_deadline.first().filter(|(due, _)| *due <= now)?;
+        self.remove(id)
+    }
+
+    /// Returns the time of the next timeout.
+    pub(crate) fn deadline(&self) -> u64 {
+        self.by_deadline.first().map_or(u64::MAX, |(due, _)| *due)
+    }
+
+    pub(crate) fn in_pool(&self, pool: Pool) -> impl Iterator<Item = &Pending<P>> {
+        let all = (pool, RequestId(0))..=(pool, RequestId(u64::MAX));
+        let ids = self.by_pool.range(all);
+        ids.filter_map(|(_, id)| self.pending.get(id))
+    }
+
+    pub(crate) fn is_idle(&self, pool: Pool) -> bool {
+        self.in_pool(pool).next().is_none()
+    }
+
+    /// Whether another request of [`Pool::Small`] may be sent to a peer.
+    pub(crate) fn has_small_slot(&self, peer: &P) -> bool {
+        let small = self.in_pool(Pool::Small);
+        small.filter(|pending| pending.sent.peer == *peer).count() < SMALL_REQUESTS_PER_PEER
+    }
+
+    /// Returns the inquiries in flight, with their peers.
+    pub(crate) fn inquiries(&self) -> impl Iterator<Item = (&P, Inquiry)> {
+        self.in_pool(Pool::Small)
+            .filter_map(|pending| match pending.purpose {
+                Purpose::Inquiry(inquiry) => Some((&pending.sent.peer, inquiry)),
+                _ => None,
+            })
+    }
+
+    /// Returns the non-members whose inceptions are being requested.
+    pub(crate) fn unknown_identities(&self) -> BTreeSet<PublisherId> {
+        self.in_pool(Pool::Small)
+            .filter_map(|pending| match pending.purpose {
+                Purpose::UnknownIdentity(publisher) => Some(publisher),
+                _ => None,
+            })
+            .collect()
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::inquiries::InquiryKind;
+
+    const COUNTY: PublisherId = PublisherId::from_bytes([1; 32]);
+
+    #[test]
+    fn expires_in_deadline_order() {
+        let mut requests = Requests::new();
+        let first = requests.start("uelzen", Purpose::Clock, 0).id;
+        let second = requests.start("uelzen", Purpose::Clock, 1).id;
+        let mut extended = requests.remove(first).unwrap();
+        extended.deadline += 5;
+        requests.insert(extended);
+        assert_eq!(requests.deadline(), IDLE_MS_MAX + 1);
+        assert!(requests.pop_expired(IDLE_MS_MAX).is_none());
+        let expired = std::iter::from_fn(|| requests.pop_expired(IDLE_MS_MAX + 5));
+        let expired: Vec<_> = expired.map(|pending| pending.sent.id).collect();
+        assert_eq!(expired, [second, first]);
+        assert!(requests.remove(first).is_none());
+        assert_eq!(requests.deadline(), u64::MAX);
+    }
+
+    #[test]
+    fn small_requests_share_slots_per_peer() {
+        let inquiry = || {
+            Purpose::Inquiry(Inquiry {
+                publisher: COUNTY,
+                kind: InquiryKind::Conflict,
+            })
+        };
+        for other in [inquiry(), Purpose::UnknownIdentity(COUNTY)] {
+            let mut requests = Requests::new();
+            requests.start("uelzen", Purpose::Identity(COUNTY), 0);
+            for _ in 1..SMALL_REQUESTS_PER_PEER {
+                requests.start("uelzen", Purpose::Clock, 0);
+            }
+            assert!(requests.has_small_slot(&"uelzen"));
+            requests.start("uelzen", other, 0);
+            assert!(!requests.has_small_slot(&"uelzen"));
+            assert!(requests.has_small_slot(&"coesfeld"));
+        }
+    }
+
+    #[test]
+    fn remove_peer_keeps_other_peers() {
+        let mut requests = Requests::new();
+        requests.start("uelzen", Purpose::UnknownIdentity(COUNTY), 0);
+        requests.start("uelzen", Purpose::Charter(0), 0);
+        requests.start("coesfeld", Purpose::Charter(1), 7);
+        assert_eq!(requests.remove_peer(&"uelzen").len(), 2);
+        assert!(requests.unknown_identities().is_empty());
+        assert!(requests.is_idle(Pool::Charter(0)) && !requests.is_idle(Pool::Charter(1)));
+        assert_eq!(requests.deadline(), 7 + IDLE_MS_MAX);
+    }
+}

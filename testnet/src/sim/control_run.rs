@@ -1,0 +1,62 @@
+//! Compares a run with its honest twin, a control run without hostile behaviour. The honest nodes
+//! must end with the same catalogs in both.
+//!
+//! Only positions and leaves are compared. A head's `seen_root` depends on message timing, so it
+//! can differ even between honest runs.
+
+use super::cast::NodeId;
+use super::signed_catalog::SignedCatalog;
+use super::world::World;
+
+/// A node and a publisher whose catalog differs between the runs.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) struct Difference {
+    pub(crate) node: NodeId,
+    pub(crate) publisher: NodeId,
+}
+
+/// Returns the first catalog that differs on an honest node.
+pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> {
+    let pairs = hostile
+        .honest()
+        .flat_map(|node| hostile.cast.all().map(move |publisher| (node, publisher)));
+    let differs = |(node, publisher): &(NodeId, NodeId)| {
+        let (ours, theirs) = (
+            held(hostile, *node, *publisher),
+            held(honest, *node, *publisher),
+        );
+        match (ours, theirs) {
+            (Some(ours), Some(theirs)) if contradicts(hostile, *publisher) => {
+                !undisputed_leaves_match(ours, theirs)
+            }
+            (ours, theirs) => ours.map(SignedCatalog::seen) != theirs.map(SignedCatalog::seen),
+        }
+    };
+    pairs
+        .into_iter()
+        .find(differs)
+        .map(|(node, publisher)| Difference { node, publisher })
+}
+
+/// Returns whether a publisher equivocates in the hostile run. For such a publisher, only the
+/// leaves from before the equivocation are compared.
+fn contradicts(world: &World, publisher: NodeId) -> bool {
+    let name = world.cast.name(publisher);
+    world
+        .scenario
+        .hostile
+        .iter()
+        .any(|hostile| hostile.node == name && hostile.mode.equivocates())
+}
+
+/// Returns whether all leaves from before the equivocation match the honest run.
+fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
+    ours.leaves
+        .iter()
+        .filter(|leaf| leaf.rev() <= honest.head.seq)
+        .all(|leaf| honest.leaves.binary_search(leaf).is_ok())
+}
+
+fn held(world: &World, node: NodeId, publisher: NodeId) -> Option<&SignedCatalog> {
+    world.node(node).store.catalog(publisher).map(AsRef::as_ref)
+}

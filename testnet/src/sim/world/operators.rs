@@ -1,0 +1,344 @@
+//! Operator actions in scripted scenarios.
+//!
+//! Operators decide based on what a running node shows. They act one at a time, each after the
+//! network has converged. Silent counties take no action.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use kreisnetz_catalog::admission::{Profile, Register, VOUCHES_MAX};
+use kreisnetz_catalog::{Admission, Chain, Change, Terms};
+use kreisnetz_identity::{SecretKey, Timestamp, Verified, next_epoch};
+use kreisnetz_protocol::Input;
+
+use super::World;
+use crate::sim::cast::NodeId;
+use crate::sim::clock::{HOUR, Micros, SECOND, moment};
+use crate::sim::invariants::{Invariant, Violation};
+use crate::sim::rng::SimRng;
+use crate::sim::signed_catalog::{Draft, SignedCatalog};
+use crate::sim::store::{InitialState, Store};
+use crate::sim::vouch_schedule::{LAENDER, VOUCHERS};
+use crate::sim::vouches;
+
+/// Maximum time for all running nodes to converge after a step.
+const CONVERGED_WITHIN: Micros = 2 * HOUR;
+/// Time between convergence and the next step.
+const PAUSE: Micros = 30 * SECOND;
+
+pub(super) struct Operators<'a> {
+    pub(super) world: &'a mut World,
+    pub(super) rng: SimRng,
+    /// The current identities of the honest counties, running or silent.
+    pub(super) counties: BTreeSet<NodeId>,
+    /// How long the nodes took to converge after the last step.
+    pub(super) took: Micros,
+}
+
+impl<'a> Operators<'a> {
+    /// Starts the initial nodes.
+    pub(super) fn new(world: &'a mut World) -> Result<Self, Violation> {
+        world.run_until(PAUSE)?;
+        let mut operators = Self {
+            rng: SimRng::of(world.seed, "people"),
+            counties: world.cast.initial().collect(),
+            took: 0,
+            world,
+        };
+        operators.expect_members()?;
+        Ok(operators)
+    }
+
+    pub(super) fn running(&self) -> Vec<NodeId> {
+        let counties = self.counties.iter().copied();
+        counties.filter(|it| self.world.node(*it).is_up()).collect()
+    }
+
+    /// Returns a running county's node. After [`Self::converge`], all of them have the same state.
+    pub(super) fn observer(&self) -> Result<NodeId, Violation> {
+        let first = self.running().first().copied();
+        first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))
+    }
+
+    pub(super) fn impossible(&self, node: NodeId, why: impl std::fmt::Display) -> Violation {
+        (self.world).failure(Invariant::Script, node, &why.to_string())
+    }
+
+    pub(super) fn charter(&self, node: NodeId) -> Result<Arc<Chain>, Violation> {
+        let chain = self.world.node(node).store.charter.clone();
+        chain.ok_or_else(|| self.impossible(node, "it has no charter"))
+    }
+
+    /// Returns a copy of the current charter terms.
+    pub(super) fn terms(&self) -> Result<Terms, Violation> {
+        Ok(Terms::clone(self.charter(self.observer()?)?.current()))
+    }
+
+    pub(super) fn catalog(
+        &self,
+        node: NodeId,
+        of: NodeId,
+    ) -> Result<Arc<SignedCatalog>, Violation> {
+        let held = self.world.node(node).store.catalog(of).cloned();
+        let name = self.world.cast.name(of);
+        held.ok_or_else(|| self.impossible(node, format!("it lacks the catalog of {name}")))
+    }
+
+    pub(super) fn wall(&self, node: NodeId) -> Timestamp {
+        moment(self.world.now, self.world.node(node).skew).wall
+    }
+
+    /// Runs the network until all running nodes agree on charter, members and catalogs.
+    pub(super) fn converge(&mut self) -> Result<(), Violation> {
+        let began = self.world.now;
+        loop {
+            let step = ((self.world.now - began) / 8).clamp(SECOND, 60 * SECOND);
+            self.world.run_until(self.world.now + step)?;
+            self.took = self.world.now - began;
+            match self.world.disagreement() {
+                None => return self.world.run_until(self.world.now + PAUSE),
+                Some((node, what)) if self.took > CONVERGED_WITHIN => {
+                    return Err(self.world.failure(Invariant::Agreement, node, &what));
+                }
+                Some(_) => {}
+            }
+        }
+    }
+
+    /// Returns the honest counties that are not members.
+    pub(super) fn lapsed(&self) -> Result<Vec<NodeId>, Violation> {
+        let admission = self.world.admission(self.observer()?);
+        let is_lapsed = |county: &NodeId| !self.world.is_member(&admission, *county);
+        Ok(self.counties.iter().copied().filter(is_lapsed).collect())
+    }
+
+    /// Converges, and checks that every honest county is a member.
+    pub(super) fn expect_members(&mut self) -> Result<(), Violation> {
+        self.converge()?;
+        let Some(lapsed) = self.lapsed()?.first().copied() else {
+            return Ok(());
+        };
+        let admission = self.world.admission(self.observer()?);
+        let reason = admission.reason(&self.world.cast.publisher(lapsed));
+        let what = format!("it is not a member: {reason:?}");
+        Err(self.world.failure(Invariant::StaysMember, lapsed, &what))
+    }
+
+    /// Returns a random running member whose vouch would help the subject.
+    pub(super) fn find_voucher(
+        &mut self,
+        register: &Register,
+        admission: &Admission,
+        subject: NodeId,
+    ) -> Option<NodeId> {
+        let cast = &self.world.cast;
+        let vouchers = admission.vouchers(&cast.publisher(subject));
+        let laender: BTreeSet<_> = (vouchers.iter())
+            .filter_map(|voucher| cast.land(cast.number(voucher)?))
+            .collect();
+        let needs_land = vouchers.len() + 1 >= VOUCHERS && laender.len() < LAENDER;
+        let helps = |author: &NodeId| {
+            let given = register.given(&cast.publisher(*author));
+            let drafts = self.world.node(*author).drafts.as_ref().map_or(0, Vec::len);
+            self.world.is_member(admission, *author)
+                && cast.ags(*author) != cast.ags(subject)
+                && given.len() + drafts < VOUCHES_MAX
+                && given.iter().all(|vouch| vouch.ags() != cast.ags(subject))
+                && !(needs_land && cast.land(*author).is_some_and(|it| laender.contains(&it)))
+        };
+        let candidates: Vec<NodeId> = self.running().into_iter().filter(helps).collect();
+        self.rng.pick(&candidates).copied()
+    }
+
+    /// Publishes vouches until `register` admits all subjects. Returns whether that succeeded.
+    pub(super) fn secure(
+        &mut self,
+        mut register: Register,
+        subjects: &[NodeId],
+        figure: &'static str,
+    ) -> Result<bool, Violation> {
+        let (cast, mut given) = (Arc::clone(&self.world.cast), 0);
+        for identity in subjects.iter().map(|it| &cast.part(*it).identity) {
+            register.set_identity(identity.publisher(), Profile::of(identity));
+        }
+        let is_secured = loop {
+            let admission = register.admit();
+            let mut missing = subjects.to_vec();
+            missing.retain(|it| !self.world.is_member(&admission, *it));
+            missing.sort_by_key(|it| Reverse(admission.vouchers(&cast.publisher(*it)).len()));
+            let found = missing.iter().find_map(|subject| {
+                Some((
+                    self.find_voucher(&register, &admission, *subject)?,
+                    *subject,
+                ))
+            });
+            let Some((author, subject)) = found else {
+                break missing.is_empty();
+            };
+            self.world.vouch(author, subject);
+            let author = cast.publisher(author);
+            let vouches = [register.given(&author), &[vouches::of(&cast, subject)]].concat();
+            register.set_vouches(author, vouches);
+            given += 1;
+        };
+        if given > 0 {
+            self.world.count(figure, given);
+            self.converge()?;
+        }
+        Ok(is_secured)
+    }
+
+    /// Publishes vouches for the counties that would lose their membership if the register were
+    /// replaced by `changed`. Returns whether all of them stay members.
+    pub(super) fn prevent_lapses(
+        &mut self,
+        node: NodeId,
+        changed: Register,
+    ) -> Result<bool, Violation> {
+        let lapsing = self.world.admission(node).lapsed_in(&changed.admit());
+        let lapsing: Vec<NodeId> = (lapsing.iter())
+            .filter_map(|id| self.world.cast.number(id))
+            .filter(|county| self.counties.contains(county))
+            .collect();
+        self.secure(
+            changed,
+            &lapsing,
+            "vouches for counties that would have lapsed",
+        )
+    }
+
+    /// Vouches for the lapsed counties whose catalogs are still stored. Then checks that all
+    /// counties are members.
+    pub(super) fn readmit(&mut self) -> Result<(), Violation> {
+        let observer = self.observer()?;
+        let mut former = self.lapsed()?;
+        former.retain(|it| self.world.node(observer).store.catalog(*it).is_some());
+        let register = self.world.register(observer);
+        self.secure(register, &former, "vouches for former members")?;
+        self.expect_members()
+    }
+
+    /// Ensures that no honest county will lapse under the new terms, then lets the running trustees
+    /// sign them. Returns `false` if these trustees lack a majority or a lapse cannot be prevented.
+    pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
+        let (cast, chain) = (
+            Arc::clone(&self.world.cast),
+            self.charter(self.observer()?)?,
+        );
+        let mut signers = self.running();
+        signers.retain(|it| chain.trustee(&cast.publisher(*it)).is_some());
+        if signers.len() * 2 <= chain.trustees.len() {
+            self.world.count("charters without a majority", 1);
+            return Ok(false);
+        }
+        let signers = self.rng.draw(&signers, chain.trustees.len() / 2 + 1);
+        let proposer = signers[0];
+        let mut register = self.world.register(proposer);
+        register.set_charter(&terms);
+        if !self.prevent_lapses(proposer, register)? {
+            return Ok(false);
+        }
+        let keys: Vec<SecretKey> = signers.iter().map(|it| cast.part(*it).root_key()).collect();
+        let proposal = chain.propose(terms, None).and_then(|mut proposal| {
+            keys.iter().try_for_each(|key| proposal.sign(&[key]))?;
+            Ok(proposal)
+        });
+        let proposal = proposal.map_err(|error| self.impossible(proposer, error))?;
+        self.world.take_charter(proposer, &proposal);
+        if self.charter(proposer)?.digest() != proposal.digest() {
+            return Err(self.impossible(proposer, "it refused a charter that a majority signed"));
+        }
+        self.converge()?;
+        Ok(true)
+    }
+
+    /// Signs a catalog with a publisher's current key, on behalf of either the owner or a thief.
+    pub(super) fn sign(
+        &self,
+        publisher: NodeId,
+        before: Option<&SignedCatalog>,
+        changes: Vec<Change>,
+    ) -> Result<SignedCatalog, Violation> {
+        let draft = Draft {
+            changes,
+            issued: self.wall(publisher),
+            seen_root: self.world.seen_root(publisher),
+        };
+        let signer = self.world.node(publisher).signer.as_ref();
+        let signer = signer.ok_or_else(|| self.impossible(publisher, "its key is destroyed"))?;
+        SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
+    }
+
+    /// Signs changes with the victim's stolen key and injects the result at node `via`. Returns the
+    /// genuine catalog.
+    pub(super) fn forge(
+        &mut self,
+        victim: NodeId,
+        via: NodeId,
+        changes: impl FnOnce(&SignedCatalog) -> Vec<Change>,
+    ) -> Result<Arc<SignedCatalog>, Violation> {
+        let genuine = self.catalog(via, victim)?;
+        let forged = Arc::new(self.sign(victim, Some(&genuine), changes(&genuine))?);
+        let head = Verified::clone(&forged.head);
+        self.world.keep(via, victim, forged);
+        self.world.feed(via, Input::Imported { head });
+        Ok(genuine)
+    }
+
+    /// Stops a node, signs a trusted catalog under a new epoch, and starts the node again.
+    pub(super) fn recover(
+        &mut self,
+        node: NodeId,
+        trusted: &SignedCatalog,
+    ) -> Result<(), Violation> {
+        let (now, known) = (self.wall(node), self.world.node(node).store.rank(node));
+        let epoch = next_epoch(now, known.map(|rank| rank.epoch));
+        let signer = self.world.cast.part(node).delegate(epoch);
+        let recovered = trusted.recovered(&signer, now, self.world.seen_root(node));
+        let recovered = recovered.map_err(|error| self.impossible(node, error))?;
+        self.world.end(node);
+        let state = self.world.node_mut(node);
+        state.signer = Some(signer);
+        state.snapshots.clear();
+        self.world.keep_signed(node, recovered);
+        self.start_node(node);
+        Ok(())
+    }
+
+    /// Initializes a node with only a charter and its own first catalog.
+    pub(super) fn init(
+        &mut self,
+        node: NodeId,
+        charter: Arc<Chain>,
+        changes: Vec<Change>,
+    ) -> Result<(), Violation> {
+        let mut store = Store::new(InitialState::new(&self.world.cast, Vec::new()), node);
+        store.charter = Some(charter);
+        self.world.node_mut(node).store = store;
+        let first = self.sign(node, None, changes)?;
+        self.world.keep_signed(node, first);
+        Ok(())
+    }
+
+    pub(super) fn start_node(&mut self, node: NodeId) {
+        self.world.node_mut(node).is_absent = false;
+        self.world.start(node);
+        self.world.dial_anchors(node);
+    }
+
+    pub(super) fn stop_node(&mut self, node: NodeId) {
+        self.world.node_mut(node).is_absent = true;
+        self.world.end(node);
+    }
+}
+
+/// Returns the changes that withdraw all vouches of a catalog.
+pub(super) fn withdraw_vouches(catalog: &SignedCatalog) -> Vec<Change> {
+    let withdraw = |slug| Change::Withdraw {
+        slug,
+        reason: "mistake".into(),
+    };
+    let vouches = catalog.live(vouches::KIND);
+    vouches.map(|(slug, _)| withdraw(slug.clone())).collect()
+}

@@ -1,0 +1,121 @@
+"""Runs schemathesis against a node's control socket and the OpenAPI document that it serves.
+
+Usage: fuzz_api.py SOCKET PEER_ADDRESS [OPTION OF `st run`]...
+
+Started by crates/cli/tests/it/openapi.rs, which publishes the entries named below. Changes the node's catalog.
+"""
+
+import asyncio
+import sys
+import threading
+from pathlib import Path
+
+import requests
+import schemathesis
+from schemathesis.cli import schemathesis as cli
+
+# Prefixes of the reasons (`context.detail`, or else the slug) for which a request that matches the schema may get status 400.
+BEYOND_SCHEMA = (
+    # The outcome depends on the catalogs or the charter.
+    "ambiguous", "charter_", "compare_kinds", "compare_same", "no_succession", "not_adoptable", "not_successor", "own_entry",
+    "paper_kind", "publiccode_", "stage", "vouch_",
+    # One field or request requires or excludes another.
+    "before_erasure", "idempotency_key", "missing_input",
+    # Grammars and limits that the schema only approximates.
+    "address", "amount", "personal_note", "query_bytes", "query_filters", "query_words", "reference", "slug",
+)
+# Flags of the fields whose valid values form an open set or depend on another field.
+OPEN_FIELDS = ("--ended-reason", "--kind", "--land", "--licence", "--where", "--since")
+
+succeeded = set()
+
+
+def bridge(path):
+    """Forwards a loopback port to the Unix socket, because schemathesis speaks only TCP. Returns the URL."""
+
+    async def copy(reader, writer):
+        try:
+            while data := await reader.read(65536):
+                writer.write(data)
+                await writer.drain()
+        except ConnectionError:
+            pass
+        writer.close()
+
+    async def forward(reader, writer):
+        node_reader, node_writer = await asyncio.open_unix_connection(path)
+        await asyncio.gather(copy(reader, node_writer), copy(node_reader, writer))
+
+    loop = asyncio.new_event_loop()
+    server = loop.run_until_complete(asyncio.start_server(forward, "127.0.0.1"))
+    threading.Thread(target=loop.run_forever, daemon=True).start()
+    return f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+
+
+def valid_requests(url, peer):
+    """Returns requests that must succeed, for operations where generated data rarely does."""
+    entry = requests.get(f"{url}/v1/entries/uelzen/kuubu").json()["data"]
+    charter = requests.get(f"{url}/v1/charter?contents=true").json()["data"]["contents"]
+    kuubu = {"county": "uelzen", "slug": "kuubu"}
+    return {
+        "GET /v1/bytes/{digest}": {"path_parameters": {"digest": entry["digest"]}},
+        "GET /v1/compare": {"query": {"ref": ["uelzen/kuubu", "uelzen/software"]}},
+        "GET /v1/entries/{county}/{slug}/files/{path}": {"path_parameters": kuubu | {"path": "daten/eins.txt"}},
+        "GET /v1/entries/{county}/{slug}/publiccode": {"path_parameters": kuubu | {"slug": "software"}},
+        "GET /v1/events": {"query": {"after": 0}},
+        "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
+        "POST /v1/charter/file": {"body": {"examine": charter}},
+        "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
+        "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
+        "POST /v1/peers/dial": {"body": {"address": peer}},
+        "POST /v1/trust": {"body": {"county": "uelzen", "rule": "block", "dry_run": True}},
+        "POST /v1/vouch": {"body": {"county": "uelzen"}},
+        "POST /v1/withdraw": {"body": {"slug": "landraeume", "reason": "mistake"}},
+    }
+
+
+def has_float(value):
+    """JSON Schema counts 1.0 as an integer, but the node does not."""
+    return any(map(has_float, value.values())) if isinstance(value, dict) else isinstance(value, float)
+
+
+@schemathesis.check
+def usage_error_is_explained(ctx, response, case):
+    if response.status_code == 400 and case.meta and case.meta.generation.mode.is_positive and not has_float(case.body):
+        error = response.json()["error"]
+        context = error["context"]
+        reason = context.get("detail", error["slug"])
+        assert reason.startswith(BEYOND_SCHEMA) or context.get("flag", "").startswith(OPEN_FIELDS), (
+            f"the schema allows a request that the node rejects: {reason}"
+        )
+
+
+@schemathesis.hook
+def after_call(ctx, case, response):
+    if response.status_code < 300:
+        succeeded.add(case.operation.label)
+
+
+def main(socket, peer, *options):
+    url = bridge(socket)
+    document = f"{url}/v1/openapi.json"
+    schema = schemathesis.openapi.from_url(document)
+    schema.validate()
+    for label, request in valid_requests(url, peer).items():
+        response = schema.find_operation_by_label(label).Case(**request).call_and_validate()
+        assert response.status_code == 200, f"{label}: {response.text}"
+
+    config = str(Path(__file__).with_name("schemathesis.toml"))
+    try:
+        cli(["--config-file", config, "run", document, "--checks", "all", *options])
+    except SystemExit as end:
+        if end.code:
+            raise
+
+    # An operation that only ever failed has not had its response schema checked.
+    labels = {result.ok().label for result in schema.get_all_operations()}
+    unchecked = labels - succeeded - {"POST /v1/stop", "GET /v1/publishers/{county}/conflict", "GET /v1/openapi.json"}
+    assert not unchecked, f"never succeeded; add an example to the schema or to valid_requests: {sorted(unchecked)}"
+
+
+main(*sys.argv[1:])
