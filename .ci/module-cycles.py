@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Finds modules that depend on each other.
+"""Finds dependency cycles between modules.
 
 Usage: module-cycles.py FOLDER...   (source folders of crates, each with a lib.rs or main.rs)
 
-A module and what it contains count as one. Among the modules of one parent, no path of dependencies may lead back to its beginning. Tests are left
-out: they may use everything. Exits with 1 and names each circle with the files that close it.
+A module and its submodules count as one. Dependencies among sibling modules must not form a cycle. Tests are exempt
+and may use anything. Exits with 1 and prints each cycle with the files that cause it.
 """
 import graphlib
 import re
@@ -18,7 +18,7 @@ USE = re.compile(r'\b(pub(?:\([^)]*\))?\s+)?use\s+([^;]+);')
 
 
 def without_tests(text):
-    """The text without comments, strings and items that only tests have."""
+    """Strips comments, strings and test-only items."""
     text = NOISE.sub(' ', text)
     out, at = [], 0
     while found := TEST_ITEM.search(text, at):
@@ -132,7 +132,7 @@ class Crate:
                     circle = error.args[1][::-1]
                     steps = list(zip(circle, circle[1:]))
                     yield parent, circle, [graph[a][b] for a, b in steps]
-                    # The step with the fewest files is most likely the wrong one: without it, further circles show.
+                    # The edge with the fewest files is the most likely culprit. Removing it reveals further cycles.
                     a, b = min(steps, key=lambda step: len(graph[step[0]][step[1]]))
                     del graph[a][b]
 

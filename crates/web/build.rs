@@ -59,17 +59,17 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
     let mut sides: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
     for (ags, rings) in &counties {
         for arc in rings.iter().flatten() {
-            sides.entry(index(*arc)).or_default().push(&ags[..2]);
+            sides.entry(arc_index(*arc)).or_default().push(&ags[..2]);
         }
     }
-    let (least, size) = bounds(sides.keys().flat_map(|arc| &arcs[*arc]));
+    let (min, size) = bounds(sides.keys().flat_map(|arc| &arcs[*arc]));
     let zoom = (FRAME[0] / size[0]).min(FRAME[1] / size[1]);
     let tolerance = if land.is_empty() { 1.7 } else { 0.7 };
-    let drawn = |arc: i32| {
-        let points = arcs[index(arc)]
+    let project_arc = |arc: i32| {
+        let points = arcs[arc_index(arc)]
             .iter()
-            .map(|point| [0, 1].map(|axis| ((point[axis] - least[axis]) * zoom).round()));
-        let mut points = simplified(&points.collect::<Vec<_>>(), tolerance);
+            .map(|point| [0, 1].map(|axis| ((point[axis] - min[axis]) * zoom).round()));
+        let mut points = simplify(&points.collect::<Vec<_>>(), tolerance);
         if arc < 0 {
             points.reverse();
         }
@@ -78,20 +78,22 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
     let outer = sides
         .iter()
         .filter(|(_, laender)| laender.get(1) != laender.first());
-    let borders: String = outer.map(|(arc, _)| path(&drawn(*arc as i32))).collect();
+    let borders: String = outer
+        .map(|(arc, _)| path(&project_arc(*arc as i32)))
+        .collect();
     let shapes = counties.iter().map(|(ags, rings)| {
         let rings: Vec<Vec<Point>> = rings
             .iter()
-            .map(|ring| ring.iter().flat_map(|arc| drawn(*arc)).collect())
+            .map(|ring| ring.iter().flat_map(|arc| project_arc(*arc)).collect())
             .collect();
-        let (least, size) = bounds(
+        let (min, size) = bounds(
             rings
                 .iter()
                 .max_by_key(|ring| ring.len())
                 .into_iter()
                 .flatten(),
         );
-        let [x, y] = [0, 1].map(|axis| (least[axis] + size[axis] / 2.0).round());
+        let [x, y] = [0, 1].map(|axis| (min[axis] + size[axis] / 2.0).round());
         let path: String = rings.iter().map(|ring| path(&ring[1..]) + "z").collect();
         format!("Shape {{ ags: {ags:?}, x: {x}, y: {y}, path: {path:?} }},\n")
     });
@@ -102,23 +104,23 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
     )
 }
 
-fn index(arc: i32) -> usize {
+fn arc_index(arc: i32) -> usize {
     arc.max(!arc) as usize
 }
 
 /// Returns the top-left corner and size of the bounding box.
 fn bounds<'a>(points: impl Iterator<Item = &'a Point> + Clone) -> (Point, Point) {
-    let along = |axis: usize| points.clone().map(move |point| point[axis]);
-    let least = [0, 1].map(|axis| along(axis).fold(f64::MAX, f64::min));
+    let coordinates = |axis: usize| points.clone().map(move |point| point[axis]);
+    let min = [0, 1].map(|axis| coordinates(axis).fold(f64::MAX, f64::min));
     (
-        least,
-        [0, 1].map(|axis| along(axis).fold(f64::MIN, f64::max) - least[axis]),
+        min,
+        [0, 1].map(|axis| coordinates(axis).fold(f64::MIN, f64::max) - min[axis]),
     )
 }
 
 /// Douglas-Peucker (1973) simplification. Endpoints are kept so that neighbouring shapes still
 /// meet.
-fn simplified(points: &[Point], tolerance: f64) -> Vec<Point> {
+fn simplify(points: &[Point], tolerance: f64) -> Vec<Point> {
     let [first, .., last] = *points else {
         return points.to_vec();
     };
@@ -140,8 +142,8 @@ fn simplified(points: &[Point], tolerance: f64) -> Vec<Point> {
     };
     match farthest.filter(|at| distance(at) > tolerance) {
         Some(at) => [
-            &simplified(&points[..=at], tolerance),
-            &simplified(&points[at..], tolerance)[1..],
+            &simplify(&points[..=at], tolerance),
+            &simplify(&points[at..], tolerance)[1..],
         ]
         .concat(),
         None => vec![first, last],

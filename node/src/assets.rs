@@ -4,7 +4,7 @@
 //! [`kreisnetz_protocol::Download`] schedules the requests. This module runs the streams and
 //! verifies each chunk group with `kreisnetz-blobs` before writing it.
 
-mod answer;
+mod api;
 mod copies;
 mod erasure;
 mod fetch;
@@ -17,8 +17,8 @@ mod spare;
 mod stewardship;
 mod withheld;
 
-pub(crate) use fetch::Chosen;
-pub(crate) use serving::FileServing;
+pub(crate) use fetch::FileSelection;
+pub(crate) use serving::FileServer;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
@@ -45,8 +45,8 @@ pub(crate) struct Assets {
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
     /// Notified when an audit changes the stewards of an asset.
     substituted: Arc<Notify>,
-    spare: spare::Spare,
-    withheld: withheld::Shared,
+    spare: spare::SpareCopies,
+    withheld: withheld::WithheldSender,
     sightings: sightings::Sightings,
     /// Notified when a fetch finds a checksum mismatch, to trigger deletion of the files.
     rejected: Arc<Notify>,
@@ -62,7 +62,7 @@ impl Assets {
         net: NetworkHandle,
         store_view: StoreView,
         book: AddressBook,
-        withheld: withheld::Shared,
+        withheld: withheld::WithheldSender,
         (storage, clock): (StorageHandle, Clock),
     ) -> Self {
         Self {
@@ -75,7 +75,7 @@ impl Assets {
             clock,
             stewardship: Arc::default(),
             substituted: Arc::default(),
-            spare: spare::Spare::default(),
+            spare: spare::SpareCopies::default(),
             withheld,
             rejected: Arc::default(),
             blocked: Arc::default(),
@@ -96,10 +96,10 @@ impl Assets {
 
 /// Fetches the files that this node should hold and audits other nodes' copies, until `stop` is
 /// cancelled.
-pub(crate) async fn work(assets: Assets, is_steward: bool, stop: CancellationToken) {
+pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
-        () = copies::audit(assets.clone()) => {}
-        () = erasure::withhold_at_once(assets.clone()) => {}
-        () = housekeeping::keep_house(assets, is_steward, stop) => {}
+        () = copies::run(assets.clone()) => {}
+        () = erasure::withhold_removed(assets.clone()) => {}
+        () = housekeeping::run(assets, is_steward, stop) => {}
     }
 }

@@ -6,6 +6,7 @@
 //! process; see `parts`.
 
 mod admission;
+mod advertise;
 mod copy_expiry;
 mod disk;
 mod erasure;
@@ -14,7 +15,6 @@ mod isolation;
 mod log;
 mod notify;
 mod proposal_expiry;
-mod reach;
 mod readers;
 mod renewal;
 mod settings;
@@ -34,10 +34,10 @@ use std::time::Duration;
 
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::health::Part;
+use kreisnetz_api::health::Component;
 use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_catalog::Chain;
-use kreisnetz_entries::ThisNode;
+use kreisnetz_entries::LocalNode;
 use kreisnetz_identity::{Delegation, KeyRole, PublisherId, Signed};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, DriverSettings};
@@ -54,32 +54,32 @@ use tokio::net::TcpListener;
 use tokio::sync::{Notify, mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use crate::assets::{self, Assets, FileServing};
+use crate::assets::{self, Assets, FileServer};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
 use crate::http::portal::{self, Hosts};
 use crate::http::socket;
 use crate::network_memory;
-use crate::parts::{self, Parts};
 use crate::service::{Announcer, Node};
+use crate::supervisor::{self, Supervisor};
 use admission::PolicyFile;
-use isolation::Isolation;
-use kreisnetz_home::config::{Config, Loaded, Web};
+use advertise::AddressConfig;
+use isolation::IsolationMonitor;
+use kreisnetz_home::config::{Config, LoadedConfig, Web};
 use kreisnetz_home::policy;
 use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{
-    Home, HomeLock, Room, charter_file, io_failure, peer_id, read_key, read_text,
+    DiskSpace, Home, HomeLock, charter_file, io_failure, peer_id, read_key, read_text,
 };
-use kreisnetz_replica::address_book::{AddressBook, follow_silence};
+use kreisnetz_replica::address_book::{AddressBook, forward_silent_peers};
 use kreisnetz_replica::storage::{self, StorageHandle, StoreView};
 use log::LogControl;
-use log::flood::Flood;
-use notify::{Notifier, Starting};
-use reach::Reach;
-use readers::{after_readers, patiently};
+use log::rate_limit::LogLimiter;
+use notify::{Notifier, StartupGuard};
+use readers::{open_after_readers, retry_while_in_use};
 use signals::Signals;
 
 /// Maximum size of the metrics token file.
@@ -92,7 +92,7 @@ pub const WORKER_THREADS: usize = 1;
 /// Capacity of the storage job queue: the identities and catalogs of two full batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
 /// How long shutdown waits for blocking threads whose results are no longer awaited.
-const THREADS_END_MAX: Duration = Duration::from_secs(5);
+const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Runs the node until shutdown is requested.
 ///
@@ -101,11 +101,11 @@ const THREADS_END_MAX: Duration = Duration::from_secs(5);
 /// At startup: `permission_denied` if the user does not own the home, `home_in_use`,
 /// `address_in_use`, `network_mismatch`, or a key, store or configuration error. While running:
 /// `disk_full`, `store_damaged` or `internal`.
-pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
+pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
-    let log = log::start(&loaded.config.log, verbosity, &home)?;
-    parts::log_panics();
+    let log = log::init(&loaded.config.log, verbosity, &home)?;
+    supervisor::log_panics();
     if std::env::var_os("SSLKEYLOGFILE").is_some() {
         return Err(Failure::new(ErrorCode::ConfigInvalid)
             .detail("key_log")
@@ -115,84 +115,86 @@ pub fn run(loaded: Loaded, verbosity: Verbosity) -> Result<(), Failure> {
     home.require_initialised()?;
     let notifier = Notifier::new(loaded.variables());
     let starting = notifier.starting();
-    let _lock = patiently(|| HomeLock::acquire(&home))?;
+    let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
     // Opening the store writes to disk. If the disk is full, release the reserve so that the node
     // can start.
-    Room::of(&home).claim();
+    DiskSpace::new(&home).make_space();
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(WORKER_THREADS)
         .enable_all()
         .build()
         .map_err(Failure::internal)?;
-    let ended = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
-    runtime.shutdown_timeout(THREADS_END_MAX);
-    ended
+    let result = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
+    runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
+    result
 }
 
 /// The storage thread and its handles.
-struct Stored {
+struct StorageThread {
     handle: StorageHandle,
     store_view: StoreView,
     thread: JoinHandle<Result<(), Failure>>,
 }
 
 async fn serve(
-    loaded: Loaded,
+    loaded: LoadedConfig,
     home: Home,
     proxy: Proxy,
     log: LogControl,
     notifier: Notifier,
-    starting: Starting,
+    starting: StartupGuard,
 ) -> Result<(), Failure> {
     let (stop, reload) = (CancellationToken::new(), Arc::new(Notify::new()));
-    // These two tasks are not supervised by `Parts`: signals must also be handled during startup
+    // These two tasks are not supervised by `Supervisor`: signals must also be handled during startup
     // and shutdown.
     drop(tokio::spawn(
-        Signals::catch()?.obey(stop.clone(), Arc::clone(&reload)),
+        Signals::install()?.run(stop.clone(), Arc::clone(&reload)),
     ));
-    drop(tokio::spawn(signals::limit_end(stop.clone())));
-    let clock = Clock::of_environment()?;
-    let charter = charter_file::of_home(&home)?;
+    drop(tokio::spawn(signals::enforce_shutdown_timeout(
+        stop.clone(),
+    )));
+    let clock = Clock::from_env()?;
+    let charter = charter_file::load(&home)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
     let open = || storage::open(&home, Arc::clone(&charter), policy.clone(), clock);
-    let Some((storage, store_view)) = after_readers(&home, &stop, open)? else {
+    let Some((storage, store_view)) = open_after_readers(&home, &stop, open)? else {
         return Ok(());
     };
-    home.note_credential();
+    home.update_credential_marker();
     let identity = Arc::clone(storage.identity());
     let delegation = storage.delegation().clone();
     let (handle, thread) = storage.start()?;
-    let stored = Stored {
+    let storage_thread = StorageThread {
         handle,
         store_view,
         thread,
     };
 
     let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
-    let book = AddressBook::new(stored.store_view.clone());
+    let book = AddressBook::new(storage_thread.store_view.clone());
     let files = kreisnetz_replica::files::open_store(&home, &loaded.config.assets)?;
-    let serving = FileServing::new(Arc::clone(&files), loaded.config.assets.upload_rate.bytes());
-    let withheld = serving.withheld();
+    let file_server = FileServer::new(Arc::clone(&files), loaded.config.assets.upload_rate.bytes());
+    let withheld = file_server.withheld();
     let mut engine = driver_settings(
         &loaded.config,
         &home,
-        (&stored.store_view, &book),
+        (&storage_thread.store_view, &book),
         (clock, delegation),
-        (jobs, serving),
+        (jobs, file_server),
     )?;
     engine.network.proxy = proxy;
     let rules = dial_rules(&engine.network);
     let (net, driver) = driver::start(engine).map_err(start_failure)?;
-    let isolation = Isolation {
+    let isolation = IsolationMonitor {
         identity: Arc::clone(&identity),
         rules,
         net: net.clone(),
         book: book.clone(),
-        store_view: stored.store_view.clone(),
-        storage: stored.handle.clone(),
+        store_view: storage_thread.store_view.clone(),
+        storage: storage_thread.handle.clone(),
     };
     let sockets = Sockets::open(&loaded).await?;
-    let web = listen(&loaded.config.web).await?;
+    let web = bind_web(&loaded.config.web).await?;
     let web_socket = match loaded.web_socket() {
         Some(path) => Some(socket::open(path, "web.socket", socket::GROUP_MODE).await?),
         None => None,
@@ -202,117 +204,131 @@ async fn serve(
         None => None,
     };
     let drafts = home.resolve(&loaded.config.node.drafts);
-    let proposals = ProposalFolder::among(&drafts);
+    let proposals = ProposalFolder::new(&drafts);
     // An upgrade or a restore leaves the schemas outdated or missing.
     let folder = drafts.clone();
     tokio::task::spawn_blocking(move || schema_files::refresh(&folder));
     let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
-    let figures = listen_for_figures(&loaded.config, &home).await?;
-    tracing::info!(event = "started", publisher = %identity.publisher(), network = charter.name, "the node is up");
+    let metrics_listener = bind_metrics(&loaded.config, &home).await?;
+    tracing::info!(event = "started", publisher = %identity.publisher(), network = charter.name, "node started");
 
     let assets = Assets::new(
         files,
         net.clone(),
-        stored.store_view.clone(),
+        storage_thread.store_view.clone(),
         book.clone(),
         withheld,
-        (stored.handle.clone(), clock),
+        (storage_thread.handle.clone(), clock),
     );
     let (announcer, announcing) = Announcer::new(
         net.clone(),
         book.clone(),
-        stored.store_view.clone(),
+        storage_thread.store_view.clone(),
         stop.clone(),
     );
     let is_steward = loaded.config.assets.steward;
-    let reach = reach_kept(&loaded.config, &home, &identity.publisher())?;
+    let reach = advertised_addresses(&loaded.config, &home, &identity.publisher())?;
     let this_node = reach.as_ref().map(|(_, known)| known.subscribe());
-    let carriers = (
+    let handles = (
         net.clone(),
         announcer,
         assets.clone(),
         book.clone(),
         this_node,
     );
-    let (parts, settings) = (Parts::new(stop.clone()), settings::begin(loaded));
+    let (supervisor, settings) = (Supervisor::new(stop.clone()), settings::channel(loaded));
     let node = Node::new(
         Arc::clone(&settings),
         home.clone(),
-        (stored.handle.clone(), stored.store_view.clone()),
-        carriers,
+        (
+            storage_thread.handle.clone(),
+            storage_thread.store_view.clone(),
+        ),
+        handles,
         clock,
-        parts.clone(),
+        supervisor.clone(),
     );
 
-    let (storage, until) = (stored.handle.clone(), stop.clone());
-    parts.require("network", async move {
-        match Box::pin(driver.run(until)).await {
+    let (storage, shutdown) = (storage_thread.handle.clone(), stop.clone());
+    supervisor.spawn_critical("network", async move {
+        match Box::pin(driver.run(shutdown)).await {
             Ok(memory) => network_memory::write(&storage, &memory).await,
-            Err(error) => tracing::error!(%error, "the network has ended"),
+            Err(error) => tracing::error!(%error, "network task failed"),
         }
     });
-    let (storage, until) = (stored.handle.clone(), stop.clone());
-    parts.require("storage", async move {
+    let (storage, shutdown) = (storage_thread.handle.clone(), stop.clone());
+    supervisor.spawn_critical("storage", async move {
         tokio::select! {
-            () = storage.ended() => {}
-            () = until.cancelled() => {}
+            () = storage.stopped() => {}
+            () = shutdown.cancelled() => {}
         }
     });
-    parts.require("storing", storing::keep(queue, stored.handle.clone()));
-    parts.require("announcing", announcing);
-    parts.require_until_stop("silence", follow_silence(book.clone(), net.clone(), clock));
-    parts.require_until_stop("isolation", isolation.watch());
-    parts.require_until_stop(
-        "losers",
-        forks::offer_losers(stored.store_view.clone(), net.clone()),
+    supervisor.spawn_critical(
+        "storing",
+        storing::run(queue, storage_thread.handle.clone()),
     );
-    parts.require_until_stop(
+    supervisor.spawn_critical("announcing", announcing);
+    supervisor.spawn_critical_until_stop(
+        "silence",
+        forward_silent_peers(book.clone(), net.clone(), clock),
+    );
+    supervisor.spawn_critical_until_stop("isolation", isolation.run());
+    supervisor.spawn_critical_until_stop(
+        "losers",
+        forks::offer_losers(storage_thread.store_view.clone(), net.clone()),
+    );
+    supervisor.spawn_critical_until_stop(
         "sweeping",
         sweeping::run(
-            stored.handle.clone(),
-            stored.store_view.clone(),
+            storage_thread.handle.clone(),
+            storage_thread.store_view.clone(),
             net.clone(),
         ),
     );
-    parts.require_until_stop(
+    supervisor.spawn_critical_until_stop(
         "lost_entries",
         forks::save_lost_entries(
             home.clone(),
-            stored.store_view.clone(),
-            stored.handle.clone(),
+            storage_thread.store_view.clone(),
+            storage_thread.handle.clone(),
         ),
     );
-    parts.require(
+    supervisor.spawn_critical(
         "control",
         control::serve(sockets, node.clone(), stop.clone()),
     );
-    if let Some((listener, guards)) = figures {
-        parts.require(
+    if let Some((listener, guards)) = metrics_listener {
+        supervisor.spawn_critical(
             "metrics",
             metrics::serve(listener, node.clone(), guards, stop.clone()),
         );
     }
     let fetches = Arc::new(portal::Fetches::default());
     if let Some(socket) = proposals_socket {
-        parts.require(
+        supervisor.spawn_critical(
             "proposals",
             portal::proposals::serve(socket, node.clone(), hosts.clone(), stop.clone()),
         );
     }
-    parts.require(
+    supervisor.spawn_critical(
         "proposal_expiry",
         proposal_expiry::run(proposals, clock, stop.clone()),
     );
-    parts.require_until_stop(
+    supervisor.spawn_critical_until_stop(
         "erasure",
-        erasure::run(drafts, home.conflicts(), stored.store_view.clone(), clock),
+        erasure::run(
+            drafts,
+            home.conflicts(),
+            storage_thread.store_view.clone(),
+            clock,
+        ),
     );
-    parts.require(
+    supervisor.spawn_critical(
         "copy_expiry",
-        copy_expiry::run(StoreCopy::of(&home), stop.clone()),
+        copy_expiry::run(StoreCopy::new(&home), stop.clone()),
     );
     if let Some(socket) = web_socket {
-        parts.require(
+        supervisor.spawn_critical(
             "web_socket",
             portal::serve(
                 socket,
@@ -324,7 +340,7 @@ async fn serve(
         );
     }
     if let Some(listener) = web {
-        parts.require(
+        supervisor.spawn_critical(
             "web",
             portal::serve(listener, node.clone(), hosts, fetches, stop.clone()),
         );
@@ -333,102 +349,111 @@ async fn serve(
     if let Some(limit) = notifier.watchdog() {
         let probes = watchdog::probes(
             net.clone(),
-            stored.handle.clone(),
-            stored.store_view.index(),
+            storage_thread.handle.clone(),
+            storage_thread.store_view.index(),
             node.clone(),
             settings.borrow().loaded.control_socket(),
         );
-        parts.require_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
+        supervisor
+            .spawn_critical_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
     }
     if notifier.is_connected() {
-        let line = status_line::keep(notifier.clone(), node.clone(), Arc::clone(&settings));
-        parts.require_until_stop("status_line", line);
+        let line = status_line::run(notifier.clone(), node.clone(), Arc::clone(&settings));
+        supervisor.spawn_critical_until_stop("status_line", line);
     }
 
-    parts.keep(Part::Files, assets, move |assets, stop| {
-        assets::work(assets, is_steward, stop)
+    supervisor.spawn_restartable(Component::Files, assets, move |assets, stop| {
+        assets::run(assets, is_steward, stop)
     });
-    parts.keep(
-        Part::Addresses,
+    supervisor.spawn_restartable(
+        Component::Addresses,
         (book, net.clone(), charter),
         |(book, net, charter), stop| {
-            kreisnetz_replica::address_book::follow(book, net, charter, stop)
+            kreisnetz_replica::address_book::forward_changes(book, net, charter, stop)
         },
     );
-    let admitting = (
-        stored.store_view.clone(),
-        stored.handle.clone(),
+    let admission_handles = (
+        storage_thread.store_view.clone(),
+        storage_thread.handle.clone(),
         net.clone(),
         node.lookups(),
     );
     let rules = PolicyFile {
         home: home.clone(),
         settings: Arc::clone(&settings),
-        read: policy,
+        current: policy,
     };
-    parts.keep(
-        Part::Admission,
-        (admitting, rules),
-        |(admitting, rules), stop| admission::follow(admitting, rules, stop),
+    supervisor.spawn_restartable(
+        Component::Admission,
+        (admission_handles, rules),
+        |(admission_handles, rules), stop| admission::run(admission_handles, rules, stop),
     );
-    parts.keep(
-        Part::PeerMemory,
-        (net.clone(), stored.handle.clone()),
-        |(net, storage), stop| network_memory::keep(net, storage, stop),
+    supervisor.spawn_restartable(
+        Component::PeerMemory,
+        (net.clone(), storage_thread.handle.clone()),
+        |(net, storage), stop| network_memory::save_periodically(net, storage, stop),
     );
     if let Some(reach) = reach {
-        let with = (node.clone(), net.clone(), reach);
-        parts.keep(Part::OwnAddresses, with, |(node, net, reach), stop| {
-            reach::keep_published(node, net, reach, stop)
-        });
+        let context = (node.clone(), net.clone(), reach);
+        supervisor.spawn_restartable(
+            Component::OwnAddresses,
+            context,
+            |(node, net, reach), stop| advertise::run(node, net, reach, stop),
+        );
     }
-    parts.keep(Part::Renewal, (node, net.clone()), |(node, net), stop| {
-        renewal::renew(node, net, stop)
-    });
-    parts.keep(Part::Log, log.flood.clone(), Flood::tell);
-    parts.keep(
-        Part::Storage,
-        (stored.handle.clone(), parts.clone()),
-        |(storage, parts), stop| disk::watch_storage(storage, parts, stop),
+    supervisor.spawn_restartable(
+        Component::Renewal,
+        (node, net.clone()),
+        |(node, net), stop| renewal::run(node, net, stop),
     );
-    let room = (Room::of(&home), Arc::clone(&settings), net.clone());
-    parts.keep(Part::Disk, room, |(room, settings, net), stop| {
-        disk::keep_room(room, settings, net, stop)
+    supervisor.spawn_restartable(Component::Log, log.limiter.clone(), LogLimiter::run);
+    supervisor.spawn_restartable(
+        Component::Storage,
+        (storage_thread.handle.clone(), supervisor.clone()),
+        |(storage, supervisor), stop| disk::watch_storage(storage, supervisor, stop),
+    );
+    let disk = (DiskSpace::new(&home), Arc::clone(&settings), net.clone());
+    supervisor.spawn_restartable(Component::Disk, disk, |(disk, settings, net), stop| {
+        disk::watch_space(disk, settings, net, stop)
     });
     drop(starting);
     notifier.ready();
-    let told = (log, net, notifier.clone());
-    let with = (settings, reload, told);
-    parts.keep(Part::Settings, with, |(settings, reload, told), stop| {
-        settings::follow(settings, reload, told, stop)
-    });
+    let targets = (log, net, notifier.clone());
+    let context = (settings, reload, targets);
+    supervisor.spawn_restartable(
+        Component::Settings,
+        context,
+        |(settings, reload, targets), stop| {
+            settings::reload_on_request(settings, reload, targets, stop)
+        },
+    );
     stop.cancelled().await;
     notifier.stopping();
-    finish(&parts, stored).await
+    shut_down(&supervisor, storage_thread).await
 }
 
 /// Returns the address settings and a channel for address changes, or `None` if the `node` entry is
 /// maintained by hand.
-fn reach_kept(
+fn advertised_addresses(
     config: &Config,
     home: &Home,
     own: &PublisherId,
-) -> Result<Option<(Reach, watch::Sender<ThisNode>)>, Failure> {
+) -> Result<Option<(AddressConfig, watch::Sender<LocalNode>)>, Failure> {
     if !config.network.publish_addresses {
         return Ok(None);
     }
     let key = read_key(&home.transport_key(), KeyRole::Transport)?;
-    let reach = Reach::of(config, peer_id(&key), key.sign(&ThisNode::statement(own)))?;
+    let reach = AddressConfig::new(config, peer_id(&key), key.sign(&LocalNode::statement(own)))?;
     let known = watch::Sender::new(reach.this_node(&[]));
     Ok(Some((reach, known)))
 }
 
 /// Binds the portal's listener, if enabled.
-async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
+async fn bind_web(web: &Web) -> Result<Option<TcpListener>, Failure> {
     if !web.enabled {
         return Ok(None);
     }
-    let listener = bound("web.listen", &web.listen).await?;
+    let listener = bind("web.listen", &web.listen).await?;
     let is_loopback = listener
         .local_addr()
         .is_ok_and(|address| address.ip().is_loopback());
@@ -443,7 +468,7 @@ async fn listen(web: &Web) -> Result<Option<TcpListener>, Failure> {
 }
 
 /// Binds the metrics listener and reads its token, if enabled.
-async fn listen_for_figures(
+async fn bind_metrics(
     config: &Config,
     home: &Home,
 ) -> Result<Option<(TcpListener, (Option<String>, Hosts))>, Failure> {
@@ -453,7 +478,7 @@ async fn listen_for_figures(
     }
     let token = metrics_token(config, home)?;
     Ok(Some((
-        bound("metrics.listen", &metrics.listen).await?,
+        bind("metrics.listen", &metrics.listen).await?,
         (token, Hosts::new(&config.web.allowed_hosts)),
     )))
 }
@@ -482,7 +507,7 @@ pub fn metrics_token(config: &Config, home: &Home) -> Result<Option<String>, Fai
     Ok(Some(token))
 }
 
-async fn bound(key: &str, address: &str) -> Result<TcpListener, Failure> {
+async fn bind(key: &str, address: &str) -> Result<TcpListener, Failure> {
     TcpListener::bind(address)
         .await
         .map_err(|error| match error.kind() {
@@ -498,13 +523,13 @@ async fn bound(key: &str, address: &str) -> Result<TcpListener, Failure> {
 }
 
 /// Waits for shutdown, then for all tasks, then for the storage thread.
-async fn finish(parts: &Parts, stored: Stored) -> Result<(), Failure> {
-    let ended = parts.ended().await;
-    let Stored {
+async fn shut_down(supervisor: &Supervisor, storage_thread: StorageThread) -> Result<(), Failure> {
+    let ended = supervisor.join().await;
+    let StorageThread {
         handle,
         store_view,
         thread,
-    } = stored;
+    } = storage_thread;
     drop((handle, store_view));
     match tokio::task::spawn_blocking(move || thread.join()).await {
         // A storage error takes precedence, since it is the cause of any other failure.
@@ -525,7 +550,7 @@ fn driver_settings(
     home: &Home,
     (store_view, book): (&StoreView, &AddressBook),
     (clock, delegation): (Clock, Signed<Delegation>),
-    (store, files): (mpsc::Sender<kreisnetz_net::storing::StoreJob>, FileServing),
+    (store, files): (mpsc::Sender<kreisnetz_net::storing::StoreJob>, FileServer),
 ) -> Result<DriverSettings, Failure> {
     let mut entropy = Entropy::system()?;
     let derived = store_view.derived();
@@ -553,11 +578,11 @@ fn driver_settings(
     Ok(DriverSettings {
         network: NetworkSettings {
             transport_key: key,
-            listen: parsed("network.listen", &config.network.listen)?,
-            external: parsed("network.external", &config.network.external)?,
+            listen: parse_all("network.listen", &config.network.listen)?,
+            external: parse_all("network.external", &config.network.external)?,
             proxy: Proxy::none(),
             https: https_settings(config)?,
-            private_ranges: parsed::<IpNet>(
+            private_ranges: parse_all::<IpNet>(
                 "network.private_ranges",
                 &config.network.private_ranges,
             )?,
@@ -579,7 +604,7 @@ fn driver_settings(
         }),
         entropy: Box::new(move || entropy.next_u64()),
         store,
-        source: Arc::new(storing::Serving::new(store_view.clone())),
+        source: Arc::new(storing::CatalogServer::new(store_view.clone())),
         files: Arc::new(files),
     })
 }
@@ -590,15 +615,15 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
     if listen.is_empty() {
         return Ok(None);
     }
-    let wrong = |_| {
+    let invalid = |_| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("value")
             .with("key", "network.https_listen")
             .with("value", listen)
     };
-    let servers = parsed::<IpNet>("network.https_proxies", &config.network.https_proxies)?;
+    let servers = parse_all::<IpNet>("network.https_proxies", &config.network.https_proxies)?;
     Ok(Some(HttpsSettings {
-        listen: listen.parse().map_err(wrong)?,
+        listen: listen.parse().map_err(invalid)?,
         servers: WebServers::new(&servers),
     }))
 }
@@ -610,14 +635,14 @@ fn contacts(
     book: &AddressBook,
 ) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
     let read = |key: &str, address: &String| {
-        let wrong = |error| {
+        let invalid = |error| {
             Failure::new(ErrorCode::ConfigInvalid)
                 .detail("value")
                 .with("key", key)
                 .with("value", address)
                 .with("why", error)
         };
-        Contact::parse(address).map_err(wrong)
+        Contact::parse(address).map_err(invalid)
     };
     let settings: Result<_, _> = config
         .network
@@ -635,7 +660,7 @@ fn contacts(
     ]))
 }
 
-fn parsed<T: std::str::FromStr>(key: &str, texts: &[String]) -> Result<Vec<T>, Failure>
+fn parse_all<T: std::str::FromStr>(key: &str, texts: &[String]) -> Result<Vec<T>, Failure>
 where
     T::Err: std::fmt::Display,
 {
@@ -659,12 +684,12 @@ fn start_failure(error: StartError) -> Failure {
 }
 
 fn listen_failure(error: ListenError) -> Failure {
-    let slug = if matches!(error.reason, ListenReason::Busy) {
+    let code = if matches!(error.reason, ListenReason::Busy) {
         ErrorCode::AddressInUse
     } else {
         ErrorCode::ConfigInvalid
     };
-    let failure = Failure::new(slug)
+    let failure = Failure::new(code)
         .detail("listen")
         .with("key", "network.listen");
     failure

@@ -23,7 +23,7 @@ use kreisnetz_net::peer_address::Contact;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, peer_id, read_key};
 
 const PORT_HTTPS: u16 = 443;
@@ -56,11 +56,11 @@ impl Target {
     /// # Errors
     ///
     /// `usage` for any other input, or an error reading the charter file.
-    pub fn named(text: &str) -> Result<Vec<Self>, Failure> {
+    pub fn from_argument(text: &str) -> Result<Vec<Self>, Failure> {
         if Path::new(text).is_file() {
             let charter = charter_file::read(Path::new(text))?;
             let trustees = charter.trustees.iter();
-            return Ok(of_contacts(trustees.flat_map(|it| &it.addresses)));
+            return Ok(parse_contacts(trustees.flat_map(|it| &it.addresses)));
         }
         let addresses = if text.starts_with('/') {
             vec![text.to_owned()]
@@ -98,17 +98,17 @@ impl Target {
     /// # Errors
     ///
     /// Fails if the charter cannot be read.
-    pub fn known(loaded: &Loaded) -> Result<Vec<Self>, Failure> {
+    pub fn configured(loaded: &LoadedConfig) -> Result<Vec<Self>, Failure> {
         let home = Home::new(loaded.home());
         let mut addresses = loaded.config.network.bootstrap.clone();
         if home.charter().exists() {
-            let charter = charter_file::of_home(&home)?;
+            let charter = charter_file::load(&home)?;
             let trustees = charter.trustees.iter();
             addresses.extend(trustees.flat_map(|trustee| trustee.addresses.clone()));
         }
         let own = read_key(&home.transport_key(), KeyRole::Transport);
         let own = own.ok().map(|key| peer_id(&key));
-        let mut targets = of_contacts(&addresses);
+        let mut targets = parse_contacts(&addresses);
         targets.retain(|target| target.peer.map(|peer| peer.to_string()) != own);
         Ok(targets)
     }
@@ -116,7 +116,7 @@ impl Target {
 
 /// Parses addresses that end in a peer id. Invalid ones are skipped here; they are fatal at node
 /// startup.
-fn of_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Target> {
+fn parse_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Target> {
     let contacts = addresses
         .into_iter()
         .filter_map(|address| Contact::parse(address).ok());
@@ -136,9 +136,9 @@ fn of_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Targe
 /// # Errors
 ///
 /// `config_invalid` for an invalid proxy or range, or an error reading the proxy password.
-pub async fn examine(
+pub async fn diagnose(
     targets: &[Target],
-    loaded: &Loaded,
+    loaded: &LoadedConfig,
     now: Timestamp,
     language: Language,
 ) -> Result<Vec<Check>, Failure> {
@@ -158,21 +158,21 @@ pub async fn examine(
         .collect();
     let (findings, own) = tokio::join!(
         trials::run(&distinct, rules),
-        trials::visit_own(&external, loaded.proxy()?)
+        trials::probe_own_servers(&external, loaded.proxy()?)
     );
-    let findings = trials::Findings {
+    let findings = trials::ProbeResults {
         own: own.map_err(Failure::internal)?,
         ..findings.map_err(Failure::internal)?
     };
-    let is_pre = !Home::new(loaded.home()).is_initialised();
-    Ok(verdicts::of(&findings, is_pre, now, language))
+    let is_uninitialised = !Home::new(loaded.home()).is_initialised();
+    Ok(verdicts::checks(&findings, is_uninitialised, now, language))
 }
 
 /// Builds the inbound reachability check from the reports of other nodes.
 #[must_use]
-pub fn reached(data: &ReachData, loaded: &Loaded, language: Language) -> Check {
-    let is_wanted = !loaded.config.network.external.is_empty();
-    verdicts::reached(data, is_wanted, language)
+pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
+    let expects_inbound = !loaded.config.network.external.is_empty();
+    verdicts::reachability_check(data, expects_inbound, language)
 }
 
 #[cfg(test)]
@@ -182,8 +182,8 @@ mod tests {
 
     #[test]
     fn parses_common_address_forms() {
-        let named = |text: &str| -> Vec<String> {
-            let targets = Target::named(text).unwrap();
+        let from_argument = |text: &str| -> Vec<String> {
+            let targets = Target::from_argument(text).unwrap();
             targets
                 .iter()
                 .map(|target| target.address.to_string())
@@ -196,17 +196,17 @@ mod tests {
             "https://kreisnetz.landkreis-uelzen.de:443",
             web,
         ] {
-            assert_eq!(named(text), [web], "{text}");
+            assert_eq!(from_argument(text), [web], "{text}");
         }
         assert_eq!(
-            named("[2003:e5::1]:4480"),
+            from_argument("[2003:e5::1]:4480"),
             [
                 "/ip6/2003:e5::1/tcp/4480",
                 "/ip6/2003:e5::1/udp/4480/quic-v1"
             ]
         );
-        for wrong in ["", "uelzen", "/ip4/84.10.0/tcp", "https://a.de:x"] {
-            assert!(Target::named(wrong).is_err(), "{wrong}");
+        for invalid in ["", "uelzen", "/ip4/84.10.0/tcp", "https://a.de:x"] {
+            assert!(Target::from_argument(invalid).is_err(), "{invalid}");
         }
     }
 }

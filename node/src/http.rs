@@ -27,11 +27,11 @@ use tokio_io_timeout::TimeoutStream;
 use tokio_util::sync::CancellationToken;
 
 /// Timeout for receiving the request headers, counted from the connect or the previous response.
-const HEAD_WITHIN: Duration = Duration::from_secs(10);
+const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of the request line and headers. Kerberos tickets can take 48 KB.
-const HEAD_BYTES_MAX: usize = 64 * 1024;
+const HEADER_BYTES_MAX: usize = 64 * 1024;
 /// Write timeout for clients that stop reading a response.
-const TAKEN_WITHIN: Duration = Duration::from_secs(30);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
 ///
@@ -44,48 +44,49 @@ pub(crate) async fn serve(
 ) {
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new())
-        .header_read_timeout(HEAD_WITHIN)
-        .max_buf_size(HEAD_BYTES_MAX);
-    let (open, places) = (
+        .header_read_timeout(HEADER_TIMEOUT)
+        .max_buf_size(HEADER_BYTES_MAX);
+    let (graceful, permits) = (
         GracefulShutdown::new(),
         Arc::new(Semaphore::new(connections)),
     );
     loop {
         let accepted = async {
-            let place = Arc::clone(&places).acquire_owned().await;
-            (place, listener.accept().await.0)
+            let permit = Arc::clone(&permits).acquire_owned().await;
+            (permit, listener.accept().await.0)
         };
-        let (place, stream) = tokio::select! {
+        let (permit, stream) = tokio::select! {
             () = stop.cancelled() => break,
             accepted = accepted => accepted,
         };
         let mut stream = TimeoutStream::new(stream);
-        stream.set_write_timeout(Some(TAKEN_WITHIN));
+        stream.set_write_timeout(Some(WRITE_TIMEOUT));
         let service = TowerToHyperService::new(router.clone());
-        let connection = open.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
+        let connection =
+            graceful.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
         tokio::spawn(async move {
-            let _place = place;
+            let _permit = permit;
             if let Err(error) = connection.await {
                 tracing::debug!(%error, "an HTTP connection ended early");
             }
         });
     }
-    open.shutdown().await;
+    graceful.shutdown().await;
 }
 
-/// Keeps the permit `place` alive until the response body is fully sent or dropped.
-pub(crate) fn holding(mut answer: Response, place: impl Send + 'static) -> Response {
+/// Keeps `permit` alive until the response body is fully sent or dropped.
+pub(crate) fn with_permit(mut response: Response, permit: impl Send + 'static) -> Response {
     if let (Some(length), false) = (
-        answer.body().size_hint().exact(),
-        answer.headers().contains_key(header::CONTENT_LENGTH),
+        response.body().size_hint().exact(),
+        response.headers().contains_key(header::CONTENT_LENGTH),
     ) {
-        answer
+        response
             .headers_mut()
             .insert(header::CONTENT_LENGTH, HeaderValue::from(length));
     }
-    answer.map(|body| {
+    response.map(|body| {
         Body::new(body.map_frame(move |frame| {
-            let _held = &place;
+            let _held = &permit;
             frame
         }))
     })

@@ -15,7 +15,7 @@ pub mod daemon;
 pub mod doctor;
 pub mod http;
 mod network_memory;
-mod parts;
 mod service;
+mod supervisor;
 
 pub use kreisnetz_net::https::download;

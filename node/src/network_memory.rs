@@ -10,14 +10,15 @@ use tokio_util::sync::CancellationToken;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Store key of the saved state.
-const NAME: &str = "network";
+const STORE_KEY: &str = "network";
 /// Interval between periodic saves.
-const EVERY: Duration = Duration::from_secs(3600);
+const SAVE_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Loads the saved state. Falls back to an empty state, with no bans and no remembered addresses.
 pub(crate) fn read(store_view: &StoreView) -> NetworkMemory {
-    let kept = store_view.reader.memory(NAME).ok().flatten();
-    kept.and_then(|bytes| serde_json::from_slice(&bytes).ok())
+    let stored = store_view.reader.peer_state(STORE_KEY).ok().flatten();
+    stored
+        .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or_default()
 }
 
@@ -26,17 +27,21 @@ pub(crate) async fn write(storage: &StorageHandle, memory: &NetworkMemory) {
     let Ok(bytes) = serde_json::to_vec(memory) else {
         return;
     };
-    if let Err(failure) = storage.remember(NAME, bytes).await {
-        tracing::warn!(%failure, "what the network wants to know again was not kept");
+    if let Err(failure) = storage.put_record(STORE_KEY, bytes).await {
+        tracing::warn!(%failure, "failed to save network state");
     }
 }
 
 /// Saves the state every hour until `stop` is cancelled.
-pub(crate) async fn keep(network: NetworkHandle, storage: StorageHandle, stop: CancellationToken) {
+pub(crate) async fn save_periodically(
+    network: NetworkHandle,
+    storage: StorageHandle,
+    stop: CancellationToken,
+) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            () = tokio::time::sleep(EVERY) => {}
+            () = tokio::time::sleep(SAVE_INTERVAL) => {}
         }
         let Ok(memory) = network.memory().await else {
             return;

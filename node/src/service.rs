@@ -13,9 +13,9 @@ mod membership;
 mod operations;
 mod pages;
 mod peers;
+mod publish_from;
 mod publishing;
 mod status;
-mod take_over;
 
 pub(crate) use announcer::Announcer;
 pub(crate) use lookups::Lookups;
@@ -27,13 +27,13 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Document, Source};
+use kreisnetz_api::{ApiResponse, Document, Source};
 use kreisnetz_authoring::Authoring;
 use kreisnetz_catalog::{Head, Rank};
-use kreisnetz_entries::ThisNode;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_entries::LocalNode;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::{Clock, moment_of};
-use kreisnetz_home::{Home, Room};
+use kreisnetz_home::{DiskSpace, Home};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
 use kreisnetz_query::{Context, HomeView, Query, QueryView};
@@ -43,7 +43,7 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 use tokio::sync::{Semaphore, watch};
 
 use crate::assets::Assets;
-use crate::parts::Parts;
+use crate::supervisor::Supervisor;
 
 /// Default limit on the JSON body of a request.
 pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
@@ -72,11 +72,11 @@ pub(crate) trait Handler: Endpoint {
 /// A snapshot of the settings.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
-    pub(crate) loaded: Loaded,
+    pub(crate) loaded: LoadedConfig,
 }
 
 /// The current settings. Only a reload changes them.
-pub(crate) type InForce = Arc<watch::Sender<Arc<Settings>>>;
+pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
 
 /// The running node. Clones refer to the same node.
 #[derive(Clone)]
@@ -91,9 +91,9 @@ impl Deref for Node {
 }
 
 pub(crate) struct NodeState {
-    settings: InForce,
+    settings: SharedSettings,
     home: Home,
-    room: Room,
+    disk_space: DiskSpace,
     store_view: StoreView,
     authoring: Authoring<Announcer>,
     assets: Assets,
@@ -106,7 +106,7 @@ pub(crate) struct NodeState {
     exports: Arc<Semaphore>,
     imports: Arc<Semaphore>,
     storage: StorageHandle,
-    parts: Parts,
+    supervisor: Supervisor,
     lookups: Lookups,
 }
 
@@ -120,8 +120,8 @@ impl Node {
     }
 
     /// Wraps `data` in a response envelope.
-    fn respond<T: Document>(&self, data: T) -> Answer<T> {
-        Answer::new(data, moment_of(self.now()), Source::Node)
+    fn respond<T: Document>(&self, data: T) -> ApiResponse<T> {
+        ApiResponse::new(data, moment_of(self.now()), Source::Node)
     }
 
     /// Runs `read` against one snapshot, on a blocking thread.
@@ -143,7 +143,7 @@ impl Node {
     }
 
     pub(crate) fn new(
-        settings: InForce,
+        settings: SharedSettings,
         home: Home,
         (storage, store_view): (StorageHandle, StoreView),
         (net, announcer, assets, book, this_node): (
@@ -151,12 +151,12 @@ impl Node {
             Announcer,
             Assets,
             AddressBook,
-            Option<watch::Receiver<ThisNode>>,
+            Option<watch::Receiver<LocalNode>>,
         ),
         clock: Clock,
-        parts: Parts,
+        supervisor: Supervisor,
     ) -> Self {
-        let room = Room::of(&home);
+        let disk_space = DiskSpace::new(&home);
         let drafts = home.resolve(&settings.borrow().loaded.config.node.drafts);
         let authoring = Authoring::new(
             drafts,
@@ -171,7 +171,7 @@ impl Node {
         Self(Arc::new(NodeState {
             settings,
             home,
-            room,
+            disk_space,
             store_view,
             authoring,
             assets,
@@ -184,7 +184,7 @@ impl Node {
             exports: Arc::new(Semaphore::new(EXPORTS_MAX)),
             imports: Arc::new(Semaphore::new(IMPORTS_MAX)),
             storage,
-            parts,
+            supervisor,
             lookups: Lookups::default(),
         }))
     }
@@ -234,8 +234,8 @@ impl Node {
 
     /// Republishes the `node` entry if it is out of date. Returns the new head's sequence number,
     /// if one was signed.
-    pub(crate) async fn correct_entry(&self) -> Result<Option<u64>, Failure> {
-        self.authoring.correct_node_entry().await
+    pub(crate) async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
+        self.authoring.update_node_entry().await
     }
 
     /// Runs `read` against the catalogs, on a blocking thread.
@@ -244,7 +244,7 @@ impl Node {
         read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
         let _permit = self.readers.acquire().await.map_err(Failure::internal)?;
-        let catalogs = QueryView::of_node(&self.store_view, self.clock.now());
+        let catalogs = QueryView::from_node(&self.store_view, self.clock.now());
         tokio::task::spawn_blocking(move || read(&catalogs))
             .await
             .map_err(Failure::internal)?

@@ -8,7 +8,7 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }} does not answer"
+          summary: "kreisnetz on {{ $labels.instance }} is not responding"
           description: "See: journalctl -u kreisnetz -p warning"
       - alert: KreisnetzNotReady
         expr: kreisnetz_ready == 0

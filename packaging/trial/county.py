@@ -1,4 +1,4 @@
-"""Sets up what exists before the manual begins: an administrator, a certificate, and a network of three counties."""
+"""Sets up the manual's prerequisites: an administrator, a certificate, and a network of three counties."""
 
 from manual import REPOSITORY
 from shell import ADMIN, expect, sh

@@ -35,7 +35,7 @@ for name, step in steps:
     if sys.argv[1:] and name not in INSTALLATION + sys.argv[1:]:
         continue
     print(name)
-    # No person restarts a service often enough to meet systemd's start limit.
+    # A human would not restart a service often enough to hit systemd's start limit.
     sh("systemctl reset-failed")
     try:
         step()

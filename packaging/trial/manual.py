@@ -19,7 +19,7 @@ PLACEHOLDERS = {
 @dataclass
 class Section:
     heading: str
-    # Those that have not been run yet.
+    # Commands that have not been run yet.
     commands: list = field(default_factory=list)
     nginx: str = ""
 

@@ -1,4 +1,4 @@
-"""What sections of the manual need before their commands, and what must be true afterwards."""
+"""Prerequisites and postconditions for the sections of the manual."""
 
 import time
 from contextlib import contextmanager
@@ -19,7 +19,7 @@ def section(*headings):
 
 
 def publishes():
-    """Another county receives what this node signs now."""
+    """Checks that another county receives this node's next publication."""
     title = f"Portal {time.monotonic_ns() % 10000}"
     sh(f"""sed -i 's/^title = .*/title = "{title}"/' {HOME}/drafts/kuubu.toml""")
     expect("success", "kreisnetz publish kuubu --yes; echo success")

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Head, HeadRefused, verify_head};
+use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
 /// Verifies head signatures against the publisher's identity.
@@ -16,9 +16,12 @@ pub trait HeadCheck: fmt::Debug + Send + Sync {
     ///
     /// # Errors
     ///
-    /// [`HeadRefused`].
-    fn check(&self, head: Signed<Head>, identity: &Identity)
-    -> Result<Verified<Head>, HeadRefused>;
+    /// [`HeadVerifyError`].
+    fn check(
+        &self,
+        head: Signed<Head>,
+        identity: &Identity,
+    ) -> Result<Verified<Head>, HeadVerifyError>;
 }
 
 /// Verifies every head without caching.
@@ -30,7 +33,7 @@ impl HeadCheck for UncachedHeadCheck {
         &self,
         head: Signed<Head>,
         identity: &Identity,
-    ) -> Result<Verified<Head>, HeadRefused> {
+    ) -> Result<Verified<Head>, HeadVerifyError> {
         verify_head(head, identity)
     }
 }

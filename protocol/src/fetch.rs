@@ -453,7 +453,7 @@ impl<P: Ord + Clone> Fetches<P> {
         else {
             return None;
         };
-        let (peer, was_full) = (peer.clone(), *since == Since::Nothing);
+        let (peer, was_full) = (peer.clone(), *since == Since::Start);
         // A small bogus message must not trigger a full download.
         want.full |= !is_small;
         want.alone = true;

@@ -7,7 +7,8 @@
 use std::sync::{Arc, OnceLock};
 
 use kreisnetz_catalog::{
-    Conflict, Fingerprint, FrontierItem, Head, Position, Rank, Ranked, fingerprint, fingerprint_of,
+    Conflict, Fingerprint, FrontierItem, Head, Position, Rank, Ranked, combine_fingerprints,
+    fingerprint,
 };
 use kreisnetz_identity::{PublisherId, Verified};
 
@@ -41,7 +42,7 @@ impl Row {
     fn new(head: Arc<Verified<Head>>, conflict: Option<Arc<Conflict>>) -> Arc<Self> {
         let item = FrontierItem {
             conflict: conflict.as_deref().map(Conflict::id),
-            ..FrontierItem::of(&head)
+            ..FrontierItem::from_head(&head)
         };
         Arc::new(Self {
             item,
@@ -84,7 +85,7 @@ impl Frontier {
                 && row
                     .conflict
                     .as_ref()
-                    .is_none_or(|held| conflict.replaces(held))
+                    .is_none_or(|held| conflict.supersedes(held))
         }) else {
             return false;
         };
@@ -171,7 +172,7 @@ impl Frontier {
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
             .fingerprint
-            .get_or_init(|| fingerprint_of(&self.fingerprints()))
+            .get_or_init(|| combine_fingerprints(&self.fingerprints()))
     }
 
     /// Returns the number of publishers.

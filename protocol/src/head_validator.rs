@@ -87,6 +87,6 @@ impl HeadValidator<'_> {
 pub(crate) const fn parse_reason(error: &HeadError) -> Reason {
     match error {
         HeadError::UnknownVersion(_) => Reason::UnknownVersion,
-        HeadError::Cose(_) | HeadError::Bounds(_) => Reason::Malformed,
+        HeadError::Cose(_) | HeadError::InvalidField(_) => Reason::Malformed,
     }
 }

@@ -42,7 +42,7 @@ impl Pull {
     /// Returns the bytes to account for: the declared size for a full catalog, otherwise the bytes
     /// received so far.
     pub(crate) fn bytes_held(&self) -> u64 {
-        if self.since == Since::Nothing {
+        if self.since == Since::Start {
             self.head.bytes
         } else {
             self.bytes

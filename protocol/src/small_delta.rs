@@ -57,7 +57,7 @@ impl SmallDelta {
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(
             update.head(),
-            Since::Held(since),
+            Since::Seq(since),
             update.changed(),
             GOSSIP_MESSAGE_BYTES_MAX,
             |digest| update.entries().get(digest).cloned(),

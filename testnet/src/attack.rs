@@ -41,7 +41,7 @@ mod unwanted_files;
 use clap::Args;
 
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 use crate::terminal::{Terminal, Tone};
 use stage::Stage;
 
@@ -61,159 +61,159 @@ pub(crate) struct Arguments {
 
 struct Attack {
     name: &'static str,
-    what: &'static str,
-    run: fn(&Stage) -> Result<Vec<Figure>, Failure>,
+    description: &'static str,
+    run: fn(&Stage) -> Result<Vec<Measurement>, Failure>,
 }
 
 const ATTACKS: &[Attack] = &[
     Attack {
         name: "calm",
-        what: "no attack: the baseline on this machine",
+        description: "no attack: the baseline on this machine",
         run: calm::run,
     },
     Attack {
         name: "forged-heads",
-        what: "heads in a member's name with a forged delegation or signature",
+        description: "heads in a member's name with a forged delegation or signature",
         run: forged_heads::run,
     },
     Attack {
         name: "strangers-heads",
-        what: "heads of invented publishers, from ten connections",
+        description: "heads of invented publishers, from ten connections",
         run: strangers_heads::run,
     },
     Attack {
         name: "private-flood",
-        what: "the same from a private range, whose guests are never banned",
+        description: "the same from a private range, whose guests are never banned",
         run: strangers_heads::from_private_range,
     },
     Attack {
         name: "foreign-topic",
-        what: "large messages on a topic that nobody subscribes to",
+        description: "large messages on a topic that nobody subscribes to",
         run: strangers_heads::on_foreign_topic,
     },
     Attack {
         name: "large-messages",
-        what: "gossip of 64 KiB with an unknown type, from a private range",
+        description: "gossip of 64 KiB with an unknown type, from a private range",
         run: strangers_heads::with_large_messages,
     },
     Attack {
         name: "slow-head",
-        what: "a guest that announces a head first and then sends it slowly",
+        description: "a guest that announces a head first and then sends it slowly",
         run: slow_head::run,
     },
     Attack {
         name: "stalled-pulls",
-        what: "guests that claim newer heads of all counties and never deliver",
+        description: "guests that claim newer heads of all counties and never deliver",
         run: stalled_pulls::run,
     },
     Attack {
         name: "unread-catalogs",
-        what: "guests that request a large catalog on 300 streams and never read it",
+        description: "guests that request a large catalog on 300 streams and never read it",
         run: unread_catalogs::run,
     },
     Attack {
         name: "newer-head",
-        what: "claims to hold a newer head of the node itself, after its start",
+        description: "claims to hold a newer head of the node itself, after its start",
         run: newer_head::run,
     },
     Attack {
         name: "conflict-flood",
-        what: "a member that signs one pair of conflicting heads after the other",
+        description: "a member that signs one pair of conflicting heads after the other",
         run: conflict_flood::run,
     },
     Attack {
         name: "offered-losers",
-        what: "a thief of the signing key who offers losing heads and never delivers",
+        description: "a thief of the signing key who offers losing heads and never delivers",
         run: offered_losers::run,
     },
     Attack {
         name: "invented-identities",
-        what: "more identities than a node stores",
+        description: "more identities than a node stores",
         run: invented_identities::run,
     },
     Attack {
         name: "idle-streams",
-        what: "guests that fill all file stream slots with idle streams",
+        description: "guests that fill all file stream slots with idle streams",
         run: idle_streams::run,
     },
     Attack {
         name: "false-addresses",
-        what: "a member that lists another county's key with a false address",
+        description: "a member that lists another county's key with a false address",
         run: false_addresses::run,
     },
     Attack {
         name: "false-checksum",
-        what: "a member whose list of files has a false SHA-256",
+        description: "a member whose list of files has a false SHA-256",
         run: false_checksum::run,
     },
     Attack {
         name: "unwanted-files",
-        what: "files of an invalid entry, and of a member that is then blocked",
+        description: "files of an invalid entry, and of a member that is then blocked",
         run: unwanted_files::run,
     },
     Attack {
         name: "future-peer",
-        what: "a member that runs a later version, and a guest that pretends to",
+        description: "a member that runs a later version, and a guest that pretends to",
         run: future_peer::run,
     },
     Attack {
         name: "large-catalog",
-        what: "a member with 10,000 entries of 32 KiB",
+        description: "a member with 10,000 entries of 32 KiB",
         run: large_catalog::run,
     },
     Attack {
         name: "half-requests",
-        what: "1,100 requests to the listener for other catalogues that never end",
+        description: "1,100 requests to the listener for other catalogues that never end",
         run: half_requests::run,
     },
     Attack {
         name: "https-requests",
-        what: "10,000 sessions over HTTPS that nobody needs, and bodies that never end",
+        description: "10,000 sessions over HTTPS that nobody needs, and bodies that never end",
         run: https_requests::run,
     },
     Attack {
         name: "endless-body",
-        what: "a member's web address that answers with an endless body",
+        description: "a member's web address that answers with an endless body",
         run: endless_body::run,
     },
     Attack {
         name: "endless-form",
-        what: "uploads without a boundary, before any handshake",
+        description: "uploads without a boundary, before any handshake",
         run: endless_form::run,
     },
     Attack {
         name: "held-requests",
-        what: "660 held requests from one address, beside a county that has only HTTPS",
+        description: "660 held requests from one address, beside a county that has only HTTPS",
         run: held_requests::run,
     },
     Attack {
         name: "forwarded-garbage",
-        what: "an invalid byte in X-Forwarded-For, to pass for the web server",
+        description: "an invalid byte in X-Forwarded-For, to pass for the web server",
         run: forwarded_garbage::run,
     },
     Attack {
         name: "dial-back-scan",
-        what: "a member that has intranet addresses dialled back",
+        description: "a member that has intranet addresses dialled back",
         run: dial_back_scan::run,
     },
     Attack {
         name: "idle-guests",
-        what: "32 idle guests from two addresses",
+        description: "32 idle guests from two addresses",
         run: idle_guests::run,
     },
     Attack {
         name: "unread-downloads",
-        what: "700 unread downloads over the read-only socket",
+        description: "700 unread downloads over the read-only socket",
         run: reading_socket::downloads,
     },
     Attack {
         name: "long-polls",
-        what: "64 long polls for events over the read-only socket",
+        description: "64 long polls for events over the read-only socket",
         run: reading_socket::polls,
     },
     Attack {
         name: "sparse-backup",
-        what: "a sparse 4 KiB backup that expands to 2 GiB",
+        description: "a sparse 4 KiB backup that expands to 2 GiB",
         run: sparse_backup::run,
     },
 ];
@@ -227,42 +227,45 @@ const ATTACKS: &[Attack] = &[
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
     if arguments.list {
         for attack in ATTACKS {
-            terminal.line(&format!("{:<20} {}", attack.name, attack.what));
+            terminal.line(&format!("{:<20} {}", attack.name, attack.description));
         }
         return Ok(());
     }
     let name = arguments.name.as_deref().unwrap_or_default();
-    let chosen: Vec<&Attack> = ATTACKS
+    let selected: Vec<&Attack> = ATTACKS
         .iter()
         .filter(|attack| name == "all" || attack.name == name)
         .collect();
-    if chosen.is_empty() {
-        return Err(Failure::NoAttack(name.to_owned()));
+    if selected.is_empty() {
+        return Err(Failure::UnknownAttack(name.to_owned()));
     }
     let stage = Stage::new(terminal, arguments.seconds)?;
-    let mut broken = Vec::new();
-    for attack in chosen {
-        terminal.line(&terminal.paint(Tone::Strong, &format!("{}: {}", attack.name, attack.what)));
+    let mut failed = Vec::new();
+    for attack in selected {
+        terminal.line(&terminal.paint(
+            Tone::Strong,
+            &format!("{}: {}", attack.name, attack.description),
+        ));
         let figures = (attack.run)(&stage)?;
         for figure in &figures {
-            let tone = if figure.holds(1) {
+            let tone = if figure.passes(1) {
                 Tone::Good
             } else {
                 Tone::Bad
             };
             terminal.line(&format!(
                 "  {} {figure}",
-                terminal.paint(tone, if figure.holds(1) { "✓" } else { "✗" })
+                terminal.paint(tone, if figure.passes(1) { "✓" } else { "✗" })
             ));
         }
-        if !figures.iter().all(|figure| figure.holds(1)) {
-            broken.push(attack.name);
+        if !figures.iter().all(|figure| figure.passes(1)) {
+            failed.push(attack.name);
         }
     }
-    if broken.is_empty() {
+    if failed.is_empty() {
         Ok(())
     } else {
-        Err(Failure::Attacked(broken.join(", ")))
+        Err(Failure::AttackSucceeded(failed.join(", ")))
     }
 }
 
@@ -282,7 +285,7 @@ mod tests {
             let figures =
                 (attack.run)(&stage).unwrap_or_else(|failure| panic!("{}: {failure}", attack.name));
             for figure in figures {
-                assert!(figure.holds(SLACK), "{}: {figure}", attack.name);
+                assert!(figure.passes(SLACK), "{}: {figure}", attack.name);
             }
         }
     }

@@ -24,16 +24,16 @@ const PACKAGE: &str = "kreisnetz";
 /// Error building or locating the binary.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum BuildError {
-    #[error("cargo cannot be run: {0}")]
+    #[error("failed to run cargo: {0}")]
     Cargo(io::Error),
-    #[error("the node does not build")]
+    #[error("failed to build the node")]
     Failed,
-    #[error("cargo built no {PACKAGE} binary")]
+    #[error("cargo did not produce a {PACKAGE} binary")]
     NoBinary,
-    #[error("{BINARY_VARIABLE} names {}, which is no file", .0.display())]
+    #[error("{BINARY_VARIABLE} is set to {}, which is not a file", .0.display())]
     Missing(PathBuf),
-    #[error("git finds no commit {0}")]
-    NoCommit(String),
+    #[error("commit {0} not found")]
+    UnknownCommit(String),
     #[error("interrupted")]
     Interrupted,
 }
@@ -43,10 +43,10 @@ pub(crate) enum BuildError {
 /// # Errors
 ///
 /// Fails if the build fails or the specified binary does not exist.
-pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
+pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
-        Some(path) => given(PathBuf::from(path)),
-        None => build(terminal, workspace()),
+        Some(path) => check_prebuilt(PathBuf::from(path)),
+        None => build(terminal, workspace_root()),
     }
 }
 
@@ -56,7 +56,7 @@ pub(crate) fn provide(terminal: Terminal) -> Result<PathBuf, BuildError> {
 /// # Errors
 ///
 /// Fails if the build fails.
-pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
+pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
     let probe = Node::new(binary, home).json_seeded(
         0,
         &["config", "get", "log.level"],
@@ -64,7 +64,7 @@ pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, B
     );
     match probe {
         Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]") => {
-            build(Terminal::detect(), workspace()).map(Some)
+            build(Terminal::detect(), workspace_root()).map(Some)
         }
         _ => Ok(None),
     }
@@ -75,11 +75,11 @@ pub(crate) fn key_maker(binary: &Path, home: &Path) -> Result<Option<PathBuf>, B
 /// # Errors
 ///
 /// Fails if the commit does not exist or does not build.
-pub(crate) fn of_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, BuildError> {
-    let tree = workspace().join("target/commits").join(commit);
+pub(crate) fn build_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, BuildError> {
+    let tree = workspace_root().join("target/commits").join(commit);
     if !tree.exists() {
         // `--` prevents the commit from being parsed as an option.
-        let words = [
+        let args = [
             OsStr::new("worktree"),
             "add".as_ref(),
             "--detach".as_ref(),
@@ -88,12 +88,12 @@ pub(crate) fn of_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, Bui
             commit.as_ref(),
         ];
         let added = Command::new("git")
-            .current_dir(workspace())
-            .args(words)
+            .current_dir(workspace_root())
+            .args(args)
             .stdout(Stdio::null())
             .status();
         if !added.is_ok_and(|status| status.success()) {
-            return Err(BuildError::NoCommit(commit.to_owned()));
+            return Err(BuildError::UnknownCommit(commit.to_owned()));
         }
     }
     build(terminal, &tree)
@@ -125,7 +125,7 @@ pub(crate) fn run_optimised() -> BuildError {
     BuildError::Cargo(cargo.exec())
 }
 
-fn given(path: PathBuf) -> Result<PathBuf, BuildError> {
+fn check_prebuilt(path: PathBuf) -> Result<PathBuf, BuildError> {
     let found = std::path::absolute(&path)
         .ok()
         .filter(|path| path.is_file());
@@ -150,7 +150,7 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
     let binary = child
         .stdout
         .take()
-        .and_then(|stdout| follow(stdout, terminal));
+        .and_then(|stdout| track_progress(stdout, terminal));
     let status = child.wait().map_err(BuildError::Cargo)?;
     if interrupt::is_pending() {
         return Err(BuildError::Interrupted);
@@ -163,7 +163,7 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
 }
 
 /// Shows build progress from cargo's JSON messages and returns the path of the binary.
-fn follow(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
+fn track_progress(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
     let (sender, total) = mpsc::channel();
     // Count the build units on another thread, so that a no-op build does not wait for the result.
     thread::spawn(move || sender.send(count_units()));
@@ -179,20 +179,20 @@ fn follow(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
         if message["reason"] == "compiler-artifact" {
             progress.advance(message["target"]["name"].as_str().unwrap_or_default());
         }
-        binary = binary_of(&message).or(binary);
+        binary = executable_path(&message).or(binary);
     }
     progress.finish();
     binary
 }
 
-fn binary_of(message: &Value) -> Option<PathBuf> {
-    let is_ours = message["reason"] == "compiler-artifact"
+fn executable_path(message: &Value) -> Option<PathBuf> {
+    let is_node_binary = message["reason"] == "compiler-artifact"
         && message["target"]["name"] == PACKAGE
         && message["target"]["kind"]
             .as_array()?
             .iter()
             .any(|kind| kind == "bin");
-    if is_ours {
+    if is_node_binary {
         message["executable"].as_str().map(PathBuf::from)
     } else {
         None
@@ -205,7 +205,7 @@ fn count_units() -> Option<u64> {
     let mut cargo = cargo();
     cargo
         .args(["metadata", "--format-version=1", "--quiet", "--offline"])
-        .current_dir(workspace());
+        .current_dir(workspace_root());
     let metadata: Value =
         serde_json::from_slice(&cargo.stderr(Stdio::null()).output().ok()?.stdout).ok()?;
     let packages: BTreeMap<&str, &Value> = metadata["packages"]
@@ -213,7 +213,7 @@ fn count_units() -> Option<u64> {
         .iter()
         .filter_map(|package| Some((package["id"].as_str()?, package)))
         .collect();
-    let needed = needed(&metadata["resolve"])?;
+    let needed = dependency_closure(&metadata["resolve"])?;
     let units = needed
         .iter()
         .filter_map(|id| packages.get(id))
@@ -230,23 +230,23 @@ fn count_units() -> Option<u64> {
 
 /// Returns the node package and its transitive dependencies, excluding dev-dependencies and other
 /// platforms.
-fn needed(resolve: &Value) -> Option<BTreeSet<&str>> {
+fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
     let nodes: BTreeMap<&str, &Value> = resolve["nodes"]
         .as_array()?
         .iter()
         .filter_map(|node| Some((node["id"].as_str()?, node)))
         .collect();
     let root = nodes.keys().copied().find(|id| is_root(id))?;
-    let (mut seen, mut open) = (BTreeSet::from([root]), vec![root]);
-    while let Some(id) = open.pop() {
+    let (mut seen, mut pending) = (BTreeSet::from([root]), vec![root]);
+    while let Some(id) = pending.pop() {
         for dependency in nodes.get(id)?["deps"].as_array()? {
             let uses = dependency["dep_kinds"].as_array()?;
             let wanted = uses
                 .iter()
-                .any(|kind| kind["kind"] != "dev" && runs_here(&kind["target"]));
+                .any(|kind| kind["kind"] != "dev" && applies_to_host(&kind["target"]));
             let id = dependency["pkg"].as_str()?;
             if wanted && seen.insert(id) {
-                open.push(id);
+                pending.push(id);
             }
         }
     }
@@ -260,7 +260,7 @@ fn is_root(id: &str) -> bool {
 }
 
 /// Guesses from keywords whether a `cfg` condition applies here. Good enough for a progress bar.
-fn runs_here(condition: &Value) -> bool {
+fn applies_to_host(condition: &Value) -> bool {
     let foreign = [
         "windows", "macos", "apple", "wasm", "android", "hermit", "wasi", "redox", "ios",
     ];
@@ -278,7 +278,7 @@ fn cargo() -> Command {
     for (name, _) in std::env::vars_os() {
         if ["CARGO_PKG_", "CARGO_MANIFEST_"]
             .iter()
-            .any(|of_package| name.to_string_lossy().starts_with(of_package))
+            .any(|prefix| name.to_string_lossy().starts_with(prefix))
         {
             cargo.env_remove(name);
         }
@@ -287,7 +287,7 @@ fn cargo() -> Command {
 }
 
 /// Returns the root of the workspace that the launcher was built from.
-fn workspace() -> &'static Path {
+fn workspace_root() -> &'static Path {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     package.parent().unwrap_or(package)
 }
@@ -302,11 +302,11 @@ mod tests {
     fn distinguishes_binary_from_library() {
         let artifact = |kind: &str, executable: Value| json!({"reason": "compiler-artifact", "target": {"name": "kreisnetz", "kind": [kind]}, "executable": executable});
         assert_eq!(
-            binary_of(&artifact("bin", json!("/t/kreisnetz"))),
+            executable_path(&artifact("bin", json!("/t/kreisnetz"))),
             Some("/t/kreisnetz".into())
         );
-        assert_eq!(binary_of(&artifact("lib", Value::Null)), None);
-        assert_eq!(binary_of(&json!({"reason": "build-finished"})), None);
+        assert_eq!(executable_path(&artifact("lib", Value::Null)), None);
+        assert_eq!(executable_path(&json!({"reason": "build-finished"})), None);
     }
 
     #[test]
@@ -322,12 +322,12 @@ mod tests {
             {"id": "a", "deps": []}, {"id": "b", "deps": []}, {"id": "c", "deps": []},
         ]});
         let expected = BTreeSet::from(["a", "path+file:///w/node#kreisnetz@0.1.0"]);
-        assert_eq!(needed(&resolve), Some(expected));
+        assert_eq!(dependency_closure(&resolve), Some(expected));
     }
 
     #[test]
     fn error_names_missing_binary() {
-        let error = given("no/such/kreisnetz".into()).unwrap_err();
+        let error = check_prebuilt("no/such/kreisnetz".into()).unwrap_err();
         assert!(error.to_string().contains("no/such/kreisnetz"), "{error}");
     }
 }

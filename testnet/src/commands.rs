@@ -9,38 +9,39 @@ use crate::failure::Failure;
 use crate::network::Network;
 use crate::parallel::WORKERS;
 use crate::terminal::Terminal;
-use crate::{demo, grammar, logs, status, up};
+use crate::{cli, demo, logs, status, up};
 
 /// How long to wait for a process to exit after a terminating signal.
-const END_PATIENCE: Duration = Duration::from_secs(5);
+const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts a network, publishes the example content and prints the status table.
 ///
 /// # Errors
 ///
 /// Fails if any step fails, after tearing the network down.
-pub(crate) fn up(terminal: Terminal, up: &grammar::Up) -> Result<(), Failure> {
+pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
     let (nodes, seed) = (usize::from(up.nodes), up.seed);
-    let (mut network, took) = up::start(terminal, nodes, seed, up.beside.as_deref(), |_| Ok(()))?;
-    let began = Instant::now();
-    let told = demo::publish_content(&network).and_then(|()| {
+    let (mut network, elapsed) =
+        up::start(terminal, nodes, seed, up.beside.as_deref(), |_| Ok(()))?;
+    let started = Instant::now();
+    let result = demo::publish_content(&network).and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();
         (network.testnet.up_ms, network.testnet.converged_ms) =
-            (millis(took), millis(began.elapsed()));
+            (millis(elapsed), millis(started.elapsed()));
         network.folder.save(&network.testnet)?;
-        let took = took.as_secs_f64();
+        let elapsed = elapsed.as_secs_f64();
         terminal.line(&format!(
-            "{nodes} nodes on loopback, seed {seed}, up in {took:.1} s"
+            "{nodes} nodes on loopback, seed {seed}, up in {elapsed:.1} s"
         ));
-        status::table(terminal, &network)
+        status::print_table(terminal, &network)
     });
-    if let Err(failure) = told {
-        logs::keep(terminal, network.folder.path());
+    if let Err(failure) = result {
+        logs::preserve(terminal, network.folder.path());
         network.down()?;
         return Err(failure);
     }
     let node = &network.testnet.nodes[0].slug;
-    terminal.talk(&format!(
+    terminal.stderr_line(&format!(
         "Try: cargo testnet exec {node} -- search ehrenamt      End: cargo testnet down"
     ));
     Ok(())
@@ -51,7 +52,7 @@ pub(crate) fn up(terminal: Terminal, up: &grammar::Up) -> Result<(), Failure> {
 /// # Errors
 ///
 /// Fails if the node is unknown or the binary cannot be executed.
-pub(crate) fn exec(exec: &grammar::Exec) -> Result<(), Failure> {
+pub(crate) fn exec(exec: &cli::Exec) -> Result<(), Failure> {
     let network = Network::load()?;
     let member = &network.testnet.nodes[network.find(&exec.node)?];
     let mut command = network.node(member).command(&exec.arguments);
@@ -69,7 +70,7 @@ pub(crate) fn exec(exec: &grammar::Exec) -> Result<(), Failure> {
 /// Fails if the node or signal is unknown, or the node is not running.
 pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Failure> {
     let number = signal;
-    let signal = Signal::from_named_raw(number).ok_or(Failure::NoSignal(number))?;
+    let signal = Signal::from_named_raw(number).ok_or(Failure::UnknownSignal(number))?;
     let network = Network::load()?;
     let member = &network.testnet.nodes[network.find(node)?];
     let not_running = || Failure::NotRunning(member.slug.clone());
@@ -77,9 +78,9 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
     if !process.signal(signal)? {
         return Err(not_running());
     }
-    let ended =
-        matches!(signal, Signal::KILL | Signal::TERM | Signal::INT) && process.wait(END_PATIENCE);
-    let outcome = if ended { "ended" } else { "signalled" };
+    let exited =
+        matches!(signal, Signal::KILL | Signal::TERM | Signal::INT) && process.wait(EXIT_TIMEOUT);
+    let outcome = if exited { "ended" } else { "signalled" };
     terminal.line(&format!(
         "{}: process {} {outcome} (signal {number})",
         member.slug,
@@ -101,9 +102,9 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
     };
     network.stop(&indices)?;
     for group in indices.chunks(WORKERS) {
-        network.run(group)?;
+        network.start(group)?;
     }
-    status::table(terminal, &network)
+    status::print_table(terminal, &network)
 }
 
 /// Stops all nodes and removes their homes.

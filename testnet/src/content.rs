@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 /// Keys whose values may refer to other entries.
-const REFERRING: [&str; 6] = [
+const REFERENCE_KEYS: [&str; 6] = [
     "about",
     "based_on",
     "replaced_by",
@@ -41,13 +41,13 @@ pub(crate) enum ContentError {
 /// # Errors
 ///
 /// Fails if a file is unreadable or not valid TOML.
-pub(crate) fn of(county: &str) -> Result<Vec<Draft>, ContentError> {
+pub(crate) fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
     let folder = folder().join(county);
     if !folder.is_dir() {
         return Ok(Vec::new());
     }
     let mut drafts = Vec::new();
-    for path in files(&folder)? {
+    for path in list_dir(&folder)? {
         if path
             .extension()
             .is_some_and(|extension| extension == "toml")
@@ -55,7 +55,7 @@ pub(crate) fn of(county: &str) -> Result<Vec<Draft>, ContentError> {
             drafts.push(Draft::read(county, path)?);
         }
     }
-    drafts.sort_by(|one, other| one.slug.cmp(&other.slug));
+    drafts.sort_by(|a, b| a.slug.cmp(&b.slug));
     Ok(drafts)
 }
 
@@ -100,12 +100,12 @@ impl Draft {
 
     /// Returns the value of `key` if it is a string.
     #[cfg(test)]
-    pub(crate) fn text(&self, key: &str) -> Option<&str> {
+    pub(crate) fn get_str(&self, key: &str) -> Option<&str> {
         self.table.get(key)?.as_str()
     }
 
     /// Returns whether the draft refers to another county's entry, which must be published first.
-    pub(crate) fn needs_others(&self) -> bool {
+    pub(crate) fn has_foreign_references(&self) -> bool {
         self.references().any(|reference| {
             reference
                 .split_once('/')
@@ -129,18 +129,18 @@ impl Draft {
     ///
     /// Fails on I/O errors.
     pub(crate) fn copy_to(&self, drafts: &Path) -> Result<(), ContentError> {
-        make(drafts)?;
+        create_dir(drafts)?;
         copy(&self.path, &drafts.join(format!("{}.toml", self.slug)))?;
-        let beside = self.path.with_extension("");
-        if beside.is_dir() {
-            copy_folder(&beside, &drafts.join(&self.slug))
+        let files_dir = self.path.with_extension("");
+        if files_dir.is_dir() {
+            copy_folder(&files_dir, &drafts.join(&self.slug))
         } else {
             Ok(())
         }
     }
 
     fn references(&self) -> impl Iterator<Item = &str> {
-        let values = REFERRING.iter().filter_map(|key| self.table.get(*key));
+        let values = REFERENCE_KEYS.iter().filter_map(|key| self.table.get(*key));
         values.flat_map(|value| match value {
             toml::Value::Array(values) => values.iter().filter_map(toml::Value::as_str).collect(),
             other => other.as_str().into_iter().collect::<Vec<_>>(),
@@ -149,8 +149,8 @@ impl Draft {
 }
 
 fn copy_folder(from: &Path, to: &Path) -> Result<(), ContentError> {
-    make(to)?;
-    for path in files(from)? {
+    create_dir(to)?;
+    for path in list_dir(from)? {
         let target = to.join(path.file_name().unwrap_or_default());
         if path.is_dir() {
             copy_folder(&path, &target)?
@@ -161,7 +161,7 @@ fn copy_folder(from: &Path, to: &Path) -> Result<(), ContentError> {
     Ok(())
 }
 
-fn files(folder: &Path) -> Result<Vec<PathBuf>, ContentError> {
+fn list_dir(folder: &Path) -> Result<Vec<PathBuf>, ContentError> {
     let error = |source| ContentError::Io {
         path: folder.to_owned(),
         source,
@@ -175,7 +175,7 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>, ContentError> {
     Ok(paths)
 }
 
-fn make(folder: &Path) -> Result<(), ContentError> {
+fn create_dir(folder: &Path) -> Result<(), ContentError> {
     fs::create_dir_all(folder).map_err(|source| ContentError::Io {
         path: folder.to_owned(),
         source,

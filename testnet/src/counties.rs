@@ -25,11 +25,11 @@ pub(crate) struct County {
 pub(crate) fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {
-        let place = DEMO
+        let rank = DEMO
             .iter()
             .position(|ags| *ags == county.ags)
             .unwrap_or(DEMO.len());
-        (place, county.ags.clone())
+        (rank, county.ags.clone())
     });
     all.truncate(count);
     all
@@ -38,14 +38,14 @@ pub(crate) fn first(count: usize) -> Vec<County> {
 /// Returns all counties, ordered by AGS.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();
-    let mut namesakes = BTreeMap::<String, usize>::new();
+    let mut name_counts = BTreeMap::<String, usize>::new();
     for row in &rows {
-        *namesakes.entry(slug(&row.name)).or_default() += 1;
+        *name_counts.entry(slugify(&row.name)).or_default() += 1;
     }
     rows.into_iter()
         .map(|row| {
-            let base = slug(&row.name);
-            let slug = match (namesakes[&base], row.is_city) {
+            let base = slugify(&row.name);
+            let slug = match (name_counts[&base], row.is_city) {
                 (1, _) => base,
                 (_, true) => format!("{base}-stadt"),
                 (_, false) => format!("{base}-land"),
@@ -61,15 +61,15 @@ pub(crate) fn official() -> Vec<County> {
 
 /// Converts a name to a slug: lowercases it, transliterates umlauts and replaces runs of
 /// non-alphanumeric characters with a hyphen.
-pub(crate) fn slug(name: &str) -> String {
+pub(crate) fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
-    for letter in name.chars().flat_map(char::to_lowercase) {
-        match letter {
+    for c in name.chars().flat_map(char::to_lowercase) {
+        match c {
             'ä' => slug.push_str("ae"),
             'ö' => slug.push_str("oe"),
             'ü' => slug.push_str("ue"),
             'ß' => slug.push_str("ss"),
-            'a'..='z' | '0'..='9' => slug.push(letter),
+            'a'..='z' | '0'..='9' => slug.push(c),
             _ if slug.is_empty() || slug.ends_with('-') => {}
             _ => slug.push('-'),
         }
@@ -138,13 +138,13 @@ mod tests {
 
     #[test]
     fn slugifies_official_names() {
-        assert_eq!(slug("Lüchow-Dannenberg"), "luechow-dannenberg");
-        assert_eq!(slug("Neustadt a.d.Waldnaab"), "neustadt-a-d-waldnaab");
+        assert_eq!(slugify("Lüchow-Dannenberg"), "luechow-dannenberg");
+        assert_eq!(slugify("Neustadt a.d.Waldnaab"), "neustadt-a-d-waldnaab");
         assert_eq!(
-            slug("Wunsiedel i.Fichtelgebirge"),
+            slugify("Wunsiedel i.Fichtelgebirge"),
             "wunsiedel-i-fichtelgebirge"
         );
-        assert_eq!(slug("Meißen"), "meissen");
+        assert_eq!(slugify("Meißen"), "meissen");
     }
 
     #[test]

@@ -3,9 +3,9 @@
 //!
 //! Steps print the human-readable output of commands and check their JSON output.
 
-mod carry;
 mod characteristics;
 mod pages;
+mod transfer;
 
 use std::time::Instant;
 
@@ -32,13 +32,13 @@ const VERSION: &str = "2.1.0";
 const READER: &str = "luechow-dannenberg";
 const STAGE: &str = "interest";
 /// The entry's next version.
-const NEWER: &str = "2.2.0";
+const NEXT_VERSION: &str = "2.2.0";
 /// The county that evaluates the entry. It has neither published nor adopted the entry.
-const JUDGE: &str = "coesfeld";
-const JUDGEMENT: &str = "evaluation-kuubu";
-const JUDGEMENT_REFERENCE: &str = "coesfeld/evaluation-kuubu";
+const EVALUATOR: &str = "coesfeld";
+const EVALUATION_SLUG: &str = "evaluation-kuubu";
+const EVALUATION_REFERENCE: &str = "coesfeld/evaluation-kuubu";
 /// Minimum number of counties that witness Uelzen's head by publishing after it.
-const WITNESSES_LEAST: usize = 6;
+const WITNESSES_MIN: usize = 6;
 /// Number of stewards expected to hold an asset's files.
 const STEWARDS: usize = 5;
 
@@ -48,30 +48,30 @@ const STEWARDS: usize = 5;
 /// # Errors
 ///
 /// Fails if a step fails, after saving the logs.
-pub(crate) fn tell(terminal: Terminal, exit: bool) -> Result<(), Failure> {
-    let (network, took) = up::start(terminal, NODES, SEED, None, pages::switch_on)?;
+pub(crate) fn run(terminal: Terminal, exit: bool) -> Result<(), Failure> {
+    let (network, took) = up::start(terminal, NODES, SEED, None, pages::enable)?;
     let took = took.as_secs_f64();
     terminal.line(&format!(
         "{NODES} nodes on loopback, seed {SEED}, up in {took:.1} s"
     ));
     let mut story = Story::new(terminal, network);
-    let told = story_of_kuubu(&mut story);
-    let interrupted = told
+    let result = run_steps(&mut story);
+    let interrupted = result
         .as_ref()
-        .is_err_and(|failure| !matches!(failure, Failure::Steps(_)));
-    if told.is_err() {
-        logs::keep(terminal, story.network.folder.path());
+        .is_err_and(|failure| !matches!(failure, Failure::StepsFailed(_)));
+    if result.is_err() {
+        logs::preserve(terminal, story.network.folder.path());
     }
     if exit || interrupted {
         story.network.down()?;
     } else {
-        invite(terminal);
-        pages::list(terminal, &story.network);
+        print_next_steps(terminal);
+        pages::print_urls(terminal, &story.network);
     }
-    told
+    result
 }
 
-fn invite(terminal: Terminal) {
+fn print_next_steps(terminal: Terminal) {
     terminal.line("");
     terminal.line("The network stays up. Try:");
     terminal.line(&format!(
@@ -83,7 +83,7 @@ fn invite(terminal: Terminal) {
     terminal.line("End: cargo testnet down");
 }
 
-fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
+fn run_steps(story: &mut Story) -> Result<(), Failure> {
     story.step("content", "Eight counties publish what they have.", content)?;
     story.step(
         "publish",
@@ -103,7 +103,7 @@ fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
     story.step(
         "check",
         "Lüchow-Dannenberg writes the proof into a file, and checks it without any node.",
-        check,
+        verify_proof,
     )?;
     story.step(
         "adopt",
@@ -113,7 +113,7 @@ fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
     story.step(
         "return",
         "Uelzen's node comes back and sees who is interested.",
-        come_back,
+        restart_author,
     )?;
     story.step(
         "operate",
@@ -123,18 +123,18 @@ fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
     story.step(
         "judge",
         "Coesfeld publishes what it found out about kuubu.",
-        judge,
+        evaluate,
     )?;
     story.step(
         "renew",
         "Uelzen publishes a new version; it lies in the inbox of who uses the old one.",
-        renew,
+        publish_update,
     )?;
-    let words = "Two hundred megabytes for training go to Lüchow-Dannenberg: Uelzen is off, one holder lies, one stops, its own node is killed.";
-    story.step("carry", words, carry::carry)?;
-    let ten = "What set the model scheme apart, each as one thing that a county does.";
-    story.step("programme", ten, characteristics::show)?;
-    story.step("agree", "In the end every node holds the same.", agree)?;
+    let description = "Two hundred megabytes for training go to Lüchow-Dannenberg: Uelzen is off, one holder lies, one stops, its own node is killed.";
+    story.step("carry", description, transfer::run)?;
+    let programme = "What set the model scheme apart, each as one thing that a county does.";
+    story.step("programme", programme, characteristics::show)?;
+    story.step("agree", "In the end every node holds the same.", converge)?;
     story.step(
         "page",
         "The staff of Lüchow-Dannenberg find kuubu in the browser.",
@@ -143,15 +143,15 @@ fn story_of_kuubu(story: &mut Story) -> Result<(), Failure> {
 }
 
 fn content(story: &mut Story) -> Result<String, StepError> {
-    let began = Instant::now();
-    let counts = story
-        .network
-        .publish(|draft| !draft.needs_others() && !is_held_back(draft) && !is_later(draft))?;
+    let started = Instant::now();
+    let counts = story.network.publish(|draft| {
+        !draft.has_foreign_references() && !is_held_back(draft) && !is_deferred(draft)
+    })?;
     story.network.wait_for_entries(&counts)?;
     let entries: u64 = counts.iter().sum();
-    let after = began.elapsed().as_secs_f64();
+    let elapsed = started.elapsed().as_secs_f64();
     Ok(format!(
-        "{entries} entries of {NODES} counties are on all {NODES} nodes after {after:.1} s"
+        "{entries} entries of {NODES} counties are on all {NODES} nodes after {elapsed:.1} s"
     ))
 }
 
@@ -162,32 +162,32 @@ fn is_held_back(draft: &Draft) -> bool {
 }
 
 /// Matches the evaluation, which is published late in the demo.
-fn is_ending(draft: &Draft) -> bool {
-    draft.county() == JUDGE && draft.slug() == JUDGEMENT
+fn is_evaluation(draft: &Draft) -> bool {
+    draft.county() == EVALUATOR && draft.slug() == EVALUATION_SLUG
 }
 
 /// Returns whether the draft is published after `kuubu`. Each county except Uelzen delays one
 /// draft: the last one that neither refers to another county nor is referenced by its own county.
-fn is_later(draft: &Draft) -> bool {
+fn is_deferred(draft: &Draft) -> bool {
     let last = |drafts: Vec<Draft>| {
-        let is_leant_on = |draft: &Draft| {
+        let is_referenced = |draft: &Draft| {
             drafts
                 .iter()
                 .any(|other| other.slug() != draft.slug() && other.refers_to(draft.slug()))
         };
         drafts
             .iter()
-            .rfind(|draft| !draft.needs_others() && !is_leant_on(draft))
+            .rfind(|draft| !draft.has_foreign_references() && !is_referenced(draft))
             .map(|draft| draft.slug().to_owned())
     };
     draft.county() != AUTHOR
-        && crate::content::of(draft.county())
+        && crate::content::load_drafts(draft.county())
             .is_ok_and(|drafts| last(drafts).as_deref() == Some(draft.slug()))
 }
 
 fn publish(story: &mut Story) -> Result<String, StepError> {
     let drafts = story.member(AUTHOR)?.home.join("drafts");
-    for draft in crate::content::of(AUTHOR)
+    for draft in crate::content::load_drafts(AUTHOR)
         .map_err(Failure::from)?
         .iter()
         .filter(|draft| is_held_back(draft))
@@ -195,24 +195,24 @@ fn publish(story: &mut Story) -> Result<String, StepError> {
         draft.copy_to(&drafts).map_err(Failure::from)?;
     }
     story.show(AUTHOR, &["publish", "--yes"])?;
-    let began = Instant::now();
+    let started = Instant::now();
     let others = story.others(&[AUTHOR]);
-    let seqs = story.network.each(&others, |_, node| {
-        Ok(node.ask_until(&["show", REFERENCE], STALL_MAX, |entry| {
-            equals(&entry["version"], VERSION)?;
+    let seqs = story.network.for_each(&others, |_, node| {
+        Ok(node.poll_until(&["show", REFERENCE], STALL_MAX, |entry| {
+            expect_eq(&entry["version"], VERSION)?;
             entry["seq"].as_u64().ok_or("no seq".to_owned())
         })?)
     })?;
-    let after = began.elapsed().as_secs_f64();
+    let elapsed = started.elapsed().as_secs_f64();
     // Drafts that refer to other counties' entries can be published now. The new heads also witness
     // Uelzen's head.
-    let counts = story
-        .network
-        .publish(|draft| (draft.needs_others() || is_later(draft)) && !is_ending(draft))?;
+    let counts = story.network.publish(|draft| {
+        (draft.has_foreign_references() || is_deferred(draft)) && !is_evaluation(draft)
+    })?;
     story.network.wait_for_entries(&counts)?;
     let seq = seqs.first().copied().unwrap_or_default();
     Ok(format!(
-        "{AUTHOR} published kuubu {VERSION}: seq {seq} known to all {} others after {after:.1} s",
+        "{AUTHOR} published kuubu {VERSION}: seq {seq} known to all {} others after {elapsed:.1} s",
         others.len()
     ))
 }
@@ -225,11 +225,11 @@ fn discover(story: &mut Story) -> Result<String, StepError> {
         ("volunteers", "en"),
     ] {
         // The search index lags slightly behind the store.
-        let found = story.node(READER)?.ask_until(
+        let found = story.node(READER)?.poll_until(
             &["search", word, "--lang", language],
             STALL_MAX,
             |found| {
-                let refs = strings(&found["items"], "ref");
+                let refs = pluck_strings(&found["items"], "ref");
                 let is_found = refs.contains(&REFERENCE);
                 if is_found {
                     Ok(found["took_ms"].as_f64())
@@ -253,8 +253,8 @@ fn discover(story: &mut Story) -> Result<String, StepError> {
 fn wait_for_stewards(story: &Story) -> Result<usize, StepError> {
     let others = story.others(&[AUTHOR]);
     let count = || {
-        let held = story.network.each(&others, |_, node| {
-            Ok(is_held(
+        let held = story.network.for_each(&others, |_, node| {
+            Ok(has_all_files(
                 &node.json(&["adopt", REFERENCE, "--dry-run"], STALL_MAX)?,
             ))
         })?;
@@ -270,7 +270,7 @@ fn wait_for_stewards(story: &Story) -> Result<usize, StepError> {
 }
 
 /// Returns whether an adoption plan shows that all files are already stored locally.
-fn is_held(plan: &Value) -> bool {
+fn has_all_files(plan: &Value) -> bool {
     plan["total_bytes"].as_u64() > Some(0) && plan["fetched_bytes"] == 0
 }
 
@@ -281,9 +281,10 @@ fn survive(story: &mut Story) -> Result<String, StepError> {
     process.kill().map_err(Failure::from)?;
     story.show(READER, &["show", REFERENCE])?;
     let others = story.others(&[AUTHOR]);
-    story.network.each(&others, |_, node| {
+    story.network.for_each(&others, |_, node| {
         let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
-        equals(&shown["version"], VERSION).map_err(|lack| Failure::Steps(format!("show: {lack}")))
+        expect_eq(&shown["version"], VERSION)
+            .map_err(|mismatch| Failure::StepsFailed(format!("show: {mismatch}")))
     })?;
     if process.is_running() {
         return Err(unexpected("uelzen's process gone", "it runs"));
@@ -296,7 +297,7 @@ fn survive(story: &mut Story) -> Result<String, StepError> {
 
 /// Creates a proof while the publisher is offline, then verifies it in an empty home without a
 /// node.
-fn check(story: &mut Story) -> Result<String, StepError> {
+fn verify_proof(story: &mut Story) -> Result<String, StepError> {
     let folder = tempfile::tempdir()
         .map_err(|source| HomeError::Io {
             path: std::env::temp_dir(),
@@ -311,14 +312,14 @@ fn check(story: &mut Story) -> Result<String, StepError> {
     story
         .node(READER)?
         .json(&["proof", REFERENCE, "-o", &file], STALL_MAX)?;
-    let alone = Node::new(&story.network.testnet.binary, folder.path());
-    let verified = alone.json(&["verify", &file], STALL_MAX)?;
+    let offline = Node::new(&story.network.testnet.binary, folder.path());
+    let verified = offline.json(&["verify", &file], STALL_MAX)?;
     let item = &verified["items"][0];
-    equals(&item["state"], "valid").map_err(|came| unexpected("a valid proof", came))?;
+    expect_eq(&item["state"], "valid").map_err(|actual| unexpected("a valid proof", actual))?;
     let witnesses = item["shown"]["witnesses"].as_array().map_or(0, Vec::len);
-    if witnesses < WITNESSES_LEAST {
+    if witnesses < WITNESSES_MIN {
         return Err(unexpected(
-            format!("at least {WITNESSES_LEAST} counties that witness it"),
+            format!("at least {WITNESSES_MIN} counties that witness it"),
             format!("{witnesses}"),
         ));
     }
@@ -337,7 +338,7 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
     let plan = story
         .node(READER)?
         .json(&["adopt", REFERENCE, "--dry-run"], STALL_MAX)?;
-    if !is_held(&plan) {
+    if !has_all_files(&plan) {
         return Err(unexpected("all files", plan.to_string()));
     }
     let files = plan["files"].as_array().map_or(0, Vec::len);
@@ -346,30 +347,31 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
     let adoption = items.iter().find(|item| item["ref"] == REFERENCE);
     let adoption = adoption
         .ok_or_else(|| unexpected(format!("an adoption of {REFERENCE}"), adoptions.to_string()))?;
-    equals(&adoption["stage"], STAGE).map_err(|came| unexpected(format!("stage {STAGE}"), came))?;
+    expect_eq(&adoption["stage"], STAGE)
+        .map_err(|actual| unexpected(format!("stage {STAGE}"), actual))?;
     Ok(format!(
         "{files} files from other holders, each group verified; {READER} signed it as {STAGE} in {VERSION}, with {AUTHOR} away"
     ))
 }
 
-fn come_back(story: &mut Story) -> Result<String, StepError> {
+fn restart_author(story: &mut Story) -> Result<String, StepError> {
     let index = story.network.find(AUTHOR)?;
-    story.network.run(&[index])?;
-    let began = Instant::now();
+    story.network.start(&[index])?;
+    let started = Instant::now();
     story
         .node(AUTHOR)?
-        .ask_until(&["adopters", SLUG], STALL_MAX, |adopters| {
+        .poll_until(&["adopters", SLUG], STALL_MAX, |adopters| {
             let items = adopters["items"].as_array().map_or(&[][..], Vec::as_slice);
             let theirs = items
                 .iter()
                 .find(|item| item["publisher"]["slug"] == READER);
             let theirs = theirs.ok_or_else(|| format!("{READER} is missing in {adopters}"))?;
-            equals(&theirs["stage"], STAGE)
+            expect_eq(&theirs["stage"], STAGE)
         })?;
-    let after = began.elapsed().as_secs_f64();
+    let elapsed = started.elapsed().as_secs_f64();
     story.show(AUTHOR, &["adopters", SLUG])?;
     Ok(format!(
-        "{AUTHOR} is back and sees {READER} among its adopters after {after:.1} s"
+        "{AUTHOR} is back and sees {READER} among its adopters after {elapsed:.1} s"
     ))
 }
 
@@ -392,38 +394,40 @@ fn operate(story: &mut Story) -> Result<String, StepError> {
         "--yes",
     ];
     story.show(READER, &[&arguments[..], &costs].concat())?;
-    let began = Instant::now();
+    let started = Instant::now();
     story
         .node(AUTHOR)?
-        .ask_until(&["show", SLUG], STALL_MAX, |shown| {
+        .poll_until(&["show", SLUG], STALL_MAX, |shown| {
             let stated = &shown["stated"];
-            let is_told = stated["effort_days"].as_u64() == Some(15)
+            let has_costs = stated["effort_days"].as_u64() == Some(15)
                 && stated["year_cents"].as_u64().is_some();
             let is_counted = shown["adopters"]["confirmed"].as_u64() == Some(2);
-            if is_told && is_counted {
+            if has_costs && is_counted {
                 Ok(())
             } else {
                 Err(format!("{stated} stated, {} counted", shown["adopters"]))
             }
         })?;
-    let after = began.elapsed().as_secs_f64();
+    let elapsed = started.elapsed().as_secs_f64();
     Ok(format!(
-        "{READER} operates kuubu for 3,900 EUR a year; {AUTHOR} counts 2 confirmed counties after {after:.1} s"
+        "{READER} operates kuubu for 3,900 EUR a year; {AUTHOR} counts 2 confirmed counties after {elapsed:.1} s"
     ))
 }
 
-fn judge(story: &mut Story) -> Result<String, StepError> {
-    let counts = story.network.publish(is_ending)?;
+fn evaluate(story: &mut Story) -> Result<String, StepError> {
+    let counts = story.network.publish(is_evaluation)?;
     story.network.wait_for_entries(&counts)?;
     story
         .node(READER)?
-        .ask_until(&["inbox"], STALL_MAX, |inbox| {
-            has_message(inbox, "evaluation", JUDGEMENT_REFERENCE)
+        .poll_until(&["inbox"], STALL_MAX, |inbox| {
+            expect_message(inbox, "evaluation", EVALUATION_REFERENCE)
         })?;
     let shown = story.node(READER)?.json(&["show", REFERENCE], STALL_MAX)?;
-    let note = shown["judgements_list"]
-        .as_array()
-        .and_then(|notes| notes.iter().find(|note| note["ref"] == JUDGEMENT_REFERENCE));
+    let note = shown["judgements_list"].as_array().and_then(|notes| {
+        notes
+            .iter()
+            .find(|note| note["ref"] == EVALUATION_REFERENCE)
+    });
     let note = note.ok_or_else(|| {
         unexpected(
             "the evaluation beside kuubu",
@@ -433,13 +437,13 @@ fn judge(story: &mut Story) -> Result<String, StepError> {
     if note["independent"] != true {
         return Err(unexpected("an independent evaluation", note.to_string()));
     }
-    story.show(READER, &["show", JUDGEMENT_REFERENCE])?;
+    story.show(READER, &["show", EVALUATION_REFERENCE])?;
     Ok(format!(
-        "{JUDGE}'s evaluation stands beside kuubu on every node, independent of its publisher"
+        "{EVALUATOR}'s evaluation stands beside kuubu on every node, independent of its publisher"
     ))
 }
 
-fn renew(story: &mut Story) -> Result<String, StepError> {
+fn publish_update(story: &mut Story) -> Result<String, StepError> {
     let draft = story
         .member(AUTHOR)?
         .home
@@ -455,18 +459,18 @@ fn renew(story: &mut Story) -> Result<String, StepError> {
     let newer = text
         .replace(
             &format!("version = \"{VERSION}\""),
-            &format!("version = \"{NEWER}\""),
+            &format!("version = \"{NEXT_VERSION}\""),
         )
         .replace("effort_days = 15", "effort_days = 12");
     std::fs::write(&draft, newer).map_err(failed)?;
     story.show(AUTHOR, &["publish", SLUG, "--yes"])?;
-    let began = Instant::now();
+    let started = Instant::now();
     story
         .node(READER)?
-        .ask_until(&["inbox"], STALL_MAX, |inbox| {
-            has_message(inbox, "new_version", REFERENCE)
+        .poll_until(&["inbox"], STALL_MAX, |inbox| {
+            expect_message(inbox, "new_version", REFERENCE)
         })?;
-    let after = began.elapsed().as_secs_f64();
+    let elapsed = started.elapsed().as_secs_f64();
     story.show(READER, &["posteingang", "--lang", "de"])?;
     let shown = story
         .node(READER)?
@@ -478,9 +482,14 @@ fn renew(story: &mut Story) -> Result<String, StepError> {
         .map(|change| {
             ["field", "before", "after"].map(|key| change[key].as_str().unwrap_or_default())
         })
-        .map(|[field, before, after]| (field, before, after))
+        .map(|[field, before, elapsed]| (field, before, elapsed))
         .collect();
-    if changes != [("version", VERSION, NEWER), ("effort_days", "15", "12")] {
+    if changes
+        != [
+            ("version", VERSION, NEXT_VERSION),
+            ("effort_days", "15", "12"),
+        ]
+    {
         return Err(unexpected(
             "the version and the effort changed",
             format!("{changes:?}"),
@@ -488,26 +497,26 @@ fn renew(story: &mut Story) -> Result<String, StepError> {
     }
     story.show(READER, &["show", REFERENCE, "--diff"])?;
     Ok(format!(
-        "kuubu {NEWER} in {READER}'s inbox after {after:.1} s, with what changed since {VERSION}"
+        "kuubu {NEXT_VERSION} in {READER}'s inbox after {elapsed:.1} s, with what changed since {VERSION}"
     ))
 }
 
-fn has_message(inbox: &Value, what: &str, reference: &str) -> Result<(), String> {
+fn expect_message(inbox: &Value, what: &str, reference: &str) -> Result<(), String> {
     let items = inbox["items"].as_array().map_or(&[][..], Vec::as_slice);
-    let is_there = items
+    let found = items
         .iter()
         .any(|item| item["what"] == what && item["ref"] == reference);
-    if is_there {
+    if found {
         Ok(())
     } else {
         Err(format!("no message {what} of {reference} in {inbox}"))
     }
 }
 
-fn agree(story: &mut Story) -> Result<String, StepError> {
+fn converge(story: &mut Story) -> Result<String, StepError> {
     let counts = story.network.publish(|_| false)?;
     story.network.wait_for_entries(&counts)?;
-    carry::check_no_handicap(story)?;
+    transfer::check_faults_cleared(story)?;
     story.show(READER, &["status"])?;
     Ok(format!(
         "{NODES} nodes, {} entries each, nobody in the middle",
@@ -522,13 +531,13 @@ fn agree(story: &mut Story) -> Result<String, StepError> {
 /// Fails if a draft is rejected or does not reach every node in time.
 pub(crate) fn publish_content(network: &Network) -> Result<(), Failure> {
     for round in [false, true] {
-        let counts = network.publish(|draft| draft.needs_others() == round)?;
+        let counts = network.publish(|draft| draft.has_foreign_references() == round)?;
         network.wait_for_entries(&counts)?;
     }
     Ok(())
 }
 
-fn equals(value: &Value, expected: &str) -> Result<(), String> {
+fn expect_eq(value: &Value, expected: &str) -> Result<(), String> {
     if value == expected {
         Ok(())
     } else {
@@ -536,7 +545,7 @@ fn equals(value: &Value, expected: &str) -> Result<(), String> {
     }
 }
 
-fn strings<'a>(items: &'a Value, key: &str) -> Vec<&'a str> {
+fn pluck_strings<'a>(items: &'a Value, key: &str) -> Vec<&'a str> {
     let items = items.as_array().map_or(&[][..], Vec::as_slice);
     items.iter().filter_map(|item| item[key].as_str()).collect()
 }
@@ -549,7 +558,7 @@ mod tests {
 
     #[test]
     fn holds_back_kuubu_and_dependents() {
-        let held: Vec<String> = content::of(AUTHOR)
+        let held: Vec<String> = content::load_drafts(AUTHOR)
             .unwrap()
             .iter()
             .filter(|draft| is_held_back(draft))
@@ -560,8 +569,8 @@ mod tests {
 
     #[test]
     fn demo_version_matches_content() {
-        let drafts = content::of(AUTHOR).unwrap();
+        let drafts = content::load_drafts(AUTHOR).unwrap();
         let kuubu = drafts.iter().find(|draft| draft.slug() == SLUG).unwrap();
-        assert_eq!(kuubu.text("version"), Some(VERSION));
+        assert_eq!(kuubu.get_str("version"), Some(VERSION));
     }
 }

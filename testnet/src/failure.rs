@@ -15,50 +15,50 @@ use crate::state::StateError;
 /// Top-level error type of the launcher.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Failure {
-    #[error("there is no signal {0}")]
-    NoSignal(i32),
-    #[error("no node {wanted:?} in this testnet")]
-    UnknownNode { wanted: String, known: Vec<String> },
-    #[error("the node of {0} does not run")]
+    #[error("unknown signal {0}")]
+    UnknownSignal(i32),
+    #[error("no node {name:?} in this testnet")]
+    UnknownNode { name: String, known: Vec<String> },
+    #[error("node {0} is not running")]
     NotRunning(String),
     #[error("{node}: {failure}")]
-    At { node: String, failure: Box<Failure> },
-    #[error("no port is free on loopback: {0}")]
-    NoPort(io::Error),
+    AtNode { node: String, failure: Box<Failure> },
+    #[error("no free port on loopback: {0}")]
+    NoFreePort(io::Error),
     #[error("port {port} of {node} is taken by another program")]
     PortTaken { node: String, port: u16 },
-    #[error("its node ended; the end of its log:\n  {log}")]
-    NodeEnded { log: String },
-    #[error("`kreisnetz {command}` answered without {field}")]
-    Lacks {
+    #[error("node exited; last log lines:\n  {log}")]
+    NodeExited { log: String },
+    #[error("output of `kreisnetz {command}` is missing {field}")]
+    MissingField {
         command: &'static str,
         field: &'static str,
     },
     #[error("{0} failed")]
-    Steps(String),
-    #[error("{0} did not hold")]
-    Attacked(String),
-    #[error("no attack {0:?}")]
-    NoAttack(String),
-    #[error("the attacker needs a runtime and a folder: {0}")]
-    Attacker(io::Error),
+    StepsFailed(String),
+    #[error("limits violated under attack: {0}")]
+    AttackSucceeded(String),
+    #[error("unknown attack {0:?}")]
+    UnknownAttack(String),
+    #[error("failed to set up the attacker: {0}")]
+    AttackerSetup(io::Error),
     #[error(transparent)]
     Sim(#[from] SimError),
-    #[error("signals cannot be handled: {0}")]
+    #[error("failed to install signal handlers: {0}")]
     Signals(io::Error),
-    #[error("{program} cannot be run: {source}")]
+    #[error("failed to run {program}: {source}")]
     Exec { program: String, source: io::Error },
     #[error("interrupted")]
     Interrupted,
-    #[error("network namespaces are made by root alone")]
+    #[error("creating network namespaces requires root")]
     NotRoot,
-    #[error("{} is not there", .files.join(", "))]
-    Missing {
+    #[error("not found: {}", .files.join(", "))]
+    MissingPrograms {
         files: Vec<&'static str>,
         packages: Vec<&'static str>,
     },
-    #[error("another run of this scene is under way")]
-    SceneRuns,
+    #[error("this scenario is already running")]
+    ScenarioRunning,
     #[error("`{command}` failed: {message}")]
     Command { command: String, message: String },
     #[error("{}: {source}", .path.display())]
@@ -87,11 +87,11 @@ impl Failure {
     }
 
     /// Attaches the node's name to the error.
-    pub(crate) fn at(self, node: &str) -> Self {
+    pub(crate) fn at_node(self, node: &str) -> Self {
         if self.exit_code() == interrupt::EXIT_CODE {
             return Self::Interrupted;
         }
-        Self::At {
+        Self::AtNode {
             node: node.to_owned(),
             failure: Box::new(self),
         }
@@ -99,18 +99,20 @@ impl Failure {
 
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
-            Self::NoSignal(_)
+            Self::UnknownSignal(_)
             | Self::Sim(SimError::Scenario(_))
-            | Self::NoAttack(_)
+            | Self::UnknownAttack(_)
             | Self::Build(BuildError::Missing(_)) => 2,
             Self::UnknownNode { .. } => 4,
             Self::State(StateError::AlreadyUp(_) | StateError::NotUp | StateError::NotOurs(_))
             | Self::NotRunning(_)
             | Self::NotRoot
-            | Self::Missing { .. }
-            | Self::SceneRuns => 5,
-            Self::Steps(_) | Self::Sim(SimError::Violated { .. }) | Self::Attacked(_) => 50,
-            Self::At { failure, .. } => failure.exit_code(),
+            | Self::MissingPrograms { .. }
+            | Self::ScenarioRunning => 5,
+            Self::StepsFailed(_)
+            | Self::Sim(SimError::Violated { .. })
+            | Self::AttackSucceeded(_) => 50,
+            Self::AtNode { failure, .. } => failure.exit_code(),
             Self::Interrupted
             | Self::Sim(SimError::Interrupted)
             | Self::Build(BuildError::Interrupted)
@@ -124,23 +126,23 @@ impl Failure {
     pub(crate) fn hint(&self) -> Option<String> {
         let hint = match self {
             Self::State(StateError::AlreadyUp(_)) => {
-                "cargo testnet status; to end it: cargo testnet down".to_owned()
+                "cargo testnet status; to stop it: cargo testnet down".to_owned()
             }
             Self::State(StateError::NotUp) => "cargo testnet up".to_owned(),
             Self::State(
-                StateError::TooLong { .. } | StateError::NotOurs(_) | StateError::OfAnotherUser(_),
+                StateError::PathTooLong { .. } | StateError::NotOurs(_) | StateError::WrongOwner(_),
             ) => {
-                format!("name another folder in {}", crate::state::FOLDER_VARIABLE)
+                format!("set {} to another folder", crate::state::FOLDER_VARIABLE)
             }
             Self::UnknownNode { known, .. } => format!("nodes: {}", known.join(" ")),
-            Self::NoAttack(_) => "cargo testnet attack --list".to_owned(),
+            Self::UnknownAttack(_) => "cargo testnet attack --list".to_owned(),
             Self::NotRunning(node) => format!("cargo testnet restart {node}"),
             Self::NotRoot => "sudo -E cargo testnet firewalls".to_owned(),
-            Self::Missing { packages, .. } => {
+            Self::MissingPrograms { packages, .. } => {
                 let packages = packages.join(" ");
                 format!("apt-get install --no-install-recommends {packages}")
             }
-            Self::At { failure, .. } => return failure.hint(),
+            Self::AtNode { failure, .. } => return failure.hint(),
             _ => return None,
         };
         Some(hint)
@@ -154,15 +156,15 @@ mod tests {
     #[test]
     fn exit_codes_match_documentation() {
         let unknown = Failure::UnknownNode {
-            wanted: "ulzen".into(),
+            name: "ulzen".into(),
             known: vec!["uelzen".into()],
         };
         for (failure, code) in [
-            (Failure::NoSignal(99), 2),
+            (Failure::UnknownSignal(99), 2),
             (unknown, 4),
             (StateError::NotUp.into(), 5),
             (StateError::AlreadyUp("/net".into()).into(), 5),
-            (Failure::Steps("1 step".into()), 50),
+            (Failure::StepsFailed("1 step".into()), 50),
             (
                 Failure::Sim(SimError::Violated {
                     name: "churn".into(),
@@ -170,7 +172,7 @@ mod tests {
                 }),
                 50,
             ),
-            (Failure::Steps("1 step".into()).at("uelzen"), 50),
+            (Failure::StepsFailed("1 step".into()).at_node("uelzen"), 50),
             (CallError::Interrupted.into(), 130),
             (BuildError::Failed.into(), 1),
         ] {
@@ -180,7 +182,7 @@ mod tests {
 
     #[test]
     fn hint_lists_missing_packages() {
-        let missing = Failure::Missing {
+        let missing = Failure::MissingPrograms {
             files: vec!["/usr/sbin/nft", "/usr/sbin/nginx"],
             packages: vec!["nftables", "nginx"],
         };
@@ -192,7 +194,7 @@ mod tests {
     #[test]
     fn hint_lists_known_nodes() {
         let unknown = Failure::UnknownNode {
-            wanted: "ulzen".into(),
+            name: "ulzen".into(),
             known: vec!["uelzen".into(), "coesfeld".into()],
         };
         assert_eq!(unknown.hint().as_deref(), Some("nodes: uelzen coesfeld"));

@@ -4,14 +4,14 @@
 //! Each county is a network namespace with firewall rules. The web server and proxy are the
 //! distribution's packages. Nodes use default settings wherever a firewalled county would.
 
+mod arrival_times;
 mod certificates;
 mod files;
-mod holdings;
 mod namespaces;
-mod places;
 mod programs;
 mod proxy;
-mod scene;
+mod scenario;
+mod sites;
 mod web_server;
 
 use std::thread;
@@ -20,33 +20,33 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::failure::Failure;
-use crate::figure::Figure;
 use crate::interrupt;
 use crate::measure::propagation;
+use crate::measurement::Measurement;
 use crate::terminal::{Terminal, Tone};
-use scene::Scene;
+use scenario::Scenario;
 
 /// Time limit for all catalogs to reach all counties, measured from the last node's start.
-const CATALOGS: Duration = Duration::from_secs(30);
+const CATALOG_SYNC_MAX: Duration = Duration::from_secs(30);
 /// Time limit for a new head to reach the county behind the proxy.
-const HEAD: Duration = Duration::from_secs(5);
-/// Number of heads published to measure the latency that `HEAD` limits.
-const HEADS: usize = 5;
+const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
+/// Number of heads published to measure the latency that `HEAD_LATENCY_MAX` limits.
+const HEAD_SAMPLES: usize = 5;
 /// Time for the nodes to confirm the copies of the new files before idle requests are counted.
-const SETTLE: Duration = Duration::from_secs(30);
+const SETTLE_TIME: Duration = Duration::from_secs(30);
 /// Length of the period in which idle requests are counted. Equals the duration of a long poll that
 /// returns no data.
-const IDLE: Duration = Duration::from_secs(25);
+const IDLE_TIME: Duration = Duration::from_secs(25);
 /// Limit on idle requests per session. Keep-alives need about 10.
-const REQUESTS_A_MINUTE: u64 = 60;
+const REQUESTS_PER_MINUTE_MAX: u64 = 60;
 
 /// Arguments of the `firewalls` command.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct Arguments {
     #[command(flatten)]
-    hindrances: Hindrances,
+    obstacles: Obstacles,
     /// Run once without obstacles, then once with each obstacle.
-    #[arg(long, conflicts_with = "Hindrances")]
+    #[arg(long, conflicts_with = "Obstacles")]
     all: bool,
     /// Keep everything running for inspection until Ctrl-C.
     #[arg(long, conflicts_with = "all")]
@@ -55,7 +55,7 @@ pub(crate) struct Arguments {
 
 /// Additional obstacles for the county behind the proxy.
 #[derive(Args, Clone, Copy, Debug, Default)]
-pub(crate) struct Hindrances {
+pub(crate) struct Obstacles {
     /// Require a user name and password at the proxy.
     #[arg(long)]
     proxy_password: bool,
@@ -72,17 +72,17 @@ pub(crate) struct Hindrances {
 }
 
 impl Arguments {
-    fn scenes(&self) -> Vec<Hindrances> {
+    fn scenarios(&self) -> Vec<Obstacles> {
         if !self.all {
-            return vec![self.hindrances];
+            return vec![self.obstacles];
         }
-        let with = |hinder: fn(&mut Hindrances)| {
-            let mut hindrances = Hindrances::default();
-            hinder(&mut hindrances);
-            hindrances
+        let with = |enable: fn(&mut Obstacles)| {
+            let mut obstacles = Obstacles::default();
+            enable(&mut obstacles);
+            obstacles
         };
         vec![
-            Hindrances::default(),
+            Obstacles::default(),
             with(|given| given.proxy_password = true),
             with(|given| given.cut_answers = true),
             with(|given| given.restart_proxy = true),
@@ -91,20 +91,20 @@ impl Arguments {
     }
 }
 
-impl Hindrances {
+impl Obstacles {
     fn title(self) -> String {
         let given = [
             (self.proxy_password, ", the proxy asks for a password"),
-            (self.cut_answers, ", answers to the proxy are cut"),
+            (self.cut_answers, ", responses to the proxy are cut off"),
             (self.restart_proxy, ", the proxy is restarted"),
             (
                 self.web_firewall,
-                ", a web application firewall before the open node",
+                ", a web application firewall in front of the open node",
             ),
         ];
-        let given = given.into_iter().filter(|(is_given, _)| *is_given);
-        let words: String = given.map(|(_, words)| words).collect();
-        format!("Seven counties behind their firewalls{words}")
+        let given = given.into_iter().filter(|(enabled, _)| *enabled);
+        let labels: String = given.map(|(_, labels)| labels).collect();
+        format!("Seven counties behind their firewalls{labels}")
     }
 }
 
@@ -115,94 +115,103 @@ impl Hindrances {
 /// Fails if not run as root or a required program is missing (exit code 5), if a node does not
 /// start or connect, or if a measurement exceeds its limit (exit code 50).
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
-    let scenes = arguments.scenes();
-    programs::check(scenes.iter().any(|hindrances| hindrances.web_firewall))?;
-    let mut missed = Vec::new();
-    for hindrances in scenes {
-        terminal.line(&terminal.paint(Tone::Strong, &hindrances.title()));
-        let mut scene = Scene::start(terminal, hindrances)?;
-        let played = play(terminal, &mut scene, hindrances);
+    let scenarios = arguments.scenarios();
+    programs::check_prerequisites(scenarios.iter().any(|obstacles| obstacles.web_firewall))?;
+    let mut failed = Vec::new();
+    for obstacles in scenarios {
+        terminal.line(&terminal.paint(Tone::Strong, &obstacles.title()));
+        let mut scenario = Scenario::start(terminal, obstacles)?;
+        let result = measure(terminal, &mut scenario, obstacles);
         if arguments.stay {
-            stay(terminal, &scene, played.as_ref().err());
+            wait_for_interrupt(terminal, &scenario, result.as_ref().err());
         }
-        let played = played?;
-        if played.is_empty() {
-            scene.finish();
+        let result = result?;
+        if result.is_empty() {
+            scenario.finish();
         }
-        missed.extend(played);
+        failed.extend(result);
     }
-    if missed.is_empty() {
+    if failed.is_empty() {
         Ok(())
     } else {
-        Err(Failure::Steps(missed.join(", ")))
+        Err(Failure::StepsFailed(failed.join(", ")))
     }
 }
 
 /// Takes all measurements and returns the labels of those that failed.
-fn play(
+fn measure(
     terminal: Terminal,
-    scene: &mut Scene,
-    hindrances: Hindrances,
+    scenario: &mut Scenario,
+    obstacles: Obstacles,
 ) -> Result<Vec<String>, Failure> {
-    let mut missed = Vec::new();
-    let mut tell = |figure: Figure| {
-        let (tone, sign) = if figure.holds(1) {
+    let mut failed = Vec::new();
+    let mut report = |measurement: Measurement| {
+        let (tone, mark) = if measurement.passes(1) {
             (Tone::Good, "✓")
         } else {
             (Tone::Bad, "✗")
         };
-        terminal.line(&format!("{} {figure}", terminal.paint(tone, sign)));
-        if !figure.holds(1) {
-            missed.push(figure.what().to_owned());
+        terminal.line(&format!("{} {measurement}", terminal.paint(tone, mark)));
+        if !measurement.passes(1) {
+            failed.push(measurement.label().to_owned());
         }
     };
-    let counts = scene.network.publish(|draft| !draft.needs_others())?;
-    scene.network.wait_for_entries(&counts)?;
-    let last = holdings::print(terminal, scene)?;
-    tell(Figure::time("all hold all catalogs", Some(last), CATALOGS));
+    let counts = scenario
+        .network
+        .publish(|draft| !draft.has_foreign_references())?;
+    scenario.network.wait_for_entries(&counts)?;
+    let last = arrival_times::print(terminal, scenario)?;
+    report(Measurement::time(
+        "all catalogs replicated",
+        Some(last),
+        CATALOG_SYNC_MAX,
+    ));
 
-    for figure in files::carry(scene, hindrances.restart_proxy)? {
-        tell(figure);
+    for measurement in files::transfer(scenario, obstacles.restart_proxy)? {
+        report(measurement);
     }
 
     let mut slowest = Duration::ZERO;
-    for round in 0..HEADS {
-        let member = &scene.network.testnet.nodes[round];
-        let change = propagation::publish(&scene.network, member, round, CATALOGS)?;
-        let times = propagation::times(&scene.network, &change, CATALOGS)?;
+    for round in 0..HEAD_SAMPLES {
+        let member = &scenario.network.testnet.nodes[round];
+        let change = propagation::publish(&scenario.network, member, round, CATALOG_SYNC_MAX)?;
+        let times = propagation::latencies(&scenario.network, &change, CATALOG_SYNC_MAX)?;
         // The county behind the proxy is the last one.
         let (_, stored) = times.last().copied().unwrap_or_default();
         slowest = slowest.max(Duration::from_millis(stored));
     }
-    tell(Figure::time(
-        "a new head passes the proxy",
+    report(Measurement::time(
+        "new head through the proxy",
         Some(slowest),
-        HEAD,
+        HEAD_LATENCY_MAX,
     ));
 
-    propagation::rest(terminal, "Settling", SETTLE)?;
-    let before = scene.proxy.requests()?;
-    propagation::rest(terminal, "Idle", IDLE)?;
-    let requests = scene.proxy.requests()?;
-    let a_minute = requests.since(&before) * 60 / IDLE.as_secs();
-    tell(Figure::done("requests through the proxy", requests.count()));
-    tell(Figure::at_most(
-        "idle requests a minute",
-        a_minute,
-        REQUESTS_A_MINUTE,
+    propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
+    let before = scenario.proxy.requests()?;
+    propagation::sleep_with_progress(terminal, "Idle", IDLE_TIME)?;
+    let requests = scenario.proxy.requests()?;
+    let per_minute = requests.per_session_since(&before) * 60 / IDLE_TIME.as_secs();
+    report(Measurement::non_zero(
+        "requests through the proxy",
+        requests.count(),
     ));
-    Ok(missed)
+    report(Measurement::at_most(
+        "idle requests per minute",
+        per_minute,
+        REQUESTS_PER_MINUTE_MAX,
+    ));
+    Ok(failed)
 }
 
-fn stay(terminal: Terminal, scene: &Scene, failure: Option<&Failure>) {
+fn wait_for_interrupt(terminal: Terminal, scenario: &Scenario, failure: Option<&Failure>) {
     if let Some(failure) = failure {
         terminal.line(&format!("It failed: {failure}"));
     }
-    let nodes = scene.network.folder.path().display();
+    let nodes = scenario.network.folder.path().display();
     terminal.line("Everything stays up until Ctrl-C. Try, in another terminal:");
     terminal.line(&format!(
         "  KREISNETZ_TESTNET_DIR={nodes} cargo testnet exec {} -- peers",
-        scene.places[scene.places.len() - 1].county.slug
+        scenario.sites[scenario.sites.len() - 1].county.slug
     ));
     while !interrupt::is_pending() {
         thread::sleep(Duration::from_millis(100));

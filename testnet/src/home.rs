@@ -28,7 +28,7 @@ pub(crate) enum HomeError {
     Io { path: PathBuf, source: io::Error },
     #[error(transparent)]
     Call(#[from] CallError),
-    #[error("`kreisnetz init` answered without {0}")]
+    #[error("`kreisnetz init` did not produce {0}")]
     Incomplete(&'static str),
     #[error(transparent)]
     Charter(#[from] CharterError),
@@ -47,8 +47,8 @@ pub(crate) fn create(
     network: &Path,
     seed: u64,
 ) -> Result<Identity, HomeError> {
-    let made = DirBuilder::new().mode(0o700).create(home);
-    made.map_err(|source| HomeError::Io {
+    let created = DirBuilder::new().mode(0o700).create(home);
+    created.map_err(|source| HomeError::Io {
         path: home.to_owned(),
         source,
     })?;
@@ -68,13 +68,13 @@ pub(crate) fn create(
         "none",
         "--no-input",
     ];
-    let answer = node.json_seeded(seed, &arguments, STALL_MAX)?;
-    say_where_exports_are(&home.join("drafts/node.toml"), &county.slug)?;
+    let response = node.json_seeded(seed, &arguments, STALL_MAX)?;
+    add_export_url(&home.join("drafts/node.toml"), &county.slug)?;
     let path = home.join("identity.cbor");
     let bytes = std::fs::read(&path).map_err(|source| HomeError::Io { path, source })?;
     let inception = kreisnetz_identity::Identity::verify_in_any_network(&bytes)
         .map_err(|_| HomeError::Incomplete("a valid identity file"))?;
-    let peer_id = (answer["peer_id"].as_str()).ok_or(HomeError::Incomplete("peer_id"))?;
+    let peer_id = (response["peer_id"].as_str()).ok_or(HomeError::Incomplete("peer_id"))?;
     Ok(Identity {
         publisher: inception.publisher().to_string(),
         peer_id: peer_id.to_owned(),
@@ -84,12 +84,12 @@ pub(crate) fn create(
 
 /// Adds an `export_url` to the node's draft. Without this URL, the node's files are not exported as
 /// data sets.
-fn say_where_exports_are(draft: &Path, slug: &str) -> Result<(), HomeError> {
+fn add_export_url(draft: &Path, slug: &str) -> Result<(), HomeError> {
     let text = std::fs::read_to_string(draft).map_err(|source| HomeError::Io {
         path: draft.to_owned(),
         source,
     })?;
-    write(
+    write_private(
         draft,
         text.replacen(
             "[[nodes]]",
@@ -111,20 +111,20 @@ pub(crate) fn join(
     port: u16,
     bootstrap: &[String],
 ) -> Result<(), HomeError> {
-    write(&home.join("charter.cbor"), charter.encode())?;
+    write_private(&home.join("charter.cbor"), charter.encode())?;
     for key in ["network.listen", "network.external"] {
-        set(node, key, &list(&listen_addresses(port)))?;
+        set_config(node, key, &toml_array(&listen_addresses(port)))?;
     }
     if !bootstrap.is_empty() {
-        set(node, "network.bootstrap", &list(bootstrap))?;
+        set_config(node, "network.bootstrap", &toml_array(bootstrap))?;
     }
-    set(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
+    set_config(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
 }
 
 /// Formats strings as a TOML array.
-pub(crate) fn list(texts: &[String]) -> String {
-    let texts: Vec<String> = texts.iter().map(|text| format!("\"{text}\"")).collect();
-    format!("[{}]", texts.join(", "))
+pub(crate) fn toml_array(items: &[String]) -> String {
+    let items: Vec<String> = items.iter().map(|text| format!("\"{text}\"")).collect();
+    format!("[{}]", items.join(", "))
 }
 
 /// Sets a key in the home's `config.toml` to a TOML value.
@@ -132,7 +132,7 @@ pub(crate) fn list(texts: &[String]) -> String {
 /// # Errors
 ///
 /// Fails if the setting is rejected.
-pub(crate) fn set(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
+pub(crate) fn set_config(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
     node.json(&["config", "set", key, value, "--no-input"], STALL_MAX)?;
     Ok(())
 }
@@ -142,7 +142,7 @@ pub(crate) fn set(node: &Node, key: &str, value: &str) -> Result<(), HomeError> 
 /// # Errors
 ///
 /// Fails on I/O errors.
-pub(crate) fn write(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
+pub(crate) fn write_private(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
     let mut options = OpenOptions::new();
     let open = options
         .create(true)

@@ -17,12 +17,12 @@ pub(crate) const EXIT_CODE: u8 = 130;
 /// # Errors
 ///
 /// Fails if the thread, runtime or handlers cannot be created.
-pub(crate) fn watch() -> io::Result<()> {
+pub(crate) fn install_handlers() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_io()
         .build()?;
     let (mut interrupt, mut terminate) = {
-        let _inside = runtime.enter();
+        let _guard = runtime.enter();
         (
             signal(SignalKind::interrupt())?,
             signal(SignalKind::terminate())?,
@@ -32,12 +32,12 @@ pub(crate) fn watch() -> io::Result<()> {
         .name("signals".into())
         .spawn(move || {
             runtime.block_on(async {
-                for earlier in [false, true] {
+                for is_repeat in [false, true] {
                     tokio::select! {
                         _ = interrupt.recv() => {}
                         _ = terminate.recv() => {}
                     }
-                    if earlier {
+                    if is_repeat {
                         std::process::exit(EXIT_CODE.into());
                     }
                     PENDING.store(true, Ordering::SeqCst);

@@ -7,27 +7,27 @@ use crate::interrupt;
 use crate::terminal::Terminal;
 
 /// Maximum directory depth to search. The deepest log is `nodes/COUNTY/node.log`.
-const DEPTH: usize = 2;
+const DEPTH_MAX: usize = 2;
 
 /// Copies all logs below `folder` to a new temporary folder and prints its path. Does nothing after
 /// Ctrl-C.
-pub(crate) fn keep(terminal: Terminal, folder: &Path) {
+pub(crate) fn preserve(terminal: Terminal, folder: &Path) {
     if interrupt::is_pending() {
         return;
     }
-    terminal.talk(&match save(folder) {
-        Ok(kept) => format!("The logs of this run are in {}", kept.display()),
+    terminal.stderr_line(&match save(folder) {
+        Ok(saved) => format!("The logs of this run are in {}", saved.display()),
         Err(error) => format!("note: the logs could not be saved: {error}"),
     });
 }
 
 fn save(folder: &Path) -> io::Result<PathBuf> {
-    let kept = tempfile::Builder::new()
+    let saved = tempfile::Builder::new()
         .prefix("kreisnetz-logs-")
         .tempdir()?
         .keep();
-    copy_logs(folder, &kept, DEPTH)?;
-    Ok(kept)
+    copy_logs(folder, &saved, DEPTH_MAX)?;
+    Ok(saved)
 }
 
 fn copy_logs(from: &Path, to: &Path, depth: usize) -> io::Result<()> {
@@ -56,13 +56,13 @@ mod tests {
         fs::create_dir_all(&home).unwrap();
         fs::write(home.join("node.log"), "ready").unwrap();
         fs::write(home.join("store.redb"), "").unwrap();
-        let kept = save(folder.path()).unwrap();
+        let saved = save(folder.path()).unwrap();
         drop(folder);
         assert_eq!(
-            fs::read(kept.join("nodes/uelzen/node.log")).unwrap(),
+            fs::read(saved.join("nodes/uelzen/node.log")).unwrap(),
             b"ready"
         );
-        assert!(!kept.join("nodes/uelzen/store.redb").exists());
-        fs::remove_dir_all(kept).unwrap();
+        assert!(!saved.join("nodes/uelzen/store.redb").exists());
+        fs::remove_dir_all(saved).unwrap();
     }
 }

@@ -6,26 +6,26 @@
 
 mod attack;
 mod binary;
+mod cli;
 mod commands;
 mod content;
 mod counties;
 mod demo;
 mod failure;
-mod figure;
 mod firewalls;
 mod founders;
-mod grammar;
 mod home;
 mod interrupt;
 mod logs;
 mod measure;
+mod measurement;
 mod network;
 mod node;
 mod parallel;
 mod ports;
 mod process;
 mod progress;
-mod screen;
+mod pty;
 mod sim;
 mod state;
 mod status;
@@ -38,8 +38,8 @@ use std::process::ExitCode;
 
 use clap::Parser;
 
+use crate::cli::{Cli, Command};
 use crate::failure::Failure;
-use crate::grammar::{Cli, Command};
 use crate::terminal::Terminal;
 
 fn main() -> ExitCode {
@@ -48,9 +48,9 @@ fn main() -> ExitCode {
     match run(&cli, terminal) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
-            terminal.talk(&format!("error: {failure}"));
+            terminal.stderr_line(&format!("error: {failure}"));
             if let Some(hint) = failure.hint() {
-                terminal.talk(&format!("  hint: {hint}"));
+                terminal.stderr_line(&format!("  hint: {hint}"));
             }
             ExitCode::from(failure.exit_code())
         }
@@ -61,16 +61,16 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
     match &cli.command {
         Command::Exec(exec) => return commands::exec(exec),
         Command::Sim(_) if binary::is_unoptimised() => return Err(binary::run_optimised().into()),
-        _ => interrupt::watch().map_err(Failure::Signals)?,
+        _ => interrupt::install_handlers().map_err(Failure::Signals)?,
     }
     match &cli.command {
         Command::Up(up) => commands::up(terminal, up),
-        Command::Demo(demo) => demo::tell(terminal, demo.exit),
+        Command::Demo(demo) => demo::run(terminal, demo.exit),
         Command::Status => status::print(terminal),
         Command::Kill(kill) => commands::kill(terminal, &kill.node, kill.signal),
         Command::Restart(restart) => commands::restart(terminal, restart.node.as_deref()),
         Command::Down => commands::down(terminal),
-        Command::Measure(given) => measure::measure(terminal, given),
+        Command::Measure(options) => measure::run(terminal, options),
         Command::Sim(arguments) => sim::run(terminal, arguments).map_err(Failure::from),
         Command::Attack(arguments) => attack::run(terminal, arguments),
         Command::Firewalls(arguments) => firewalls::run(terminal, arguments),

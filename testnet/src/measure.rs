@@ -3,10 +3,10 @@
 //! It publishes a few small changes and otherwise leaves the network untouched. All data comes from
 //! the nodes' own reports and from `/proc`.
 
-mod figures;
 pub(crate) mod memory;
 pub(crate) mod propagation;
-mod spread;
+mod report;
+mod samples;
 mod traffic;
 
 use std::time::Duration;
@@ -16,13 +16,13 @@ use clap::Args;
 use crate::failure::Failure;
 use crate::network::Network;
 use crate::terminal::Terminal;
-use figures::{Figures, Idle};
 use memory::Memory;
 use propagation::Propagation;
+use report::{Idle, Report};
 use traffic::Traffic;
 
 /// Time for the network to settle before idle traffic is measured.
-const SETTLE: Duration = Duration::from_secs(15);
+const SETTLE_TIME: Duration = Duration::from_secs(15);
 
 /// Arguments of the `measure` command.
 #[derive(Args, Debug)]
@@ -44,32 +44,32 @@ pub(crate) struct Measure {
 ///
 /// Fails if no network is running, a node does not respond, or a change does not reach every node
 /// in time.
-pub(crate) fn measure(terminal: Terminal, given: &Measure) -> Result<(), Failure> {
+pub(crate) fn run(terminal: Terminal, arguments: &Measure) -> Result<(), Failure> {
     let network = Network::load()?;
-    let propagation = Propagation::measure(&network, terminal, usize::from(given.rounds))?;
-    let memory = Memory::of(&network)?;
-    let idle = if given.idle == 0 {
+    let propagation = Propagation::measure(&network, terminal, usize::from(arguments.rounds))?;
+    let memory = Memory::sample(&network)?;
+    let idle = if arguments.idle == 0 {
         None
     } else {
-        Some(idle(&network, terminal, given.idle)?)
+        Some(measure_idle(&network, terminal, arguments.idle)?)
     };
-    let figures = Figures::new(&network.testnet, &propagation, memory, idle);
-    if given.json {
-        terminal.line(&figures.document().to_string());
+    let report = Report::new(&network.testnet, &propagation, memory, idle);
+    if arguments.json {
+        terminal.line(&report.to_json().to_string());
     } else {
-        figures.lines().iter().for_each(|line| terminal.line(line));
+        report.lines().iter().for_each(|line| terminal.line(line));
     }
     Ok(())
 }
 
 /// Measures the traffic of the idle network.
-fn idle(network: &Network, terminal: Terminal, seconds: u64) -> Result<Idle, Failure> {
-    let length = Duration::from_secs(seconds);
-    propagation::rest(terminal, "Settling", SETTLE)?;
-    let before = Traffic::of(network)?;
-    propagation::rest(terminal, "Idle", length)?;
+fn measure_idle(network: &Network, terminal: Terminal, seconds: u64) -> Result<Idle, Failure> {
+    let duration = Duration::from_secs(seconds);
+    propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
+    let before = Traffic::sample(network)?;
+    propagation::sleep_with_progress(terminal, "Idle", duration)?;
     Ok(Idle {
         seconds,
-        traffic: Traffic::of(network)?.since(&before),
+        traffic: Traffic::sample(network)?.since(&before),
     })
 }

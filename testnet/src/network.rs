@@ -18,16 +18,16 @@ use crate::wait::{STALL_MAX, retry};
 use crate::{parallel, ports};
 
 /// Timeout for one publication.
-pub(crate) const PUBLISH_PATIENCE: Duration = Duration::from_secs(120);
+pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
 /// Extra time allowed per node in the network for publishing and convergence.
-const PATIENCE_PER_NODE: Duration = Duration::from_secs(2);
+const TIMEOUT_PER_NODE: Duration = Duration::from_secs(2);
 /// Extra time that lets a command report its own timeout before the launcher kills it.
-pub(crate) const ANSWERED_WITHIN: Duration = Duration::from_secs(10);
+pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
-const STOP_PATIENCE: Duration = Duration::from_secs(40);
+const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Marker written to a node's log at each start, followed by the extra environment variables.
-const STARTED: &str = "testnet: start";
+const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.
 #[derive(Debug)]
@@ -50,13 +50,13 @@ impl Network {
 
     /// Returns a handle for running commands on a node.
     pub(crate) fn node(&self, member: &Member) -> Node {
-        let place = self
+        let index = self
             .testnet
             .nodes
             .iter()
             .position(|node| node.slug == member.slug)
             .unwrap_or_default();
-        Node::new(self.testnet.binary_of(place), &member.home)
+        Node::new(self.testnet.binary_for(index), &member.home)
     }
 
     /// Returns the index of the node with the given slug, AGS or name.
@@ -64,18 +64,16 @@ impl Network {
     /// # Errors
     ///
     /// Fails if no node matches. The error lists the known nodes.
-    pub(crate) fn find(&self, wanted: &str) -> Result<usize, Failure> {
-        self.testnet
-            .find(wanted)
-            .ok_or_else(|| Failure::UnknownNode {
-                wanted: wanted.to_owned(),
-                known: self
-                    .testnet
-                    .nodes
-                    .iter()
-                    .map(|node| node.slug.clone())
-                    .collect(),
-            })
+    pub(crate) fn find(&self, name: &str) -> Result<usize, Failure> {
+        self.testnet.find(name).ok_or_else(|| Failure::UnknownNode {
+            name: name.to_owned(),
+            known: self
+                .testnet
+                .nodes
+                .iter()
+                .map(|node| node.slug.clone())
+                .collect(),
+        })
     }
 
     /// Starts the nodes at `indices` and waits until they are ready.
@@ -84,16 +82,16 @@ impl Network {
     ///
     /// Fails if a node does not start or is not ready in time. If it exited, the error includes the
     /// end of its log.
-    pub(crate) fn run(&mut self, indices: &[usize]) -> Result<(), Failure> {
-        self.run_with(indices, &[])
+    pub(crate) fn start(&mut self, indices: &[usize]) -> Result<(), Failure> {
+        self.start_with_env(indices, &[])
     }
 
-    /// Like [`Self::run`], with additional environment variables.
+    /// Like [`Self::start`], with additional environment variables.
     ///
     /// # Errors
     ///
-    /// See [`Self::run`].
-    pub(crate) fn run_with(
+    /// See [`Self::start`].
+    pub(crate) fn start_with_env(
         &mut self,
         indices: &[usize],
         variables: &[(&str, &str)],
@@ -104,14 +102,14 @@ impl Network {
             let mut command = self.node(member).command(["run"]);
             command.envs(variables.iter().copied());
             log_start(&member.log(), variables).map_err(Failure::at_file(member.log()))?;
-            let started = ProcessId::start(command, &member.log());
+            let started = ProcessId::spawn(command, &member.log());
             self.testnet.nodes[*index].process = Some(started?);
             self.folder.save(&self.testnet)?;
         }
-        self.each(indices, wait_until_ready).map(|_| ())
+        self.for_each(indices, wait_until_ready).map(|_| ())
     }
 
-    /// Publishes the drafts matching `wanted` on all nodes concurrently. Returns each catalog's
+    /// Publishes the drafts matching `filter` on all nodes concurrently. Returns each catalog's
     /// entry count.
     ///
     /// # Errors
@@ -119,21 +117,21 @@ impl Network {
     /// Fails if a draft is rejected.
     pub(crate) fn publish(
         &self,
-        wanted: impl Fn(&Draft) -> bool + Sync,
+        filter: impl Fn(&Draft) -> bool + Sync,
     ) -> Result<Vec<u64>, Failure> {
         // With hundreds of nodes, publishing competes for CPU with the other nodes' pulls.
-        let patience = STALL_MAX + self.testnet.nodes.len() as u32 * PATIENCE_PER_NODE;
+        let timeout = STALL_MAX + self.testnet.nodes.len() as u32 * TIMEOUT_PER_NODE;
         let publish = |member: &Member| {
-            for draft in content::of(&member.slug)?
+            for draft in content::load_drafts(&member.slug)?
                 .iter()
-                .filter(|draft| wanted(draft))
+                .filter(|draft| filter(draft))
             {
                 draft.copy_to(&member.home.join("drafts"))?;
             }
-            let answer = self
+            let response = self
                 .node(member)
-                .json_retrying(&["publish", "--yes", "--no-input"], patience)?;
-            answer["count"].as_u64().ok_or(Failure::Lacks {
+                .json_retrying(&["publish", "--yes", "--no-input"], timeout)?;
+            response["count"].as_u64().ok_or(Failure::MissingField {
                 command: "publish",
                 field: "count",
             })
@@ -142,7 +140,7 @@ impl Network {
         // our own queue.
         let members = &self.testnet.nodes;
         parallel::with_workers(members.len(), members, |member| {
-            publish(member).map_err(|failure| failure.at(&member.slug))
+            publish(member).map_err(|failure| failure.at_node(&member.slug))
         })
     }
 
@@ -155,10 +153,12 @@ impl Network {
         let all: Vec<usize> = (0..self.testnet.nodes.len()).collect();
         let total: u64 = counts.iter().sum();
         // Every node pulls from every other, so the time grows with the number of nodes.
-        let patience = STALL_MAX + self.testnet.nodes.len() as u32 * PATIENCE_PER_NODE;
-        self.each(&all, |_, node| {
-            let held = node.ask_until(&["status"], patience, |status| holds(status, total));
-            held.map_err(Failure::from)
+        let timeout = STALL_MAX + self.testnet.nodes.len() as u32 * TIMEOUT_PER_NODE;
+        self.for_each(&all, |_, node| {
+            let result = node.poll_until(&["status"], timeout, |status| {
+                check_entry_count(status, total)
+            });
+            result.map_err(Failure::from)
         })
         .map(|_| ())
     }
@@ -170,7 +170,7 @@ impl Network {
     /// Fails if a process cannot be stopped or a file cannot be removed.
     pub(crate) fn down(&self) -> Result<usize, Failure> {
         let running = self.testnet.running();
-        ProcessId::stop_all(&running, STOP_PATIENCE)?;
+        ProcessId::stop_all(&running, STOP_TIMEOUT)?;
         self.folder.remove(&self.testnet)?;
         Ok(running.len())
     }
@@ -185,7 +185,7 @@ impl Network {
             .iter()
             .filter_map(|index| self.testnet.nodes[*index].running())
             .collect();
-        Ok(ProcessId::stop_all(&running, STOP_PATIENCE)?)
+        Ok(ProcessId::stop_all(&running, STOP_TIMEOUT)?)
     }
 
     /// Runs `work` concurrently on the nodes at `indices` and returns the results in that order.
@@ -193,7 +193,7 @@ impl Network {
     /// # Errors
     ///
     /// Returns the first error in that order.
-    pub(crate) fn each<T: Send>(
+    pub(crate) fn for_each<T: Send>(
         &self,
         indices: &[usize],
         work: impl Fn(&Member, &Node) -> Result<T, Failure> + Sync,
@@ -201,7 +201,7 @@ impl Network {
         parallel::for_all(indices, |index| {
             let member = &self.testnet.nodes[*index];
             let result = work(member, &self.node(member));
-            result.map_err(|failure| failure.at(&member.slug))
+            result.map_err(|failure| failure.at_node(&member.slug))
         })
     }
 }
@@ -216,7 +216,7 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
         .append(true)
         .mode(0o600)
         .open(log)?;
-    writeln!(log, "{STARTED} {}", variables.join(" "))
+    writeln!(log, "{START_MARKER} {}", variables.join(" "))
 }
 
 /// Returns the extra environment variables of a node's last start.
@@ -224,16 +224,19 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
 /// # Errors
 ///
 /// Fails if the log cannot be read.
-pub(crate) fn last_variables(member: &Member) -> Result<String, Failure> {
+pub(crate) fn last_start_env(member: &Member) -> Result<String, Failure> {
     let log = std::fs::read(member.log()).map_err(Failure::at_file(member.log()))?;
     let log = String::from_utf8_lossy(&log);
-    let last = log.lines().rev().find_map(|line| line.split_once(STARTED));
+    let last = log
+        .lines()
+        .rev()
+        .find_map(|line| line.split_once(START_MARKER));
     Ok(last.unwrap_or_default().1.trim().to_owned())
 }
 
 /// Waits until the node's port is free.
 fn wait_for_port(member: &Member) -> Result<(), Failure> {
-    let deadline = Instant::now() + STOP_PATIENCE;
+    let deadline = Instant::now() + STOP_TIMEOUT;
     while !ports::is_free(member.port) {
         if Instant::now() >= deadline {
             return Err(Failure::PortTaken {
@@ -264,21 +267,21 @@ pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failu
                 state => Err(CallError::Failed {
                     command: "status".to_owned(),
                     exit: 0,
-                    message: format!("its state is {state:?}"),
+                    message: format!("node state is {state:?}"),
                 }),
             }
         },
     );
     if member.running().is_none() {
-        return Err(Failure::NodeEnded {
-            log: last_words(&member.log()),
+        return Err(Failure::NodeExited {
+            log: log_tail(&member.log()),
         });
     }
     Ok(ready?)
 }
 
 /// Returns the last five lines of a log.
-fn last_words(log: &Path) -> String {
+fn log_tail(log: &Path) -> String {
     let text = std::fs::read(log).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
     let lines: Vec<&str> = text.lines().collect();
@@ -287,14 +290,14 @@ fn last_words(log: &Path) -> String {
 
 /// Checks that `status` reports `total` entries. The node's own entries may be included in the
 /// replica count or counted separately.
-fn holds(status: &Value, total: u64) -> Result<(), String> {
+fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
     let own = status["catalog"]["entries"].as_u64().unwrap_or_default();
     if replica == total || replica + own == total {
         return Ok(());
     }
     Err(format!(
-        "{total} entries were expected, it holds {replica}, its own {own}"
+        "expected {total} entries, found {replica} replicated and {own} own"
     ))
 }
 
@@ -307,8 +310,8 @@ mod tests {
     fn own_entries_may_be_counted_separately() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
-        assert_eq!(holds(&status(10), 10), Ok(()));
-        assert_eq!(holds(&status(7), 10), Ok(()));
-        assert!(holds(&status(9), 10).is_err_and(|lack| lack.contains("10 entries")));
+        assert_eq!(check_entry_count(&status(10), 10), Ok(()));
+        assert_eq!(check_entry_count(&status(7), 10), Ok(()));
+        assert!(check_entry_count(&status(9), 10).is_err_and(|error| error.contains("10 entries")));
     }
 }

@@ -17,14 +17,14 @@ use crate::wait::{Deadline, STALL_MAX, retry};
 
 /// Minimum and maximum interval for polling a running command. Polling backs off because hundreds
 /// of commands may run at once.
-const POLL: Duration = Duration::from_millis(3);
+const POLL_MIN: Duration = Duration::from_millis(3);
 const POLL_MAX: Duration = Duration::from_millis(500);
-const WAITED_SHARE: u32 = 20;
+const BACKOFF_DIVISOR: u32 = 20;
 /// Error codes that are worth retrying. They occur while a slow node is still waiting for its
 /// peers.
-const TRANSIENT: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
+const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 /// Inherited environment variables that would change a node's behaviour.
-const FOREIGN_VARIABLES: [&str; 11] = [
+const REMOVED_VARIABLES: [&str; 11] = [
     "ALL_PROXY",
     "HTTPS_PROXY",
     "HTTP_PROXY",
@@ -56,9 +56,9 @@ pub(crate) struct Output {
 /// Error running a command or parsing its output.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum CallError {
-    #[error("{}: cannot be run: {source}", .binary.display())]
-    Run { binary: PathBuf, source: io::Error },
-    #[error("`kreisnetz {command}` gave no answer within {seconds} s")]
+    #[error("failed to run {}: {source}", .binary.display())]
+    Spawn { binary: PathBuf, source: io::Error },
+    #[error("`kreisnetz {command}` timed out after {seconds} s")]
     TimedOut { command: String, seconds: u64 },
     #[error("`kreisnetz {command}` printed no JSON (exit {exit}): {text}")]
     NotJson {
@@ -79,7 +79,7 @@ pub(crate) enum CallError {
 impl CallError {
     /// Returns whether a retry may succeed.
     pub(crate) fn is_transient(&self) -> bool {
-        matches!(self, Self::Failed { message, .. } if TRANSIENT.iter().any(|slug| message.contains(slug)))
+        matches!(self, Self::Failed { message, .. } if TRANSIENT_CODES.iter().any(|slug| message.contains(slug)))
     }
 }
 
@@ -103,7 +103,7 @@ impl Node {
         {
             command.env_remove(name);
         }
-        for name in FOREIGN_VARIABLES {
+        for name in REMOVED_VARIABLES {
             command.env_remove(name);
         }
         // Do not reserve disk space, since hundreds of nodes may share one disk.
@@ -117,9 +117,9 @@ impl Node {
     /// # Errors
     ///
     /// Fails if the command cannot be spawned, reports an error or prints invalid JSON. Kills it
-    /// and fails if it exceeds `patience`.
-    pub(crate) fn json(&self, arguments: &[&str], patience: Duration) -> Result<Value, CallError> {
-        self.json_of(self.command(arguments), arguments, patience)
+    /// and fails if it exceeds `timeout`.
+    pub(crate) fn json(&self, arguments: &[&str], timeout: Duration) -> Result<Value, CallError> {
+        self.run_json(self.command(arguments), arguments, timeout)
     }
 
     /// Runs a command with `--json`, deriving any new keys from `seed`.
@@ -131,11 +131,11 @@ impl Node {
         &self,
         seed: u64,
         arguments: &[&str],
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Value, CallError> {
         let mut command = self.command(arguments);
         command.env("KREISNETZ_TEST_SEED", seed.to_string());
-        self.json_of(command, arguments, patience)
+        self.run_json(command, arguments, timeout)
     }
 
     /// Runs a command with `--json`, retrying on transient errors.
@@ -146,10 +146,10 @@ impl Node {
     pub(crate) fn json_retrying(
         &self,
         arguments: &[&str],
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Value, CallError> {
-        retry(patience, CallError::is_transient, || {
-            self.json(arguments, patience)
+        retry(timeout, CallError::is_transient, || {
+            self.json(arguments, timeout)
         })
     }
 
@@ -157,18 +157,18 @@ impl Node {
     ///
     /// # Errors
     ///
-    /// Returns the last error after `patience` elapses without progress.
-    pub(crate) fn ask_until<T>(
+    /// Returns the last error after `timeout` elapses without progress.
+    pub(crate) fn poll_until<T>(
         &self,
         arguments: &[&str],
-        patience: Duration,
+        timeout: Duration,
         mut accept: impl FnMut(&Value) -> Result<T, String>,
     ) -> Result<T, CallError> {
         retry(
-            patience,
+            timeout,
             |_| true,
             || {
-                accept(&self.json(arguments, patience)?).map_err(|message| CallError::Failed {
+                accept(&self.json(arguments, timeout)?).map_err(|message| CallError::Failed {
                     command: arguments.join(" "),
                     exit: 0,
                     message,
@@ -183,12 +183,12 @@ impl Node {
     /// # Errors
     ///
     /// Fails if the command fails. Kills it and fails if it makes no progress for [`STALL_MAX`].
-    pub(crate) fn follow(
+    pub(crate) fn json_with_progress(
         &self,
         arguments: &[&str],
         mut on_progress: impl FnMut(u64, u64),
     ) -> Result<Value, CallError> {
-        let run_error = |source| CallError::Run {
+        let run_error = |source| CallError::Spawn {
             binary: self.binary.clone(),
             source,
         };
@@ -201,7 +201,7 @@ impl Node {
         let mut child = command.spawn().map_err(run_error)?;
         let (lines, stderr) = (read_lines(child.stdout.take()), drain(child.stderr.take()));
         let (mut deadline, mut last) = (Deadline::new(STALL_MAX, Instant::now()), String::new());
-        let has_ended = loop {
+        let exited = loop {
             match lines.recv_timeout(POLL_MAX) {
                 Ok(line) => {
                     let event: Value = serde_json::from_str(&line).unwrap_or_default();
@@ -216,7 +216,7 @@ impl Node {
                 Err(RecvTimeoutError::Disconnected) => break true,
                 Err(RecvTimeoutError::Timeout) => {}
             }
-            if deadline.has_passed(Instant::now()) || interrupt::is_pending() {
+            if deadline.has_expired(Instant::now()) || interrupt::is_pending() {
                 let _ = child.kill();
                 break false;
             }
@@ -225,7 +225,7 @@ impl Node {
         if interrupt::is_pending() {
             return Err(CallError::Interrupted);
         }
-        if !has_ended {
+        if !exited {
             return Err(CallError::TimedOut {
                 command: arguments.join(" "),
                 seconds: STALL_MAX.as_secs(),
@@ -236,36 +236,36 @@ impl Node {
             stdout: last,
             stderr: collect(stderr),
         };
-        data_of(&output, arguments)
+        parse_data(&output, arguments)
     }
 
-    fn json_of(
+    fn run_json(
         &self,
         mut command: Command,
         arguments: &[&str],
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Value, CallError> {
         command
             .arg("--json")
             .args(no_timeout(arguments))
             .stdout(Stdio::piped());
-        let output = self.finish(command, arguments, patience)?;
-        data_of(&output, arguments)
+        let output = self.run_to_completion(command, arguments, timeout)?;
+        parse_data(&output, arguments)
     }
 
     /// Runs `command` to completion, capturing stderr and, if piped, stdout.
     ///
     /// # Errors
     ///
-    /// Fails if the command cannot be spawned. Kills it and fails if it exceeds `patience`.
-    pub(crate) fn finish(
+    /// Fails if the command cannot be spawned. Kills it and fails if it exceeds `timeout`.
+    pub(crate) fn run_to_completion(
         &self,
         mut command: Command,
         arguments: &[&str],
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Output, CallError> {
         command.stdin(Stdio::null()).stderr(Stdio::piped());
-        let run_error = |source| CallError::Run {
+        let run_error = |source| CallError::Spawn {
             binary: self.binary.clone(),
             source,
         };
@@ -274,7 +274,7 @@ impl Node {
         drop(command);
         let stdout = drain(child.stdout.take());
         let stderr = drain(child.stderr.take());
-        let ended = wait(&mut child, patience);
+        let ended = wait(&mut child, timeout);
         if !matches!(ended, Ok(Some(_))) {
             // The child may have exited in the meantime. Reap it either way.
             let _ = child.kill();
@@ -287,7 +287,7 @@ impl Node {
         let Some(status) = status else {
             return Err(CallError::TimedOut {
                 command: arguments.join(" "),
-                seconds: patience.as_secs(),
+                seconds: timeout.as_secs(),
             });
         };
         Ok(Output {
@@ -308,7 +308,7 @@ pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     }
 }
 
-fn data_of(output: &Output, arguments: &[&str]) -> Result<Value, CallError> {
+fn parse_data(output: &Output, arguments: &[&str]) -> Result<Value, CallError> {
     let not_json = || CallError::NotJson {
         command: arguments.join(" "),
         exit: output.exit,
@@ -343,9 +343,9 @@ fn read_lines(pipe: Option<impl Read + Send + 'static>) -> mpsc::Receiver<String
 }
 
 /// Waits for `child` to exit. Returns `None` on timeout or interrupt.
-fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>> {
-    let began = Instant::now();
-    let deadline = began + patience;
+fn wait(child: &mut Child, timeout: Duration) -> io::Result<Option<ExitStatus>> {
+    let started = Instant::now();
+    let deadline = started + timeout;
     loop {
         if let Some(status) = child.try_wait()? {
             return Ok(Some(status));
@@ -353,7 +353,7 @@ fn wait(child: &mut Child, patience: Duration) -> io::Result<Option<ExitStatus>>
         if Instant::now() >= deadline || interrupt::is_pending() {
             return Ok(None);
         }
-        thread::sleep((began.elapsed() / WAITED_SHARE).clamp(POLL, POLL_MAX));
+        thread::sleep((started.elapsed() / BACKOFF_DIVISOR).clamp(POLL_MIN, POLL_MAX));
     }
 }
 
@@ -388,9 +388,9 @@ mod tests {
     use super::*;
     use std::fs;
 
-    const PATIENCE: Duration = STALL_MAX;
+    const TIMEOUT: Duration = STALL_MAX;
 
-    fn node_that(script: &str) -> (tempfile::TempDir, Node) {
+    fn scripted_node(script: &str) -> (tempfile::TempDir, Node) {
         let folder = tempfile::tempdir().unwrap();
         let binary = folder.path().join("node");
         // Write the script from a child process. If this process had the file open for writing
@@ -407,19 +407,19 @@ mod tests {
 
     #[test]
     fn returns_data_field() {
-        let (_folder, node) = node_that(
+        let (_folder, node) = scripted_node(
             r#"echo '{"schema":"kreisnetz.status/1","data":{"home":"'$KREISNETZ_HOME'"}}'"#,
         );
-        let data = node.json(&["status"], PATIENCE).unwrap();
+        let data = node.json(&["status"], TIMEOUT).unwrap();
         assert_eq!(data["home"].as_str(), node.home.to_str());
     }
 
     #[test]
     fn error_includes_slug() {
-        let (_folder, node) = node_that(
+        let (_folder, node) = scripted_node(
             r#"echo '{"schema":"kreisnetz.error/1","error":{"slug":"not_found","message":"no such entry"}}'; exit 4"#,
         );
-        let error = node.json(&["show", "x/y"], PATIENCE).unwrap_err();
+        let error = node.json(&["show", "x/y"], TIMEOUT).unwrap_err();
         let CallError::Failed { exit, message, .. } = error else {
             panic!("{error}")
         };
@@ -428,14 +428,14 @@ mod tests {
 
     #[test]
     fn error_includes_non_json_output() {
-        let (_folder, node) = node_that("echo broken >&2; exit 1");
-        let error = node.json(&["status"], PATIENCE).unwrap_err();
+        let (_folder, node) = scripted_node("echo broken >&2; exit 1");
+        let error = node.json(&["status"], TIMEOUT).unwrap_err();
         assert!(error.to_string().contains("broken"), "{error}");
     }
 
     #[test]
     fn kills_hanging_command() {
-        let (_folder, node) = node_that("exec sleep 600");
+        let (_folder, node) = scripted_node("exec sleep 600");
         let error = node
             .json(&["status"], Duration::from_millis(50))
             .unwrap_err();
@@ -443,12 +443,12 @@ mod tests {
     }
 
     #[test]
-    fn ask_until_repeats_until_accepted() {
-        let (folder, node) = node_that(
+    fn poll_until_repeats_until_accepted() {
+        let (folder, node) = scripted_node(
             r#"echo x >> "$KREISNETZ_HOME/asked"; echo '{"data":'$(wc -l < "$KREISNETZ_HOME/asked")'}'"#,
         );
         let count = node
-            .ask_until(&["status"], PATIENCE, |data| {
+            .poll_until(&["status"], TIMEOUT, |data| {
                 data.as_u64()
                     .filter(|count| *count == 3)
                     .ok_or("too few".into())
@@ -466,21 +466,21 @@ mod tests {
 
     #[test]
     fn retries_only_transient_errors() {
-        let (_folder, node) = node_that(
+        let (_folder, node) = scripted_node(
             r#"slug=not_found; mkdir "$KREISNETZ_HOME/once" && slug=node_starting
             echo '{"error":{"slug":"'$slug'","message":"no"}}'; exit 4"#,
         );
-        let error = node.json_retrying(&["publish"], PATIENCE).unwrap_err();
+        let error = node.json_retrying(&["publish"], TIMEOUT).unwrap_err();
         assert!(error.to_string().contains("not_found"), "{error}");
     }
 
     #[test]
     fn follows_progress_events() {
-        let (_folder, node) = node_that(
+        let (_folder, node) = scripted_node(
             r#"echo '{"done":1,"total":3}'; echo '{"done":2,"total":3}'; echo '{"data":7}'"#,
         );
         let mut seen = Vec::new();
-        let data = node.follow(&["adopt"], |done, total| seen.push((done, total)));
+        let data = node.json_with_progress(&["adopt"], |done, total| seen.push((done, total)));
         assert_eq!((data.unwrap(), seen), (7.into(), vec![(1, 3), (2, 3)]));
     }
 }

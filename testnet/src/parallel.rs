@@ -86,17 +86,17 @@ mod tests {
 
     #[test]
     fn stops_at_first_error() {
-        let begun = AtomicUsize::new(0);
+        let started = AtomicUsize::new(0);
         let items: Vec<usize> = (0..10_000).collect();
         let error = for_all(&items, |item| {
-            begun.fetch_add(1, Ordering::SeqCst);
+            started.fetch_add(1, Ordering::SeqCst);
             if *item == 3 {
-                Err(Failure::NoSignal(3))
+                Err(Failure::UnknownSignal(3))
             } else {
                 Ok(())
             }
         });
-        assert!(matches!(error, Err(Failure::NoSignal(3))));
-        assert!(begun.into_inner() < items.len());
+        assert!(matches!(error, Err(Failure::UnknownSignal(3))));
+        assert!(started.into_inner() < items.len());
     }
 }

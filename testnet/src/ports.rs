@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 const FIRST: u16 = 12_000;
 const COUNT: u16 = 20_000;
 /// Maximum number of ports to try per reservation.
-const TRIES: usize = 2_000;
+const ATTEMPTS_MAX: usize = 2_000;
 
 /// Number of ports this process has tried so far.
 static TRIED: AtomicU16 = AtomicU16::new(0);
@@ -32,7 +32,7 @@ impl ReservedPort {
     /// Fails if no free port is found in 2,000 attempts.
     pub(crate) fn any() -> io::Result<Self> {
         let mut last = Self::try_next();
-        for _ in 1..TRIES {
+        for _ in 1..ATTEMPTS_MAX {
             if last.is_ok() {
                 break;
             }
@@ -44,8 +44,8 @@ impl ReservedPort {
     /// Tries the next port. The starting point depends on the pid, so concurrent launchers rarely
     /// collide.
     fn try_next() -> io::Result<Self> {
-        let begin = std::process::id().wrapping_mul(401) % u32::from(COUNT);
-        let offset = (begin + u32::from(TRIED.fetch_add(1, Ordering::Relaxed))) % u32::from(COUNT);
+        let start = std::process::id().wrapping_mul(401) % u32::from(COUNT);
+        let offset = (start + u32::from(TRIED.fetch_add(1, Ordering::Relaxed))) % u32::from(COUNT);
         let number = FIRST + u16::try_from(offset).unwrap_or_default();
         let tcp = TcpListener::bind((Ipv4Addr::LOCALHOST, number))?;
         let udp = UdpSocket::bind((Ipv4Addr::LOCALHOST, number))?;

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::wait::STALL_MAX;
 
 /// Polling interval while waiting for a process to exit.
-const POLL: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Identifies a process even if its pid is reused.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -31,15 +31,15 @@ pub(crate) struct ProcessId {
 /// Error starting or signalling a process.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ProcessError {
-    #[error("{program}: cannot be started: {source}")]
+    #[error("failed to start {program}: {source}")]
     Start { program: PathBuf, source: io::Error },
-    #[error("{log}: cannot be opened: {source}")]
+    #[error("failed to open {log}: {source}")]
     Log { log: PathBuf, source: io::Error },
-    #[error("process {pid} ended at once")]
-    EndedAtOnce { pid: u32 },
-    #[error("process {pid} cannot be signalled: {source}")]
+    #[error("process {pid} exited immediately")]
+    ExitedImmediately { pid: u32 },
+    #[error("failed to signal process {pid}: {source}")]
     Signal { pid: i32, source: Errno },
-    #[error("process {pid} still runs after SIGKILL")]
+    #[error("process {pid} is still running after SIGKILL")]
     Survived { pid: i32 },
 }
 
@@ -50,7 +50,7 @@ impl ProcessId {
     /// # Errors
     ///
     /// Fails if the log cannot be opened, or the program cannot be spawned or exits immediately.
-    pub(crate) fn start(mut command: Command, log: &Path) -> Result<Self, ProcessError> {
+    pub(crate) fn spawn(mut command: Command, log: &Path) -> Result<Self, ProcessError> {
         let open = || {
             OpenOptions::new()
                 .create(true)
@@ -75,12 +75,12 @@ impl ProcessId {
         let pid = child.id();
         i32::try_from(pid)
             .ok()
-            .and_then(Self::of)
-            .ok_or(ProcessError::EndedAtOnce { pid })
+            .and_then(Self::from_pid)
+            .ok_or(ProcessError::ExitedImmediately { pid })
     }
 
     /// Looks up the process that currently has `pid`, including zombies.
-    pub(crate) fn of(pid: i32) -> Option<Self> {
+    pub(crate) fn from_pid(pid: i32) -> Option<Self> {
         stat(pid).map(|stat| Self {
             pid,
             start_time: stat.start_time,
@@ -111,39 +111,39 @@ impl ProcessId {
         };
         // Open a pidfd first, so that the pid cannot refer to another process between the check and
         // the signal.
-        let pinned = match pidfd_open(pid, PidfdFlags::empty()) {
-            Ok(pinned) => pinned,
+        let pidfd = match pidfd_open(pid, PidfdFlags::empty()) {
+            Ok(pidfd) => pidfd,
             Err(Errno::SRCH) => return Ok(false),
             Err(error) => return Err(failed(error)),
         };
         if !self.is_running() {
             return Ok(false);
         }
-        match pidfd_send_signal(pinned, signal) {
+        match pidfd_send_signal(pidfd, signal) {
             Ok(()) => Ok(true),
             Err(Errno::SRCH) => Ok(false),
             Err(error) => Err(failed(error)),
         }
     }
 
-    /// Waits for the process to exit. Returns `false` if `patience` elapses first.
-    pub(crate) fn wait(self, patience: Duration) -> bool {
-        let deadline = Instant::now() + patience;
+    /// Waits for the process to exit. Returns `false` if `timeout` elapses first.
+    pub(crate) fn wait(self, timeout: Duration) -> bool {
+        let deadline = Instant::now() + timeout;
         while self.is_running() {
             if Instant::now() >= deadline {
                 return false;
             }
-            thread::sleep(POLL);
+            thread::sleep(POLL_INTERVAL);
         }
         true
     }
 
-    /// Sends SIGTERM to all `processes`, then SIGKILL to those still running after `patience`.
+    /// Sends SIGTERM to all `processes`, then SIGKILL to those still running after `timeout`.
     ///
     /// # Errors
     ///
     /// Returns the first error, after trying all processes.
-    pub(crate) fn stop_all(processes: &[Self], patience: Duration) -> Result<(), ProcessError> {
+    pub(crate) fn stop_all(processes: &[Self], timeout: Duration) -> Result<(), ProcessError> {
         let mut first_error = None;
         for process in processes {
             // A stopped process needs SIGCONT before it can handle SIGTERM.
@@ -152,7 +152,7 @@ impl ProcessId {
                 .and_then(|_| process.signal(Signal::CONT));
             first_error = first_error.or(result.err());
         }
-        let deadline = Instant::now() + patience;
+        let deadline = Instant::now() + timeout;
         for process in processes {
             if !process.wait(deadline.saturating_duration_since(Instant::now())) {
                 let result = process.kill();
@@ -206,7 +206,7 @@ mod tests {
     fn sleeper(folder: &Path) -> ProcessId {
         let mut command = Command::new("sleep");
         command.arg("600");
-        ProcessId::start(command, &folder.join("log")).unwrap()
+        ProcessId::spawn(command, &folder.join("log")).unwrap()
     }
 
     #[test]
@@ -218,7 +218,7 @@ mod tests {
         assert!(!process.is_running());
         assert!(
             !process.signal(Signal::TERM).unwrap(),
-            "nobody is left to signal"
+            "the process has already exited"
         );
     }
 
@@ -226,15 +226,15 @@ mod tests {
     fn ignores_reused_pid() {
         let folder = tempfile::tempdir().unwrap();
         let process = sleeper(folder.path());
-        let former = ProcessId {
+        let stale = ProcessId {
             start_time: process.start_time - 1,
             ..process
         };
-        assert!(!former.is_running());
-        assert!(!former.signal(Signal::KILL).unwrap());
+        assert!(!stale.is_running());
+        assert!(!stale.signal(Signal::KILL).unwrap());
         assert!(
             process.is_running(),
-            "the later process was signalled for the former one"
+            "signalled a process that reused the pid"
         );
         process.kill().unwrap();
     }
@@ -246,11 +246,11 @@ mod tests {
         deaf.args(["-c", "trap '' TERM; echo deaf; while :; do sleep 1; done"]);
         let both = [
             sleeper(folder.path()),
-            ProcessId::start(deaf, &folder.path().join("deaf")).unwrap(),
+            ProcessId::spawn(deaf, &folder.path().join("deaf")).unwrap(),
         ];
         while fs::read(folder.path().join("deaf")).unwrap().is_empty() {
             assert!(both[1].is_running());
-            thread::sleep(POLL);
+            thread::sleep(POLL_INTERVAL);
         }
         ProcessId::stop_all(&both, Duration::from_millis(200)).unwrap();
         assert!(both.iter().all(|process| !process.is_running()));
@@ -266,7 +266,7 @@ mod tests {
     #[test]
     fn error_names_missing_program() {
         let folder = tempfile::tempdir().unwrap();
-        let error = ProcessId::start(Command::new("no-such-program"), &folder.path().join("log"))
+        let error = ProcessId::spawn(Command::new("no-such-program"), &folder.path().join("log"))
             .unwrap_err();
         assert!(error.to_string().contains("no-such-program"), "{error}");
     }

@@ -10,9 +10,9 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use crate::terminal::Terminal;
 
 /// Minimum interval between progress lines.
-const QUIET: Duration = Duration::from_secs(10);
+const LINE_INTERVAL: Duration = Duration::from_secs(10);
 /// Delay before progress is first shown.
-const PATIENCE: Duration = Duration::from_millis(300);
+const INITIAL_DELAY: Duration = Duration::from_millis(300);
 
 /// The progress of one phase.
 #[derive(Debug)]
@@ -21,8 +21,8 @@ pub(crate) struct Progress {
     phase: &'static str,
     bar: ProgressBar,
     started: Instant,
-    said: Option<Instant>,
-    tenth: u64,
+    last_printed: Option<Instant>,
+    decile: u64,
 }
 
 impl Progress {
@@ -39,8 +39,8 @@ impl Progress {
             phase,
             bar,
             started: Instant::now(),
-            said: None,
-            tenth: 0,
+            last_printed: None,
+            decile: 0,
         }
     }
 
@@ -48,8 +48,8 @@ impl Progress {
         self.bar.set_length(total.max(self.bar.position()));
     }
 
-    /// Advances by one step, labelled `what`.
-    pub(crate) fn advance(&mut self, what: &str) {
+    /// Advances by one step, labelled `label`.
+    pub(crate) fn advance(&mut self, label: &str) {
         if self
             .bar
             .length()
@@ -57,9 +57,9 @@ impl Progress {
         {
             self.bar.inc_length(1);
         }
-        self.bar.set_message(what.to_owned());
+        self.bar.set_message(label.to_owned());
         self.bar.inc(1);
-        if self.started.elapsed() < PATIENCE {
+        if self.started.elapsed() < INITIAL_DELAY {
             return;
         }
         if self.terminal.draws_bars() {
@@ -67,35 +67,35 @@ impl Progress {
                 self.bar.set_draw_target(ProgressDrawTarget::stderr());
             }
         } else {
-            self.say_now_and_then();
+            self.print_if_due();
         }
     }
 
     /// Ends the phase and clears the bar.
     pub(crate) fn finish(self) {
         self.bar.finish_and_clear();
-        if !self.terminal.draws_bars() && self.said.is_some() {
+        if !self.terminal.draws_bars() && self.last_printed.is_some() {
             let seconds = self.started.elapsed().as_secs_f64();
             self.terminal
-                .talk(&format!("{}: done after {seconds:.0} s", self.phase));
+                .stderr_line(&format!("{}: done after {seconds:.0} s", self.phase));
         }
     }
 
-    fn say_now_and_then(&mut self) {
+    fn print_if_due(&mut self) {
         let (done, total) = (
             self.bar.position(),
             self.bar.length().unwrap_or_default().max(1),
         );
-        let tenth = done * 10 / total;
-        let due = match self.said {
+        let decile = done * 10 / total;
+        let due = match self.last_printed {
             None => true,
-            Some(said) => tenth > self.tenth && said.elapsed() >= QUIET,
+            Some(last_printed) => decile > self.decile && last_printed.elapsed() >= LINE_INTERVAL,
         };
         if due {
             self.terminal
-                .talk(&format!("{}: {done}/{total}", self.phase));
-            self.said = Some(Instant::now());
-            self.tenth = tenth;
+                .stderr_line(&format!("{}: {done}/{total}", self.phase));
+            self.last_printed = Some(Instant::now());
+            self.decile = decile;
         }
     }
 }

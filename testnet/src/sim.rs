@@ -86,7 +86,7 @@ pub(crate) fn run(terminal: Terminal, sim: &Sim) -> Result<(), SimError> {
 }
 
 fn run_scenario(terminal: Terminal, sim: &Sim, scenario: Scenario) -> Result<(), SimError> {
-    let began = Instant::now();
+    let started = Instant::now();
     let setup = Setup::new(scenario)?;
     let seeds = sim.seeds();
     let mut progress = Progress::start(terminal, "sim", (seeds.end - seeds.start) * setup.parts());
@@ -95,7 +95,7 @@ fn run_scenario(terminal: Terminal, sim: &Sim, scenario: Scenario) -> Result<(),
         !interrupt::is_pending()
     });
     progress.finish();
-    screen::print(terminal, sim, &setup, &outcome, began.elapsed());
+    screen::print(terminal, sim, &setup, &outcome, started.elapsed());
     match outcome.failed {
         Some(failed) => Err(SimError::Violated {
             name: setup.scenario.name.clone(),

@@ -62,20 +62,20 @@ pub(crate) struct Folder(PathBuf);
 /// Error accessing the testnet directory or its state.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StateError {
-    #[error("a testnet is in {}", .0.display())]
+    #[error("a testnet already exists in {}", .0.display())]
     AlreadyUp(PathBuf),
     #[error("no testnet is up")]
     NotUp,
-    #[error("{} is not empty and holds no testnet", .0.display())]
+    #[error("{} is not empty and does not contain a testnet", .0.display())]
     NotOurs(PathBuf),
     #[error("{} belongs to another user", .0.display())]
-    OfAnotherUser(PathBuf),
-    #[error("{} is too long: a socket in it would have {bytes} bytes, at most {SOCKET_PATH_BYTES_MAX} work", .folder.display())]
-    TooLong { folder: PathBuf, bytes: usize },
+    WrongOwner(PathBuf),
+    #[error("{} is too long: socket paths would be {bytes} bytes, the limit is {SOCKET_PATH_BYTES_MAX}", .folder.display())]
+    PathTooLong { folder: PathBuf, bytes: usize },
     #[error("{}: {source}", .path.display())]
     Io { path: PathBuf, source: io::Error },
-    #[error("{} is damaged: {reason}", .path.display())]
-    Damaged { path: PathBuf, reason: String },
+    #[error("{} is corrupt: {reason}", .path.display())]
+    Corrupt { path: PathBuf, reason: String },
 }
 
 impl Testnet {
@@ -92,20 +92,20 @@ impl Testnet {
         }
     }
 
-    /// Returns the binary for the node at index `place`.
-    pub(crate) fn binary_of(&self, place: usize) -> &Path {
+    /// Returns the binary that the node at `index` runs.
+    pub(crate) fn binary_for(&self, index: usize) -> &Path {
         self.former
             .as_ref()
-            .filter(|_| place % 2 == 1)
+            .filter(|_| index % 2 == 1)
             .unwrap_or(&self.binary)
     }
 
     /// Finds a node by slug, AGS or name.
-    pub(crate) fn find(&self, wanted: &str) -> Option<usize> {
-        let slug = counties::slug(wanted);
+    pub(crate) fn find(&self, name: &str) -> Option<usize> {
+        let slug = counties::slugify(name);
         self.nodes
             .iter()
-            .position(|node| node.ags == wanted || node.slug == slug || node.name == wanted)
+            .position(|node| node.ags == name || node.slug == slug || node.name == name)
     }
 
     /// Returns the running node processes.
@@ -181,17 +181,17 @@ impl Folder {
         for slug in slugs {
             self.check_length(slug)?;
         }
-        let built = DirBuilder::new()
+        let created = DirBuilder::new()
             .recursive(true)
             .mode(0o700)
             .create(&self.0);
-        built.map_err(|source| self.io(source))?;
+        created.map_err(|source| self.io_error(source))?;
         self.check_owner()?;
         if self.file().exists() {
             return Err(StateError::AlreadyUp(self.0.clone()));
         }
-        let mut inside = fs::read_dir(&self.0).map_err(|source| self.io(source))?;
-        if inside.next().is_some() {
+        let mut entries = fs::read_dir(&self.0).map_err(|source| self.io_error(source))?;
+        if entries.next().is_some() {
             return Err(StateError::NotOurs(self.0.clone()));
         }
         self.save(testnet)
@@ -210,16 +210,16 @@ impl Folder {
             Err(source) => return Err(StateError::Io { path, source }),
         };
         self.check_owner()?;
-        let damaged = |reason| StateError::Damaged {
+        let corrupt = |reason| StateError::Corrupt {
             path: self.file(),
             reason,
         };
         let testnet: Testnet =
-            serde_json::from_slice(&text).map_err(|error| damaged(error.to_string()))?;
+            serde_json::from_slice(&text).map_err(|error| corrupt(error.to_string()))?;
         if testnet.schema == SCHEMA {
             Ok(testnet)
         } else {
-            Err(damaged(format!("unknown schema {}", testnet.schema)))
+            Err(corrupt(format!("unknown schema {}", testnet.schema)))
         }
     }
 
@@ -254,16 +254,16 @@ impl Folder {
     pub(crate) fn remove(&self, testnet: &Testnet) -> Result<(), StateError> {
         for node in &testnet.nodes {
             // Ignore the recorded home path, which could point outside our directory.
-            absent_is_fine(fs::remove_dir_all(self.home(&node.slug)))
-                .and_then(|()| absent_is_fine(fs::remove_file(self.sheet(&node.slug))))
-                .map_err(|source| self.io(source))?;
+            ignore_not_found(fs::remove_dir_all(self.home(&node.slug)))
+                .and_then(|()| ignore_not_found(fs::remove_file(self.sheet(&node.slug))))
+                .map_err(|source| self.io_error(source))?;
         }
         for file in [self.charter(), self.file()] {
-            absent_is_fine(fs::remove_file(file)).map_err(|source| self.io(source))?;
+            ignore_not_found(fs::remove_file(file)).map_err(|source| self.io_error(source))?;
         }
         match fs::remove_dir(&self.0) {
             Err(error) if error.kind() == io::ErrorKind::DirectoryNotEmpty => Ok(()),
-            other => absent_is_fine(other).map_err(|source| self.io(source)),
+            other => ignore_not_found(other).map_err(|source| self.io_error(source)),
         }
     }
 
@@ -272,19 +272,19 @@ impl Folder {
         if bytes <= SOCKET_PATH_BYTES_MAX {
             return Ok(());
         }
-        Err(StateError::TooLong {
+        Err(StateError::PathTooLong {
             folder: self.0.clone(),
             bytes,
         })
     }
 
     fn check_owner(&self) -> Result<(), StateError> {
-        let folder = fs::symlink_metadata(&self.0).map_err(|source| self.io(source))?;
+        let folder = fs::symlink_metadata(&self.0).map_err(|source| self.io_error(source))?;
         let ours = folder.is_dir() && folder.uid() == rustix::process::getuid().as_raw();
         if ours {
             Ok(())
         } else {
-            Err(StateError::OfAnotherUser(self.0.clone()))
+            Err(StateError::WrongOwner(self.0.clone()))
         }
     }
 
@@ -292,7 +292,7 @@ impl Folder {
         self.0.join(FILE)
     }
 
-    fn io(&self, source: io::Error) -> StateError {
+    fn io_error(&self, source: io::Error) -> StateError {
         StateError::Io {
             path: self.0.clone(),
             source,
@@ -300,7 +300,7 @@ impl Folder {
     }
 }
 
-fn absent_is_fine(result: io::Result<()>) -> io::Result<()> {
+fn ignore_not_found(result: io::Result<()>) -> io::Result<()> {
     match result {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         other => other,
@@ -333,8 +333,8 @@ mod tests {
 
     #[test]
     fn state_roundtrip() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().join("net"));
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().join("net"));
         let testnet = network(&folder);
         folder.create(&testnet, ["uelzen"].into_iter()).unwrap();
         assert_eq!(folder.load().unwrap(), testnet);
@@ -343,8 +343,8 @@ mod tests {
 
     #[test]
     fn rejects_second_network() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().to_owned());
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().to_owned());
         let testnet = network(&folder);
         folder.create(&testnet, std::iter::empty()).unwrap();
         assert!(matches!(
@@ -355,22 +355,22 @@ mod tests {
 
     #[test]
     fn leaves_foreign_folder_alone() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().to_owned());
-        fs::write(place.path().join("letter.txt"), "mine").unwrap();
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().to_owned());
+        fs::write(dir.path().join("letter.txt"), "mine").unwrap();
         let testnet = network(&folder);
         assert!(matches!(
             folder.create(&testnet, std::iter::empty()),
             Err(StateError::NotOurs(_))
         ));
         folder.remove(&testnet).unwrap();
-        assert!(place.path().join("letter.txt").exists());
+        assert!(dir.path().join("letter.txt").exists());
     }
 
     #[test]
     fn remove_deletes_homes_and_folder() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().join("net"));
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().join("net"));
         let testnet = network(&folder);
         folder.create(&testnet, std::iter::empty()).unwrap();
         fs::create_dir_all(folder.home("uelzen").join("keys")).unwrap();
@@ -382,21 +382,21 @@ mod tests {
 
     #[test]
     fn rejects_overlong_socket_path() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().join("x".repeat(100)));
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().join("x".repeat(100)));
         let error = folder
             .create(&network(&folder), ["uelzen"].into_iter())
             .unwrap_err();
-        assert!(matches!(error, StateError::TooLong { .. }), "{error}");
+        assert!(matches!(error, StateError::PathTooLong { .. }), "{error}");
         assert!(!folder.path().exists());
     }
 
     #[test]
-    fn reports_damaged_state() {
-        let place = tempfile::tempdir().unwrap();
-        let folder = Folder(place.path().to_owned());
+    fn reports_corrupt_state() {
+        let dir = tempfile::tempdir().unwrap();
+        let folder = Folder(dir.path().to_owned());
         fs::write(folder.file(), "{").unwrap();
-        assert!(matches!(folder.load(), Err(StateError::Damaged { .. })));
+        assert!(matches!(folder.load(), Err(StateError::Corrupt { .. })));
     }
 
     #[test]
@@ -409,13 +409,13 @@ mod tests {
             name: "Lüchow-Dannenberg".into(),
             ..uelzen(&folder)
         });
-        for wanted in [
+        for name in [
             "luechow-dannenberg",
             "03354",
             "Lüchow-Dannenberg",
             "lüchow-dannenberg",
         ] {
-            assert_eq!(testnet.find(wanted), Some(1), "{wanted}");
+            assert_eq!(testnet.find(name), Some(1), "{name}");
         }
         assert_eq!(testnet.find("coesfeld"), None);
     }

@@ -10,7 +10,7 @@ use crate::state::Member;
 use crate::terminal::Terminal;
 
 /// Timeout for querying a node's status.
-const PATIENCE: Duration = Duration::from_secs(10);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
 const HEADING: [&str; 8] = [
     "Node", "AGS", "Process", "Port", "State", "Peers", "Catalog", "Holds",
 ];
@@ -24,7 +24,7 @@ type Row = [String; HEADING.len()];
 /// Fails if no network is running.
 pub(crate) fn print(terminal: Terminal) -> Result<(), Failure> {
     let network = Network::load()?;
-    table(terminal, &network)
+    print_table(terminal, &network)
 }
 
 /// Prints the status table of `network`.
@@ -32,13 +32,13 @@ pub(crate) fn print(terminal: Terminal) -> Result<(), Failure> {
 /// # Errors
 ///
 /// Fails if the launcher is interrupted.
-pub(crate) fn table(terminal: Terminal, network: &Network) -> Result<(), Failure> {
+pub(crate) fn print_table(terminal: Terminal, network: &Network) -> Result<(), Failure> {
     let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
-    let rows = network.each(&all, |member, node| {
+    let rows = network.for_each(&all, |member, node| {
         // Unresponsive nodes still get a row.
         let status = member
             .running()
-            .and_then(|_| node.json(&["status"], PATIENCE).ok());
+            .and_then(|_| node.json(&["status"], QUERY_TIMEOUT).ok());
         Ok(row(member, status.as_ref()))
     })?;
     terminal.table(&HEADING, &rows);

@@ -3,7 +3,7 @@
 use crate::failure::Failure;
 use crate::network::Network;
 use crate::node::{CallError, Node, no_timeout};
-use crate::screen;
+use crate::pty;
 use crate::state::Member;
 use crate::terminal::{Terminal, Tone};
 use crate::wait::{STALL_MAX, retry};
@@ -21,8 +21,8 @@ pub(crate) struct Story {
 /// Error from a demo step.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StepError {
-    #[error("expected {expected}; came {came}")]
-    Unexpected { expected: String, came: String },
+    #[error("expected {expected}, got {actual}")]
+    Unexpected { expected: String, actual: String },
     #[error(transparent)]
     Failed(#[from] Failure),
 }
@@ -34,10 +34,10 @@ impl From<CallError> for StepError {
 }
 
 /// Creates the error for a failed check.
-pub(crate) fn unexpected(expected: impl Into<String>, came: impl Into<String>) -> StepError {
+pub(crate) fn unexpected(expected: impl Into<String>, actual: impl Into<String>) -> StepError {
     StepError::Unexpected {
         expected: expected.into(),
-        came: came.into(),
+        actual: actual.into(),
     }
 }
 
@@ -46,7 +46,7 @@ impl Story {
         Self { terminal, network }
     }
 
-    /// Prints the description `words`, runs `body` and prints the outcome.
+    /// Prints `description`, runs `body` and prints the outcome.
     ///
     /// # Errors
     ///
@@ -54,16 +54,16 @@ impl Story {
     pub(crate) fn step(
         &mut self,
         name: &str,
-        words: &str,
+        description: &str,
         body: impl FnOnce(&mut Self) -> Result<String, StepError>,
     ) -> Result<(), Failure> {
-        if !words.is_empty() {
+        if !description.is_empty() {
             self.terminal.line("");
             self.terminal
-                .line(&self.terminal.paint(Tone::Strong, words));
+                .line(&self.terminal.paint(Tone::Strong, description));
         }
-        let (sign, tone, text, result) = match body(self) {
-            Ok(held) => ("✓", Tone::Good, held, Ok(())),
+        let (mark, tone, text, result) = match body(self) {
+            Ok(summary) => ("✓", Tone::Good, summary, Ok(())),
             Err(StepError::Failed(failure))
                 if failure.exit_code() == crate::interrupt::EXIT_CODE =>
             {
@@ -73,12 +73,12 @@ impl Story {
                 "✗",
                 Tone::Bad,
                 error.to_string(),
-                Err(Failure::Steps(format!("step {name:?}"))),
+                Err(Failure::StepsFailed(format!("step {name:?}"))),
             ),
         };
         self.terminal.line(&format!(
             "{} {name:<10} {text}",
-            self.terminal.paint(tone, sign)
+            self.terminal.paint(tone, mark)
         ));
         result
     }
@@ -89,17 +89,17 @@ impl Story {
     ///
     /// Fails if the command fails.
     pub(crate) fn show(&self, county: &str, arguments: &[&str]) -> Result<(), StepError> {
-        let line = format!("{county} $ kreisnetz {}", as_typed(arguments));
+        let line = format!("{county} $ kreisnetz {}", shell_join(arguments));
         self.terminal
             .line(&format!("  {}", self.terminal.paint(Tone::Faint, &line)));
         let node = self.node(county)?;
-        let words = [arguments, no_timeout(arguments)].concat();
+        let args = [arguments, no_timeout(arguments)].concat();
         let output = retry(STALL_MAX, CallError::is_transient, || {
-            let output = screen::capture(&node, &words, self.terminal.has_colour(), STALL_MAX)?;
+            let output = pty::capture(&node, &args, self.terminal.has_colour(), STALL_MAX)?;
             match output.exit {
                 0 => Ok(output),
                 exit => Err(CallError::Failed {
-                    command: as_typed(arguments),
+                    command: shell_join(arguments),
                     exit,
                     message: format!("{}{}", output.stderr, output.stdout),
                 }),
@@ -144,7 +144,7 @@ impl Story {
     }
 }
 
-fn as_typed(arguments: &[&str]) -> String {
+fn shell_join(arguments: &[&str]) -> String {
     let quoted = arguments
         .iter()
         .map(|argument| match argument.contains([' ', '"']) {
@@ -161,11 +161,11 @@ mod tests {
     #[test]
     fn quotes_arguments_with_spaces() {
         assert_eq!(
-            as_typed(&["search", "ehrenamt", "--lang", "de"]),
+            shell_join(&["search", "ehrenamt", "--lang", "de"]),
             "search ehrenamt --lang de"
         );
         assert_eq!(
-            as_typed(&["adopt", "uelzen/kuubu", "--note", "im Herbst"]),
+            shell_join(&["adopt", "uelzen/kuubu", "--note", "im Herbst"]),
             "adopt uelzen/kuubu --note 'im Herbst'"
         );
     }

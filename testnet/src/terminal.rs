@@ -11,7 +11,7 @@ use comfy_table::{ContentArrangement, Table};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Terminal {
     colour: bool,
-    wide: bool,
+    tables: bool,
     bars: bool,
 }
 
@@ -45,7 +45,7 @@ impl Terminal {
         let plain = dumb || set("ACCESSIBLE");
         Self {
             colour: stdout && !plain && !set("NO_COLOR"),
-            wide: stdout && !plain,
+            tables: stdout && !plain,
             bars: io::stderr().is_terminal() && !plain,
         }
     }
@@ -78,7 +78,7 @@ impl Terminal {
 
     /// Prints an aligned table on a terminal, or tab-separated rows without a heading otherwise.
     pub(crate) fn table<const N: usize>(self, heading: &[&str; N], rows: &[[String; N]]) {
-        if !self.wide {
+        if !self.tables {
             rows.iter().for_each(|row| self.line(&row.join("\t")));
             return;
         }
@@ -94,7 +94,7 @@ impl Terminal {
     }
 
     /// Prints a line to stderr.
-    pub(crate) fn talk(self, text: &str) {
+    pub(crate) fn stderr_line(self, text: &str) {
         let _ = writeln!(io::stderr().lock(), "{text}");
     }
 }

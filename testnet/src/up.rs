@@ -22,7 +22,7 @@ use crate::terminal::Terminal;
 
 /// Maximum network size for which the charter lists all addresses. In larger networks, each node
 /// gets three bootstrap peers.
-const EVERYBODY_KNOWN_MAX: usize = 16;
+const FULL_MESH_NODES_MAX: usize = 16;
 
 /// Starts `count` nodes on loopback without publishing anything. Returns the network and the
 /// startup time, excluding the build.
@@ -41,26 +41,26 @@ pub(crate) fn start(
     configure: impl FnOnce(&Network) -> Result<(), Failure>,
 ) -> Result<(Network, Duration), Failure> {
     let folder = Folder::locate();
-    refuse_second(&folder)?;
+    ensure_not_running(&folder)?;
     let counties = counties::first(count);
-    let mut testnet = Testnet::new(seed, binary::provide(terminal)?);
+    let mut testnet = Testnet::new(seed, binary::find_or_build(terminal)?);
     testnet.former = former
-        .map(|commit| binary::of_commit(terminal, commit))
+        .map(|commit| binary::build_commit(terminal, commit))
         .transpose()?;
-    let began = Instant::now();
+    let started = Instant::now();
     folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
     let mut network = Network { folder, testnet };
     match bring_up(&mut network, terminal, &counties, configure) {
-        Ok(()) => Ok((network, began.elapsed())),
+        Ok(()) => Ok((network, started.elapsed())),
         Err(failure) => {
-            logs::keep(terminal, network.folder.path());
-            abandon(network, terminal, &counties);
+            logs::preserve(terminal, network.folder.path());
+            clean_up(network, terminal, &counties);
             Err(failure)
         }
     }
 }
 
-fn refuse_second(folder: &Folder) -> Result<(), Failure> {
+fn ensure_not_running(folder: &Folder) -> Result<(), Failure> {
     match folder.load() {
         Ok(_) => Err(StateError::AlreadyUp(folder.path().to_owned()).into()),
         Err(StateError::NotUp) => Ok(()),
@@ -86,12 +86,12 @@ fn bring_up(
             .unwrap_or_else(PoisonError::into_inner)
             .advance(county)
     };
-    found(network, counties, Vec::new(), &advance)?;
+    found_network(network, counties, Vec::new(), &advance)?;
     configure(network)?;
     let all: Vec<usize> = (0..counties.len()).collect();
     for group in all.chunks(WORKERS) {
         // Staggered, so that a few hundred nodes do not all start at once on two cores.
-        network.run(group)?;
+        network.start(group)?;
         group
             .iter()
             .for_each(|index| advance(&counties[*index].slug));
@@ -109,24 +109,24 @@ fn bring_up(
 /// # Errors
 ///
 /// Fails if no port is free or a home cannot be created.
-pub(crate) fn found(
+pub(crate) fn found_network(
     network: &mut Network,
     counties: &[County],
     others: Vec<PublisherId>,
-    advance: &(impl Fn(&str) + Sync),
+    on_progress: &(impl Fn(&str) + Sync),
 ) -> Result<(), Failure> {
     let ports = counties
         .iter()
         .map(|_| ReservedPort::any())
         .collect::<Result<Vec<_>, _>>();
-    let ports = ports.map_err(Failure::NoPort)?;
-    let identities = make_homes(network, counties, advance)?;
+    let ports = ports.map_err(Failure::NoFreePort)?;
+    let identities = create_homes(network, counties, on_progress)?;
     let dialable = |(identity, port): (&Identity, &ReservedPort)| {
         let addresses = listen_addresses(port.number());
         Vec::from(addresses.map(|address| format!("{address}/p2p/{}", identity.peer_id)))
     };
     let addresses: Vec<Vec<String>> = identities.iter().zip(&ports).map(dialable).collect();
-    let is_sparse = counties.len() > EVERYBODY_KNOWN_MAX;
+    let is_sparse = counties.len() > FULL_MESH_NODES_MAX;
     let bootstraps: Vec<Vec<String>> = (0..counties.len())
         .map(|node| {
             if is_sparse {
@@ -147,16 +147,16 @@ pub(crate) fn found(
     let charter = charter.map_err(home::HomeError::from)?;
     network.testnet.nodes = members(&network.folder, counties, &identities, &ports);
     network.folder.save(&network.testnet)?;
-    let places: Vec<(usize, &Member)> = network.testnet.nodes.iter().enumerate().collect();
-    parallel::for_all(&places, |(place, member)| {
+    let numbered: Vec<(usize, &Member)> = network.testnet.nodes.iter().enumerate().collect();
+    parallel::for_all(&numbered, |(index, member)| {
         let joined = home::join(
             &network.node(member),
             &member.home,
             &charter,
             member.port,
-            &bootstraps[*place],
+            &bootstraps[*index],
         );
-        joined.map_err(|error| Failure::from(error).at(&member.slug))
+        joined.map_err(|error| Failure::from(error).at_node(&member.slug))
     })?;
     Ok(())
 }
@@ -166,32 +166,32 @@ pub(crate) fn found(
 /// # Errors
 ///
 /// Fails if `init` fails for any county.
-pub(crate) fn make_homes(
+pub(crate) fn create_homes(
     network: &Network,
     counties: &[County],
-    advance: &(impl Fn(&str) + Sync),
+    on_progress: &(impl Fn(&str) + Sync),
 ) -> Result<Vec<Identity>, Failure> {
     let file = network.folder.charter();
-    home::write(&file, founders::unfounded(network.testnet.seed).encode())?;
-    let key_maker = binary::key_maker(&network.testnet.binary, network.folder.path())?;
+    home::write_private(&file, founders::unfounded(network.testnet.seed).encode())?;
+    let keygen = binary::keygen_binary(&network.testnet.binary, network.folder.path())?;
     let numbered: Vec<(usize, &County)> = counties.iter().enumerate().collect();
-    let identities = parallel::for_all(&numbered, |(place, county)| {
+    let identities = parallel::for_all(&numbered, |(index, county)| {
         let home = network.folder.home(&county.slug);
-        let binary = network.testnet.binary_of(*place);
-        let key_maker = key_maker
+        let binary = network.testnet.binary_for(*index);
+        let keygen = keygen
             .as_deref()
             .filter(|_| binary == network.testnet.binary);
-        let node = Node::new(key_maker.unwrap_or(binary), &home);
+        let node = Node::new(keygen.unwrap_or(binary), &home);
         let identity = home::create(
             &node,
             &home,
             &network.folder.sheet(&county.slug),
             county,
             &file,
-            network.testnet.seed + *place as u64,
+            network.testnet.seed + *index as u64,
         );
-        advance(&county.slug);
-        identity.map_err(|error| Failure::from(error).at(&county.slug))
+        on_progress(&county.slug);
+        identity.map_err(|error| Failure::from(error).at_node(&county.slug))
     })?;
     fs::remove_file(&file).map_err(|source| home::HomeError::Io { path: file, source })?;
     Ok(identities)
@@ -201,7 +201,7 @@ pub(crate) fn make_homes(
 /// connected, and two pseudorandom ones.
 fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
     let count = addresses.len();
-    let drawn = |salt: u64| {
+    let pick = |salt: u64| {
         // SplitMix64-style mixing (Steele, Lea, Flood 2014) decorrelates adjacent inputs.
         let mut mixed = (seed ^ salt)
             .wrapping_add(node as u64)
@@ -209,7 +209,7 @@ fn bootstrap(node: usize, addresses: &[Vec<String>], seed: u64) -> Vec<String> {
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         usize::try_from((mixed ^ (mixed >> 31)) % count as u64).unwrap_or_default()
     };
-    [(node + 1) % count, drawn(1), drawn(2)]
+    [(node + 1) % count, pick(1), pick(2)]
         .into_iter()
         .filter(|other| *other != node)
         .flat_map(|other| addresses[other].clone())
@@ -228,13 +228,13 @@ fn members(
             port: port.number(),
             publisher: identity.publisher.clone(),
             peer_id: identity.peer_id.clone(),
-            ..without_identity(folder, county)
+            ..placeholder_member(folder, county)
         })
         .collect()
 }
 
 /// Returns a node record without port or identity, for use before its home exists.
-pub(crate) fn without_identity(folder: &Folder, county: &County) -> Member {
+pub(crate) fn placeholder_member(folder: &Folder, county: &County) -> Member {
     Member {
         slug: county.slug.clone(),
         ags: county.ags.clone(),
@@ -248,14 +248,14 @@ pub(crate) fn without_identity(folder: &Folder, county: &County) -> Member {
 }
 
 /// Best-effort cleanup after a failed start.
-fn abandon(mut network: Network, terminal: Terminal, counties: &[County]) {
+fn clean_up(mut network: Network, terminal: Terminal, counties: &[County]) {
     if network.testnet.nodes.is_empty() {
         network.testnet.nodes = counties
             .iter()
-            .map(|county| without_identity(&network.folder, county))
+            .map(|county| placeholder_member(&network.folder, county))
             .collect();
     }
     if let Err(failure) = network.down() {
-        terminal.talk(&format!("note: {failure}"));
+        terminal.stderr_line(&format!("note: {failure}"));
     }
 }

@@ -18,14 +18,14 @@ const STALLS_MAX: u32 = 10;
 /// process.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(5);
-const POLL_SHARE: u32 = 20;
+const BACKOFF_DIVISOR: u32 = 20;
 
 /// A deadline that resets whenever a new state is observed.
 #[derive(Debug)]
 pub(crate) struct Deadline {
     stall_max: Duration,
-    began: Instant,
-    progressed: Instant,
+    started: Instant,
+    last_progress: Instant,
     seen: BTreeSet<String>,
 }
 
@@ -33,8 +33,8 @@ impl Deadline {
     pub(crate) fn new(stall_max: Duration, now: Instant) -> Self {
         Self {
             stall_max,
-            began: now,
-            progressed: now,
+            started: now,
+            last_progress: now,
             seen: BTreeSet::new(),
         }
     }
@@ -42,12 +42,13 @@ impl Deadline {
     /// Records a state. The first one is the starting point, not progress.
     pub(crate) fn observe(&mut self, state: String, now: Instant) {
         if self.seen.insert(state) && self.seen.len() > 1 {
-            self.progressed = now;
+            self.last_progress = now;
         }
     }
 
-    pub(crate) fn has_passed(&self, now: Instant) -> bool {
-        now >= self.progressed + self.stall_max || now >= self.began + self.stall_max * STALLS_MAX
+    pub(crate) fn has_expired(&self, now: Instant) -> bool {
+        now >= self.last_progress + self.stall_max
+            || now >= self.started + self.stall_max * STALLS_MAX
     }
 }
 
@@ -63,18 +64,18 @@ pub(crate) fn retry<T, E: Display>(
     is_transient: impl Fn(&E) -> bool,
     mut attempt: impl FnMut() -> Result<T, E>,
 ) -> Result<T, E> {
-    let began = Instant::now();
-    let mut deadline = Deadline::new(stall_max, began);
+    let started = Instant::now();
+    let mut deadline = Deadline::new(stall_max, started);
     loop {
         let error = match attempt() {
             Err(error) if is_transient(&error) => error,
             result => return result,
         };
         deadline.observe(error.to_string(), Instant::now());
-        if deadline.has_passed(Instant::now()) || interrupt::is_pending() {
+        if deadline.has_expired(Instant::now()) || interrupt::is_pending() {
             return Err(error);
         }
-        thread::sleep((began.elapsed() / POLL_SHARE).clamp(POLL_MIN, POLL_MAX));
+        thread::sleep((started.elapsed() / BACKOFF_DIVISOR).clamp(POLL_MIN, POLL_MAX));
     }
 }
 
@@ -90,7 +91,7 @@ mod tests {
         (0..1_000).find(|second| {
             let now = start + Duration::from_secs(*second);
             deadline.observe(state(*second).to_string(), now);
-            deadline.has_passed(now)
+            deadline.has_expired(now)
         })
     }
 
@@ -111,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn flapping_is_no_progress() {
+    fn flapping_is_not_progress() {
         assert_eq!(fails_after(|second| second % 2), Some(11));
     }
 

@@ -16,9 +16,9 @@ mod restore;
 mod signature;
 mod verify;
 
-pub use kreisnetz_home::backup_files::{file_name, is_of, list};
+pub use kreisnetz_home::backup_files::{belongs_to, file_name, list};
 pub(crate) use restore::unpack_missing;
-pub(crate) use verify::{WholeBackup, verify};
+pub(crate) use verify::{VerifiedBackup, verify};
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
 use serde::{Deserialize, Serialize};
 
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 
 /// A request to create, verify or restore a backup.
 #[derive(Debug)]
@@ -60,7 +60,7 @@ pub enum BackupRequest {
 /// # Errors
 ///
 /// Depends on the operation; see [`BackupRequest`].
-pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Failure> {
+pub fn run(loaded: &LoadedConfig, request: BackupRequest) -> Result<BackupData, Failure> {
     match request {
         BackupRequest::Create {
             slug,
@@ -97,17 +97,17 @@ pub fn perform(loaded: &Loaded, request: BackupRequest) -> Result<BackupData, Fa
 }
 
 /// Archive member with the backup's metadata.
-const ABOUT: &str = "backup.json";
+const METADATA: &str = "backup.json";
 /// Archive member with the county's own catalog, as a bundle.
 const CATALOG: &str = "catalog.bundle";
 /// Archive member listing the SHA-256 and path of all preceding members.
 const SUMS: &str = "SHA256SUMS";
 /// Archive member with the signature over `SHA256SUMS`. It is not itself listed there.
 const SIGNATURE: &str = "SHA256SUMS.sig";
-/// Schema of [`About`].
+/// Schema of [`Metadata`].
 const SCHEMA: &str = "kreisnetz.backup-file/1";
 /// Maximum size of a member that is read into memory.
-const SMALL_BYTES_MAX: u64 = 4 * 1024 * 1024;
+const IN_MEMORY_BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of members in a backup.
 const MEMBERS_MAX: usize = 100_000;
 /// Maximum size of `SHA256SUMS`.
@@ -115,7 +115,7 @@ const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
 /// Backup metadata. The publisher and network are taken from the signed catalog instead.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-struct About {
+struct Metadata {
     schema: String,
     /// Slug of the county that was backed up.
     slug: String,

@@ -9,25 +9,25 @@ use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
 
 use crate::recover::root_keys;
 use crate::sheet::Sheet;
-use kreisnetz_query::charter::report::Names;
+use kreisnetz_query::charter::report::NameResolver;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
 /// Describes a charter using only the data in `chain`.
 #[must_use]
 pub fn describe(chain: &Chain) -> CharterData {
-    let nobody = PublisherId::from_bytes([0; 32]);
-    let membership = MembershipView::founded(nobody, Arc::new(chain.clone()));
-    Names::new(&Derived::default(), &membership, &[]).describe(chain)
+    let placeholder = PublisherId::from_bytes([0; 32]);
+    let membership = MembershipView::from_charter(placeholder, Arc::new(chain.clone()));
+    NameResolver::new(&Derived::default(), &membership, &[]).describe(chain)
 }
 
-/// Checks that a trustee can review everything a signature would approve. `shown` is the
+/// Checks that a trustee can review everything a signature would approve. `description` is the
 /// description of `chain`.
 ///
 /// # Errors
 ///
 /// `usage` for the first version of a charter; `import_invalid` if a predecessor is missing or some
 /// content cannot be displayed; `expectation_failed` if the file forks the node's charter.
-pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failure> {
+pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessors().is_empty() {
         return refuse(ErrorCode::Usage, "charter_first");
@@ -36,16 +36,17 @@ pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failur
     if chain.approvals().len() < chain.predecessors().len() {
         return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
     }
-    if !chain.is_regular_proposal() {
+    if !chain.is_well_formed_proposal() {
         return refuse(ErrorCode::ImportInvalid, "charter_irregular");
     }
-    if (shown.effect.as_ref()).is_some_and(|effect| effect.relation == CharterRelation::Fork) {
+    if (description.effect.as_ref()).is_some_and(|effect| effect.relation == CharterRelation::Fork)
+    {
         return refuse(ErrorCode::ExpectationFailed, "charter_outdated");
     }
     Ok(())
 }
 
-/// Signs on behalf of each trustee with a sheet in `sheets`. `ask` is called for any additional
+/// Signs on behalf of each trustee with a sheet in `sheets`. `prompt` is called for any additional
 /// keys needed to reach a threshold.
 ///
 /// # Errors
@@ -55,7 +56,7 @@ pub fn require_signable(chain: &Chain, shown: &CharterData) -> Result<(), Failur
 pub fn sign(
     chain: &mut Chain,
     sheets: &[Sheet],
-    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
+    mut prompt: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<(), Failure> {
     let owns = |identity: &Identity, sheet: &Sheet| {
         identity
@@ -77,7 +78,7 @@ pub fn sign(
     }
     for identity in trustees {
         let own = sheets.iter().filter(|sheet| owns(&identity, sheet));
-        let keys = root_keys(&identity, own, &mut ask)?;
+        let keys = root_keys(&identity, own, &mut prompt)?;
         let keys: Vec<&SecretKey> = keys.values().collect();
         chain.sign(&keys).map_err(Failure::internal)?;
     }

@@ -38,7 +38,7 @@ use plan::Plan;
 
 /// The result of `init`.
 #[derive(Debug)]
-pub struct Initialised {
+pub struct InitOutcome {
     /// The command's output. Contains no secrets.
     pub data: InitData,
     /// Whether the identity already existed, so nothing was changed.
@@ -46,7 +46,7 @@ pub struct Initialised {
 }
 
 /// Presents recovery sheets to the user when no output file is given.
-pub trait Custodian {
+pub trait SheetPresenter {
     /// Displays a sheet and blocks until the user has copied it.
     ///
     /// # Errors
@@ -55,11 +55,11 @@ pub trait Custodian {
     fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure>;
 }
 
-/// A [`Custodian`] for callers without a terminal.
+/// A [`SheetPresenter`] for callers without a terminal.
 #[derive(Clone, Copy, Debug)]
-pub struct Unattended;
+pub struct NonInteractive;
 
-impl Custodian for Unattended {
+impl SheetPresenter for NonInteractive {
     fn show(&mut self, _: &NewSheet<'_>) -> Result<(), Failure> {
         Err(Failure::new(ErrorCode::MissingInput)
             .with("flag", "--sheet")
@@ -74,13 +74,13 @@ impl Custodian for Unattended {
 /// `not_found` or `ambiguous` for the county; `usage` for other invalid input; `network_mismatch`;
 /// `already_initialised` if the home has a different identity; `exists` if a file would be
 /// overwritten; `home_in_use`; `permission_denied`; `disk_full`; or an error from the
-/// [`Custodian`].
+/// [`SheetPresenter`].
 pub fn init(
     request: &InitRequest,
     clock: Clock,
-    custodian: &mut dyn Custodian,
-) -> Result<Initialised, Failure> {
-    init_with(request, clock, Entropy::of_environment, custodian)
+    presenter: &mut dyn SheetPresenter,
+) -> Result<InitOutcome, Failure> {
+    init_with(request, clock, Entropy::from_env, presenter)
 }
 
 /// Like [`init`], but with a custom entropy source. `source` is called with the county's AGS.
@@ -92,27 +92,27 @@ pub fn init_with(
     request: &InitRequest,
     clock: Clock,
     source: impl FnOnce(&str) -> Result<Entropy, Failure>,
-    custodian: &mut dyn Custodian,
-) -> Result<Initialised, Failure> {
+    presenter: &mut dyn SheetPresenter,
+) -> Result<InitOutcome, Failure> {
     let home = Home::new(&request.home);
-    if !request.dry_run && home.unfinished().exists() {
+    if !request.dry_run && home.init_journal().exists() {
         let _lock = HomeLock::acquire(&home)?;
-        Journal::clear(&home)?;
+        Journal::roll_back(&home)?;
     }
-    let plan = Plan::of(request)?;
+    let plan = Plan::from_request(request)?;
     if home.is_initialised() {
-        return found(&plan, &home, request);
+        return check_existing(&plan, &home, request);
     }
     if let Some(sheet) = &request.sheet {
         require_outside(&home, sheet)?;
     }
     let data = if request.dry_run {
-        planned(&plan, &home, request)
+        dry_run_data(&plan, &home, request)
     } else {
         let entropy = source(&plan.holder.key())?;
-        create(&plan, &home, request, clock, entropy, custodian)?
+        create(&plan, &home, request, clock, entropy, presenter)?
     };
-    Ok(Initialised {
+    Ok(InitOutcome {
         data,
         unchanged: false,
     })
@@ -124,7 +124,7 @@ fn create(
     request: &InitRequest,
     clock: Clock,
     mut entropy: Entropy,
-    custodian: &mut dyn Custodian,
+    presenter: &mut dyn SheetPresenter,
 ) -> Result<InitData, Failure> {
     let keys: Vec<RecoveryKey> = (0..request.root_keys.count)
         .map(|_| RecoveryKey::generate(&mut entropy))
@@ -151,7 +151,7 @@ fn create(
     for (index, sheet) in sheets.enumerate() {
         match sheet_files.get(index) {
             Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
-            None => custodian.show(&sheet)?,
+            None => presenter.show(&sheet)?,
         }
     }
     let peer = peer_id(&transport);
@@ -159,12 +159,12 @@ fn create(
     store::create(home, identity)?;
     write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
     home.write_signer(&signer)?;
-    Journal::end(home)?;
+    Journal::commit(home)?;
     schema_files::refresh(&home.drafts());
     Ok(InitData {
-        files: listed(home, files),
-        sheets: displayed(&sheet_files),
-        ..data(plan, home, &identity.publisher(), peer)
+        files: describe_files(home, files),
+        sheets: display_paths(&sheet_files),
+        ..init_data(plan, home, &identity.publisher(), peer)
     })
 }
 
@@ -202,7 +202,7 @@ fn write_plain_files(
     }
     let profile = draft::profile(&plan.holder, &request.contact);
     let texts = [
-        (home.config(), settings::text(plan, request)),
+        (home.config(), settings::render(plan, request)),
         (drafts.join("county.toml"), profile),
         (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
     ];
@@ -249,7 +249,7 @@ fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
 /// Rejects a sheet path inside the home, where it could be lost or stolen along with the signing
 /// key.
 fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
-    if resolved(sheet)?.starts_with(resolved(home.root())?) {
+    if canonicalise_prefix(sheet)?.starts_with(canonicalise_prefix(home.root())?) {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("sheet_in_home")
             .hint("sheet_in_home")
@@ -259,7 +259,7 @@ fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
 }
 
 /// Canonicalises the longest existing prefix of `path`.
-fn resolved(path: &Path) -> Result<PathBuf, Failure> {
+fn canonicalise_prefix(path: &Path) -> Result<PathBuf, Failure> {
     let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
     let resolved = path.ancestors().find_map(|ancestor| {
         let rest = path.strip_prefix(ancestor).ok()?;
@@ -269,46 +269,46 @@ fn resolved(path: &Path) -> Result<PathBuf, Failure> {
 }
 
 /// Handles an already initialised home, failing if its identity differs from the request.
-fn found(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Initialised, Failure> {
+fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome, Failure> {
     let identity = store::own_identity(home)?;
-    let differs = |what: &str| {
+    let differs = |field: &str| {
         Failure::new(ErrorCode::AlreadyInitialised)
             .with("home", home.root().display())
             .with("publisher", identity.publisher())
-            .with("differs", what)
+            .with("differs", field)
     };
-    if !plan.holder.holds(&identity) {
+    if !plan.holder.owns(&identity) {
         return Err(differs("county"));
     }
     if identity.network() != plan.charter.network() {
         return Err(differs("network"));
     }
-    if settings::contact(home)?.is_some_and(|contact| contact != request.contact) {
+    if settings::read_contact(home)?.is_some_and(|contact| contact != request.contact) {
         return Err(differs("contact"));
     }
     let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
-    Ok(Initialised {
-        data: data(plan, home, &identity.publisher(), peer_id(&transport)),
+    Ok(InitOutcome {
+        data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
         unchanged: true,
     })
 }
 
-fn planned(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
-    let data = data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
+fn dry_run_data(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
+    let data = init_data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
     InitData {
         publisher: Publisher {
             id: String::new(),
             ..data.publisher
         },
         check_digits: String::new(),
-        files: listed(home, files(plan, home)),
-        sheets: displayed(&sheet_files(request)),
+        files: describe_files(home, files(plan, home)),
+        sheets: display_paths(&sheet_files(request)),
         next: Vec::new(),
         ..data
     }
 }
 
-fn listed(home: &Home, files: Vec<(PathBuf, &str)>) -> Vec<InitFile> {
+fn describe_files(home: &Home, files: Vec<(PathBuf, &str)>) -> Vec<InitFile> {
     let file = |(path, role): (PathBuf, &str)| InitFile {
         path: home.display_path(&path),
         role: role.to_owned(),
@@ -316,28 +316,28 @@ fn listed(home: &Home, files: Vec<(PathBuf, &str)>) -> Vec<InitFile> {
     files.into_iter().map(file).collect()
 }
 
-fn displayed(paths: &[PathBuf]) -> Vec<String> {
+fn display_paths(paths: &[PathBuf]) -> Vec<String> {
     paths
         .iter()
         .map(|path| path.display().to_string())
         .collect()
 }
 
-fn data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String) -> InitData {
+fn init_data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String) -> InitData {
     InitData {
         publisher: plan::publisher(plan, publisher),
         peer_id,
         check_digits: publisher.check_digits().to_string(),
-        network: network(plan),
+        network: describe_network(plan),
         home: home.root().display().to_string(),
         files: Vec::new(),
         sheets: Vec::new(),
         undo: None,
-        next: next(plan, home),
+        next: next_steps(plan, home),
     }
 }
 
-fn next(plan: &Plan, home: &Home) -> Vec<String> {
+fn next_steps(plan: &Plan, home: &Home) -> Vec<String> {
     let needs_charter = plan.is_file_unused || !charter_file::is_founded(&plan.charter);
     let take = needs_charter.then_some("kreisnetz charter take FILE");
     let rest = [
@@ -348,7 +348,7 @@ fn next(plan: &Plan, home: &Home) -> Vec<String> {
     take.into_iter().chain(rest).map(str::to_owned).collect()
 }
 
-fn network(plan: &Plan) -> InitNetwork {
+fn describe_network(plan: &Plan) -> InitNetwork {
     InitNetwork {
         id: plan.charter.network().to_string(),
         name: plan.charter.name.clone(),

@@ -5,12 +5,12 @@ use std::path::Path;
 
 use kreisnetz_api::MigrateData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_store::{FORMAT, OpenError, layout_of};
+use kreisnetz_store::{FORMAT, OpenError, layout_version};
 
 use kreisnetz_home::failpoint::Failpoint;
-use kreisnetz_home::store::{self, ask_store, open_failure};
+use kreisnetz_home::store::{self, open_failure, query_store};
 use kreisnetz_home::store_copy::StoreCopy;
-use kreisnetz_home::{Home, HomeLock, io_failure, sync_folder_of};
+use kreisnetz_home::{Home, HomeLock, io_failure, sync_parent};
 use kreisnetz_replica::index;
 
 /// Migrates the store to the current layout, as node startup would.
@@ -21,15 +21,15 @@ use kreisnetz_replica::index;
 pub fn apply(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     home.require_initialised()?;
     let _lock = HomeLock::acquire(home)?;
-    let (found, known) = (ask_store(home, || layout(&home.store()))?, FORMAT);
+    let (found, known) = (query_store(home, || layout(&home.store()))?, FORMAT);
     if found > known {
         let newer = OpenError::StoreNewer { found, known };
         return Err(open_failure(&home.store(), &newer));
     }
     if !dry_run {
-        ask_store(home, || store::open(home))?;
+        query_store(home, || store::open(home))?;
     } else if found < known {
-        StoreCopy::of(home).require_room()?;
+        StoreCopy::new(home).require_space()?;
     }
     Ok(MigrateData {
         format_before: Some(found),
@@ -48,17 +48,17 @@ pub fn apply(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
 pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     home.require_initialised()?;
     let _lock = HomeLock::acquire(home)?;
-    let (store, copy) = (home.store(), StoreCopy::of(home));
+    let (store, copy) = (home.store(), StoreCopy::new(home));
     let has_copy = copy.path().exists();
-    let format_before = match ask_store(home, || layout(&store)) {
-        Err(failure) if has_copy && failure.slug() == ErrorCode::StoreDamaged => None,
+    let format_before = match query_store(home, || layout(&store)) {
+        Err(failure) if has_copy && failure.code() == ErrorCode::StoreDamaged => None,
         current => Some(current?),
     };
     let format_after = layout(if has_copy { copy.path() } else { &store })?;
     if !dry_run {
         // Equal layouts mean that the migration never ran, so the store may be newer than the copy.
         if format_before != Some(format_after) {
-            Failpoint::Migration.during(|| put_back(home, copy.path()))?;
+            Failpoint::Migration.during(|| restore_copy(home, copy.path()))?;
         }
         copy.discard()?;
     }
@@ -69,13 +69,13 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     })
 }
 
-fn put_back(home: &Home, copy: &Path) -> Result<(), Failure> {
+fn restore_copy(home: &Home, copy: &Path) -> Result<(), Failure> {
     // The index contains change numbers that the restored store will reuse.
     index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
     fs::rename(copy, home.store()).map_err(|error| io_failure(copy, &error))?;
-    sync_folder_of(&home.store())
+    sync_parent(&home.store())
 }
 
 fn layout(path: &Path) -> Result<u64, Failure> {
-    layout_of(path).map_err(|error| open_failure(path, &error))
+    layout_version(path).map_err(|error| open_failure(path, &error))
 }

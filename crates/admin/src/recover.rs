@@ -1,7 +1,7 @@
 //! `recover`: publishes the county's catalog under a new epoch, with new signing and transport
 //! keys.
 //!
-//! [`perform`] drives the process. `local` reads the home and the `--from` file, `remote` queries
+//! [`run`] drives the process. `local` reads the home and the `--from` file, `remote` queries
 //! peers, `selection` decides what to publish, and `install` writes the result. Nothing is written
 //! until the operator confirms the preview. An interrupted recovery can be rerun.
 
@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Answer, CatalogSource, RecoverData, Source};
+use kreisnetz_api::{ApiResponse, CatalogSource, RecoverData, Source};
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::naming::Claim;
@@ -29,11 +29,11 @@ use kreisnetz_identity::{
 
 use crate::sheet::Sheet;
 use install::Installation;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{Home, HomeLock, charter_file, peer_id};
-use local::{Held, SourceFile};
+use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
 use selection::Selection;
 
@@ -67,14 +67,14 @@ pub trait Operator {
     /// # Errors
     ///
     /// `missing_input` if the session is not interactive.
-    fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
+    fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
 
     /// Shows what will be published and asks for confirmation.
     ///
     /// # Errors
     ///
     /// `declined`, or `missing_input` if the session is not interactive.
-    fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure>;
+    fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure>;
 }
 
 /// A catalog with the bytes of its entries.
@@ -105,33 +105,33 @@ impl From<VerifiedUpdate> for Catalog {
 /// there are too few sheets; `timeout` or `not_found` if the newest catalog cannot be determined;
 /// `import_invalid` if it lacks entries; and any error from the [`Operator`]. Nothing is modified
 /// in these cases.
-pub fn perform(
-    loaded: &Loaded,
+pub fn run(
+    loaded: &LoadedConfig,
     mut request: RecoverRequest,
     operator: &mut dyn Operator,
     clock: Clock,
-) -> Result<Answer<RecoverData>, Failure> {
+) -> Result<ApiResponse<RecoverData>, Failure> {
     let home = Home::new(loaded.home());
     let lock = home
         .root()
         .exists()
         .then(|| HomeLock::acquire(&home))
         .transpose()?;
-    let held = Held::read(&home, loaded)?;
+    let local_state = LocalState::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {
         // A manually entered key comes without a charter, so check for one before prompting.
         local::charter(loaded, &request, file.as_ref(), None)?;
-        request.sheets.push(operator.key(1)?.into());
+        request.sheets.push(operator.prompt_key(1)?.into());
     }
-    let known = known_identity(&home, &request.sheets, &held, file.as_ref())?;
+    let known = known_identity(&home, &request.sheets, &local_state, file.as_ref())?;
     let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
     let settings = local::settings(loaded, file.as_ref())?;
     let peers = Peers::new(
         &settings,
         &charter,
         known.as_ref(),
-        &held.contacts,
+        &local_state.contacts,
         request.offline,
     )?;
     let identity = match known {
@@ -139,16 +139,18 @@ pub fn perform(
         None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
     };
     charter_file::require_network(&charter, identity.network())?;
-    let roots = root_keys(&identity, &request.sheets, |number| operator.key(number))?;
+    let roots = root_keys(&identity, &request.sheets, |number| {
+        operator.prompt_key(number)
+    })?;
 
     let from_file = file
         .as_ref()
         .map(|file| file.catalog(&identity))
         .transpose()?;
     let fetched = peers.fetch(&identity);
-    let (source, base) = choose(&held, from_file.as_ref(), &fetched, request.offline)?;
+    let (source, base) = choose_base(&local_state, from_file.as_ref(), &fetched, request.offline)?;
     let catalogs = [
-        held.catalog.as_ref(),
+        local_state.catalog.as_ref(),
         from_file.as_ref(),
         fetched.catalog.as_ref(),
     ];
@@ -158,16 +160,16 @@ pub fn perform(
     let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
     let epoch = next_epoch(
         clock.now(),
-        epochs.chain(fetched.epoch).chain(held.epoch).max(),
+        epochs.chain(fetched.epoch).chain(local_state.epoch).max(),
     );
 
-    let (own, derived) = (identity.publisher(), held.derived.as_ref());
+    let (own, derived) = (identity.publisher(), local_state.derived.as_ref());
     let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
     let data = RecoverData {
         dry_run: request.dry_run,
         retire: request.retire,
         publisher: identity.publisher().to_string(),
-        name: Claim::of(&identity).full_name().into(),
+        name: Claim::from_identity(&identity).full_name().into(),
         check_digits: identity.publisher().check_digits().to_string(),
         network_check_digits: charter.check_digits().to_string(),
         epoch,
@@ -175,8 +177,8 @@ pub fn perform(
         source_issued: base
             .filter(|_| source != CatalogSource::Trusted)
             .map(|base| moment_of(base.head.issued)),
-        peers_asked: fetched.asked as u64,
-        peers_answered: fetched.answered as u64,
+        peers_asked: fetched.queried as u64,
+        peers_answered: fetched.responded as u64,
         entries: selection.entries(request.language),
         dropped: selection.dropped(),
         ended_vouches,
@@ -185,12 +187,12 @@ pub fn perform(
         peer_id: None,
         next: Vec::new(),
     };
-    let mut answer = Answer::new(data, moment_of(clock.now()), Source::Files);
-    if fetched.answered == 0 {
-        answer = answer.warn("recover_offline", None);
+    let mut response = ApiResponse::new(data, moment_of(clock.now()), Source::Files);
+    if fetched.responded == 0 {
+        response = response.warn("recover_offline", None);
     }
     if !charter_file::is_founded(&charter) {
-        answer = answer.warn("recover_no_charter", None);
+        response = response.warn("recover_no_charter", None);
     }
     let mut entries = selection
         .bytes()
@@ -198,12 +200,12 @@ pub fn perform(
     let has_successor =
         |entry: Entry| (entry.county()).is_some_and(|county| county.successors().next().is_some());
     if request.retire && !entries.any(has_successor) {
-        answer = answer.warn("retire_no_successor", None);
+        response = response.warn("retire_no_successor", None);
     }
     if request.dry_run {
-        return Ok(answer);
+        return Ok(response);
     }
-    operator.confirm(&answer)?;
+    operator.confirm(&response)?;
 
     let _lock = lock.map_or_else(|| HomeLock::acquire(&home), Ok)?;
     let mut entropy = Entropy::system()?;
@@ -214,46 +216,49 @@ pub fn perform(
         loaded,
         charter: &charter,
         backup: file.as_ref().and_then(SourceFile::backup),
-        is_store_damaged: held.is_damaged,
+        is_store_damaged: local_state.is_damaged,
         selection: &selection,
         signer: &signer,
         transport: &transport,
         retire: request.retire,
     };
-    answer.warnings.extend(installation.write(clock.now())?);
-    answer.data.peer_id = Some(peer_id(&transport));
-    answer.data.next = vec![if request.retire {
+    response.warnings.extend(installation.write(clock.now())?);
+    response.data.peer_id = Some(peer_id(&transport));
+    response.data.next = vec![if request.retire {
         "kreisnetz export bundle --publisher self -o last.bundle".to_owned()
     } else {
         home.start_command().to_owned()
     }];
-    Ok(answer)
+    Ok(response)
 }
 
 /// Returns the identity from the sheets, the home or the backup, in that order.
 fn known_identity(
     home: &Home,
     sheets: &[Sheet],
-    held: &Held,
+    local_state: &LocalState,
     file: Option<&SourceFile>,
 ) -> Result<Option<Identity>, Failure> {
-    let of_sheet = sheets.iter().find_map(|sheet| sheet.identity.as_ref());
-    if let (Some(of_sheet), Some(of_home)) = (of_sheet, &held.identity)
-        && of_sheet != of_home
+    let from_sheet = sheets.iter().find_map(|sheet| sheet.identity.as_ref());
+    if let (Some(from_sheet), Some(from_home)) = (from_sheet, &local_state.identity)
+        && from_sheet != from_home
     {
         return Err(Failure::new(ErrorCode::AlreadyInitialised)
             .with("home", home.root().display())
-            .with("name", of_home.name())
-            .with("digits", of_home.publisher().check_digits())
-            .with("sheet_name", of_sheet.name())
-            .with("sheet_digits", of_sheet.publisher().check_digits())
+            .with("name", from_home.name())
+            .with("digits", from_home.publisher().check_digits())
+            .with("sheet_name", from_sheet.name())
+            .with("sheet_digits", from_sheet.publisher().check_digits())
             .detail("other_sheet")
             .hint("other_sheet"));
     }
-    let of_backup = file
+    let from_backup = file
         .and_then(SourceFile::backup)
         .map(|backup| &backup.identity);
-    Ok(of_sheet.or(held.identity.as_ref()).or(of_backup).cloned())
+    Ok(from_sheet
+        .or(local_state.identity.as_ref())
+        .or(from_backup)
+        .cloned())
 }
 
 /// Looks up the identity for a manually entered key, in the bundle if one is given, otherwise in
@@ -280,7 +285,7 @@ fn find_identity(
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
     sheets: impl IntoIterator<Item = &'a Sheet>,
-    mut ask: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
+    mut prompt: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<BTreeMap<PublicKey, SecretKey>, Failure> {
     let root_of = |key: &RecoveryKey| {
         let root = key.root_key();
@@ -301,8 +306,8 @@ pub(crate) fn root_keys<'a>(
             .hint("sheets")
             .with("found", roots.len())
             .with("needed", identity.threshold());
-        let (public, root) = match ask(roots.len() + 1) {
-            Err(failure) if failure.slug() == ErrorCode::MissingInput => return Err(too_few),
+        let (public, root) = match prompt(roots.len() + 1) {
+            Err(failure) if failure.code() == ErrorCode::MissingInput => return Err(too_few),
             key => root_of(&key?)?,
         };
         if roots.insert(public, root).is_some() {
@@ -313,8 +318,8 @@ pub(crate) fn root_keys<'a>(
 }
 
 /// Chooses the catalog that the recovery starts from.
-fn choose<'a>(
-    held: &'a Held,
+fn choose_base<'a>(
+    local_state: &'a LocalState,
     from_file: Option<&'a Catalog>,
     fetched: &'a Fetched,
     offline: bool,
@@ -323,45 +328,47 @@ fn choose<'a>(
         return Ok((CatalogSource::File, from_file));
     }
     let newer = fetched.catalog.as_ref().filter(|theirs| {
-        held.catalog
+        local_state
+            .catalog
             .as_ref()
             .is_none_or(|ours| theirs.head.rank() > ours.head.rank())
     });
     // Only the root keys can start an epoch, so a higher epoch cannot come from a stolen signing
     // key.
-    let has_moved = newer.is_some_and(|newer| {
-        held.catalog
+    let has_new_epoch = newer.is_some_and(|newer| {
+        local_state
+            .catalog
             .as_ref()
             .is_none_or(|ours| newer.head.epoch > ours.head.epoch)
     });
-    if held.trusted.is_some() && !has_moved {
-        return Ok((CatalogSource::Trusted, held.trusted.as_ref()));
+    if local_state.trusted.is_some() && !has_new_epoch {
+        return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
     }
-    if fetched.asked > 0 && fetched.answered == 0 {
+    if fetched.queried > 0 && fetched.responded == 0 {
         return Err(remote::unreachable(
-            fetched.asked,
-            fetched.private,
-            held.catalog.is_some(),
+            fetched.queried,
+            fetched.private_address,
+            local_state.catalog.is_some(),
         ));
     }
-    match (&held.catalog, newer) {
+    match (&local_state.catalog, newer) {
         // The newer head was signed with this machine's key, but on another machine. Distrust it,
         // as we would during an alarm.
-        (Some(ours), Some(_)) if held.has_key && !has_moved => {
+        (Some(ours), Some(_)) if local_state.has_key && !has_new_epoch => {
             Ok((CatalogSource::Home, Some(ours)))
         }
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
         (Some(ours), None) => Ok((CatalogSource::Home, Some(ours))),
         (None, None) if offline => Ok((CatalogSource::None, None)),
         (None, None) => {
-            let wording = if fetched.asked == 0 {
+            let detail = if fetched.queried == 0 {
                 "no_addresses"
             } else {
                 "own_catalog"
             };
             Err(Failure::new(ErrorCode::NotFound)
-                .detail(wording)
-                .hint(wording))
+                .detail(detail)
+                .hint(detail))
         }
     }
 }

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, args, day_of};
+use kreisnetz_api::i18n::{Args, Language, args, utc_day};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Identity, RecoveryKey, RecoveryKeyError};
 use zeroize::Zeroizing;
@@ -45,8 +45,8 @@ impl NewSheet<'_> {
     /// Renders the part to be copied by hand. It fits on a 24-line terminal.
     #[must_use]
     pub fn for_screen(&self) -> Zeroizing<String> {
-        let parts = [self.say("sheet-title"), self.facts()];
-        let note = self.say("sheet-screen");
+        let parts = [self.translate("sheet-title"), self.facts()];
+        let note = self.translate("sheet-screen");
         Zeroizing::new(
             [&parts.join("\n\n"), &*self.key_lines(), &note]
                 .map(String::as_str)
@@ -56,7 +56,11 @@ impl NewSheet<'_> {
 
     /// Returns the complete sheet: HTML if the path ends in `.html`, else plain text.
     pub(crate) fn for_file(&self, path: &Path) -> Zeroizing<String> {
-        let (title, facts, key) = (self.say("sheet-title"), self.facts(), self.key_lines());
+        let (title, facts, key) = (
+            self.translate("sheet-title"),
+            self.facts(),
+            self.key_lines(),
+        );
         let is_shared = self.identity.root_keys().len() > 1;
         let notes = [
             if is_shared {
@@ -71,13 +75,13 @@ impl NewSheet<'_> {
                 "sheet-no-charter"
             },
         ];
-        let notes = notes.map(|note| self.say(note));
+        let notes = notes.map(|note| self.translate(note));
         let notes = notes.join("\n\n");
-        let identity = delimit(IDENTITY, self.identity.bytes());
-        let charter = delimit(CHARTER, &self.charter.encode());
+        let identity = armor(IDENTITY, self.identity.bytes());
+        let charter = armor(CHARTER, &self.charter.encode());
         let is_html = path
             .extension()
-            .is_some_and(|end| end.eq_ignore_ascii_case("html"));
+            .is_some_and(|extension| extension.eq_ignore_ascii_case("html"));
         if !is_html {
             return Zeroizing::new(
                 [&title, &facts, &*key, &notes, &identity, &charter]
@@ -101,7 +105,7 @@ impl NewSheet<'_> {
         Zeroizing::new([&before, &*key, &after].map(String::as_str).concat())
     }
 
-    fn say(&self, key: &str) -> String {
+    fn translate(&self, key: &str) -> String {
         self.language.text(key, &self.args())
     }
 
@@ -112,7 +116,7 @@ impl NewSheet<'_> {
             "id" => publisher.to_string(),
             "digits" => publisher.check_digits().to_string(),
             "network" => &self.charter.name,
-            "day" => day_of(self.language, self.created),
+            "day" => utc_day(self.language, self.created),
             "number" => self.number,
             "count" => self.identity.root_keys().len(),
             "needed" => self.identity.threshold(),
@@ -120,7 +124,7 @@ impl NewSheet<'_> {
     }
 
     fn facts(&self) -> String {
-        self.say("sheet-facts")
+        self.translate("sheet-facts")
     }
 
     fn key_lines(&self) -> Zeroizing<String> {
@@ -170,13 +174,13 @@ impl Sheet {
         let key = key.ok_or_else(|| invalid("no_sheet"))?;
         let key = key
             .parse()
-            .map_err(|error| mistyped(error).with("file", file))?;
-        let damaged = |why: &dyn std::fmt::Display| invalid("sheet_data").with("why", why);
-        let identity = delimited(&lines, IDENTITY).map(|lines| {
+            .map_err(|error| key_failure(error).with("file", file))?;
+        let damaged = |reason: &dyn std::fmt::Display| invalid("sheet_data").with("why", reason);
+        let identity = armored_lines(&lines, IDENTITY).map(|lines| {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
             Identity::verify_in_any_network(&bytes).map_err(|error| damaged(&error))
         });
-        let charter = delimited(&lines, CHARTER).map(|lines| {
+        let charter = armored_lines(&lines, CHARTER).map(|lines| {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
             Chain::parse(&bytes).map_err(|error| damaged(&error))
         });
@@ -190,7 +194,7 @@ impl Sheet {
 
 /// Converts a recovery key parse error into an API error.
 #[must_use]
-pub fn mistyped(error: RecoveryKeyError) -> Failure {
+pub fn key_failure(error: RecoveryKeyError) -> Failure {
     let failure = Failure::new(ErrorCode::ImportInvalid).hint("mistyped");
     match error {
         RecoveryKeyError::Group(group) => failure.detail("group").with("group", group),
@@ -198,7 +202,7 @@ pub fn mistyped(error: RecoveryKeyError) -> Failure {
     }
 }
 
-fn delimit(label: &str, bytes: &[u8]) -> String {
+fn armor(label: &str, bytes: &[u8]) -> String {
     let lines = bytes
         .chunks(LINE_BYTES)
         .map(|line| hex::encode(line) + "\n");
@@ -206,7 +210,7 @@ fn delimit(label: &str, bytes: &[u8]) -> String {
     format!("-----BEGIN {label}-----\n{lines}-----END {label}-----\n")
 }
 
-fn delimited<'a>(lines: &'a [&'a str], label: &str) -> Option<&'a [&'a str]> {
+fn armored_lines<'a>(lines: &'a [&'a str], label: &str) -> Option<&'a [&'a str]> {
     let begin = format!("-----BEGIN {label}-----");
     let rest = &lines[lines.iter().position(|line| *line == begin)? + 1..];
     rest.split(|line| line.starts_with("-----END")).next()
@@ -226,8 +230,8 @@ mod tests {
     use kreisnetz_home::system::entropy::Entropy;
 
     fn with_sheet(language: Language, test: impl FnOnce(NewSheet<'_>)) {
-        let charter = Chain::unfounded(NetworkId::real(), "testnet");
-        let key = RecoveryKey::generate(&mut Entropy::of_seed(b"1", "sheet"));
+        let charter = Chain::unfounded(NetworkId::production(), "testnet");
+        let key = RecoveryKey::generate(&mut Entropy::from_seed(b"1", "sheet"));
         let identity =
             kreisnetz_testkit::identity(charter.network(), "", "A <b> & C", &key.root_key());
         test(NewSheet {

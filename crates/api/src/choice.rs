@@ -10,11 +10,11 @@ use crate::failure::{ErrorCode, Failure};
 /// # Errors
 ///
 /// Returns `usage` with the allowed values and the closest match.
-pub fn term(flag: &str, typed: &str, vocabulary: &Vocabulary) -> Result<&'static str, Failure> {
+pub fn term(flag: &str, input: &str, vocabulary: &Vocabulary) -> Result<&'static str, Failure> {
     vocabulary
-        .by_label(typed)
+        .by_label(input)
         .map(|term| term.value)
-        .ok_or_else(|| with_allowed(unknown(flag, typed, vocabulary.nearest(typed)), vocabulary))
+        .ok_or_else(|| with_allowed(unknown(flag, input, vocabulary.nearest(input)), vocabulary))
 }
 
 /// Parses the argument of `flag` as an entry kind, for example `Baustein` as `asset`.
@@ -22,10 +22,10 @@ pub fn term(flag: &str, typed: &str, vocabulary: &Vocabulary) -> Result<&'static
 /// # Errors
 ///
 /// Returns `usage` with the allowed kinds and the closest match.
-pub fn kind(flag: &str, typed: &str) -> Result<Kind, Failure> {
-    Kind::by_label(typed).map_err(|KindError::Unknown { nearest }| {
+pub fn kind(flag: &str, input: &str) -> Result<Kind, Failure> {
+    Kind::by_label(input).map_err(|KindError::Unknown { nearest }| {
         let allowed: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
-        unknown(flag, typed, nearest)
+        unknown(flag, input, nearest)
             .with("vocabulary", "kind")
             .with("allowed", allowed.join(", "))
     })
@@ -49,11 +49,11 @@ fn with_allowed(failure: Failure, vocabulary: &Vocabulary) -> Failure {
         .with("allowed", allowed.join(", "))
 }
 
-fn unknown(flag: &str, typed: &str, nearest: Option<&str>) -> Failure {
+fn unknown(flag: &str, input: &str, nearest: Option<&str>) -> Failure {
     let failure = Failure::new(ErrorCode::Usage)
         .detail("choice")
         .with("flag", flag)
-        .with("value", typed);
+        .with("value", input);
     match nearest {
         Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
         None => failure,

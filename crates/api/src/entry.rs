@@ -4,7 +4,7 @@ use kreisnetz_entries::schema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Day, Foreign, Moment};
+use super::{Day, Moment, UntrustedText};
 
 /// Text inserted between a disputed member's slug and the first digits of its id.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
@@ -20,7 +20,7 @@ pub struct Publisher {
     pub slug: String,
     /// For a county, its official name. For other publishers, the name also includes their class
     /// and, for a municipality, its county.
-    pub name: Foreign,
+    pub name: UntrustedText,
     /// Two-digit Land code; `null` for a partner without one.
     pub land: Option<String>,
     pub kind: PublisherKind,
@@ -141,13 +141,13 @@ pub struct Entry {
     /// The kind, such as `asset`.
     pub kind: String,
     /// The title, in the reader's language if the entry has that translation.
-    pub title: Foreign,
+    pub title: UntrustedText,
     /// One or two sentences; `null` for kinds that have no summary.
-    pub summary: Option<Foreign>,
+    pub summary: Option<UntrustedText>,
     /// Language of title and summary, RFC 5646.
     pub lang: String,
     /// The publisher's version string.
-    pub version: Option<Foreign>,
+    pub version: Option<UntrustedText>,
     /// Sequence number of the head in which the entry last changed; 1 after a recovery.
     pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
@@ -168,7 +168,7 @@ pub struct Entry {
     /// Time of the last signed change.
     pub updated: Moment,
     /// Licence as an SPDX expression.
-    pub licence: Option<Foreign>,
+    pub licence: Option<UntrustedText>,
     pub topics: Vec<String>,
     /// Number of counties that use the entry.
     pub adopters: AdoptionCounts,
@@ -182,13 +182,13 @@ impl Entry {
     /// Whether the entry is a solution, such as an asset or a service.
     #[must_use]
     pub fn is_solution(&self) -> bool {
-        schema::named(&self.kind).is_some_and(|schema| schema.solution)
+        schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
     /// Whether entries of this kind can be adopted.
     #[must_use]
     pub fn is_adoptable(&self) -> bool {
-        schema::named(&self.kind).is_some_and(|schema| schema.adoptable)
+        schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether to suggest adopting the entry. True if it belongs to another publisher and is still
@@ -206,9 +206,9 @@ impl Entry {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Mirror {
     /// Name or URL of the directory, as given by the publisher.
-    pub source: Foreign,
+    pub source: UntrustedText,
     /// Address of the maker's repository.
-    pub repository: Foreign,
+    pub repository: UntrustedText,
     /// The day on which the entry was compared with the directory.
     pub as_of: Option<Day>,
     /// Whether the directory no longer lists the software. Searches then leave the entry out.
@@ -221,7 +221,7 @@ pub struct Mirror {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct File {
     /// Relative path in the asset.
-    pub path: Foreign,
+    pub path: UntrustedText,
     pub size_bytes: u64,
     /// SHA-256 of the file, as `sha256sum` prints it.
     pub sha256: String,

@@ -7,7 +7,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::Family;
 use kreisnetz_entries::schema::{self, FacetValues};
 use kreisnetz_entries::vocabulary::{LEVEL, RURAL_TYPE, STATE, TOPIC, Term, Vocabulary};
-use kreisnetz_entries::{text::slug_of, typed};
+use kreisnetz_entries::{lenient, text::slugify};
 
 use crate::choice;
 use crate::failure::Failure;
@@ -101,14 +101,14 @@ fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
 
 impl Facet {
     /// Looks up a facet by its exact name.
-    pub fn named(name: &str) -> Option<&'static Self> {
+    pub fn by_name(name: &str) -> Option<&'static Self> {
         FACETS.iter().find(|facet| facet.name == name)
     }
 
     /// Looks up a facet by its case-insensitive name or its German heading.
     pub fn by_label(label: &str) -> Option<&'static Self> {
-        let name = slug_of(label).replace('-', "_");
-        Self::named(match name.as_str() {
+        let name = slugify(label).replace('-', "_");
+        Self::by_name(match name.as_str() {
             "anbieter" => "publisher",
             "art" => "kind",
             "bausteinart" | "typ" => "type",
@@ -134,31 +134,31 @@ impl Facet {
         match &self.values {
             Kinds if word == OTHER_KINDS => Some(word.to_owned()),
             Kinds => Kind::by_label(word).ok().map(|kind| kind.name().to_owned()),
-            Laender => typed::land(word),
+            Laender => lenient::land(word),
             Terms(vocabularies) => {
                 let exact = vocabularies.iter().find_map(|terms| terms.by_label(word));
                 exact
-                    .or_else(|| by_part(vocabularies, word))
+                    .or_else(|| find_by_word(vocabularies, word))
                     .map(|term| term.value.to_owned())
             }
             Families | Codes(_) => self
                 .values()
                 .into_iter()
-                .find(|code| self.is_code(code, word))
+                .find(|code| self.matches_code(code, word))
                 .map(str::to_owned),
             Open => Some(word.to_owned()),
         }
     }
 
     /// Whether `word` matches `code` or one of its translations.
-    fn is_code(&self, code: &str, word: &str) -> bool {
-        let wanted = slug_of(word);
+    fn matches_code(&self, code: &str, word: &str) -> bool {
+        let wanted = slugify(word);
         let keys = [code.to_owned(), format!("{}-{code}", self.name)];
         let mut labels = Language::ALL.into_iter().flat_map(|language| {
             keys.iter()
                 .filter_map(move |key| language.try_text(key, &Args::default()))
         });
-        wanted == code || labels.any(|label| slug_of(&label) == wanted)
+        wanted == code || labels.any(|label| slugify(&label) == wanted)
     }
 
     /// Rejoins labels that were split at a comma, such as *sehr ländlich, gute Lage*.
@@ -178,7 +178,7 @@ impl Facet {
 
     /// Returns the error for an invalid `word`, listing the allowed values. Returns `None` if the
     /// facet is not backed by a single vocabulary.
-    pub fn refusal(&self, flag: &str, word: &str) -> Option<Failure> {
+    pub fn invalid_value_error(&self, flag: &str, word: &str) -> Option<Failure> {
         match &self.values {
             Kinds => choice::kind(flag, word).err(),
             Terms(vocabularies) if vocabularies.len() == 1 => {
@@ -193,9 +193,9 @@ impl Facet {
         match &self.values {
             Kinds => Kind::ALL.iter().map(|kind| kind.name()).collect(),
             Laender => {
-                let mut signs: Vec<_> = county::all().iter().map(County::land_code).collect();
-                signs.dedup();
-                signs
+                let mut land_codes: Vec<_> = county::all().iter().map(County::land_code).collect();
+                land_codes.dedup();
+                land_codes
             }
             Terms(vocabularies) => vocabularies
                 .iter()
@@ -228,13 +228,13 @@ impl Facet {
 
 /// Returns the only term whose label contains `word`. For example, *Verkehr* matches *Mobilität und
 /// Verkehr*.
-fn by_part(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
-    let word = slug_of(word);
-    let has_it = |label: &str| slug_of(label).split('-').any(|part| part == word);
+fn find_by_word(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Term> {
+    let word = slugify(word);
+    let contains_word = |label: &str| slugify(label).split('-').any(|part| part == word);
     let mut found = vocabularies
         .iter()
         .flat_map(|terms| terms.terms)
-        .filter(|term| has_it(term.de) || has_it(term.en));
+        .filter(|term| contains_word(term.de) || contains_word(term.en));
     found.next().filter(|_| found.next().is_none())
 }
 
@@ -245,8 +245,8 @@ mod tests {
 
     #[test]
     fn parses_values_and_labels() {
-        let value = |facet: &str, word: &str| Facet::named(facet).unwrap().value(word);
-        for (facet, word, meant) in [
+        let value = |facet: &str, word: &str| Facet::by_name(facet).unwrap().value(word);
+        for (facet, word, expected) in [
             ("kind", "Baustein", "asset"),
             ("kind", "asset", "asset"),
             ("topic", "Mobilitaet", "mobility"),
@@ -263,7 +263,11 @@ mod tests {
             ("licence_family", "copyleft", "copyleft"),
             ("standard", "XÖV", "XÖV"),
         ] {
-            assert_eq!(value(facet, word).as_deref(), Some(meant), "{facet}={word}");
+            assert_eq!(
+                value(facet, word).as_deref(),
+                Some(expected),
+                "{facet}={word}"
+            );
         }
         for (facet, word) in [
             ("topic", "mobilty"),
@@ -286,12 +290,12 @@ mod tests {
                     .filter_map(|tag| facet.label(tag, value))
                 {
                     let split: Vec<String> = label.split(',').map(str::to_owned).collect();
-                    let meant: Vec<_> = facet
+                    let expected: Vec<_> = facet
                         .rejoin(&split)
                         .iter()
                         .map(|word| facet.value(word))
                         .collect();
-                    assert_eq!(meant, [Some(value.to_owned())], "{label}");
+                    assert_eq!(expected, [Some(value.to_owned())], "{label}");
                 }
             }
         }

@@ -8,7 +8,7 @@ mod document;
 mod error_code;
 mod text;
 
-pub use crate::failure::error_code::{ErrorCode, UnknownSlug};
+pub use crate::failure::error_code::{ErrorCode, UnknownErrorCode};
 pub use document::ERROR_SCHEMA;
 
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ const MESSAGE: &str = "message";
 /// A user-facing error.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Failure {
-    slug: ErrorCode,
+    code: ErrorCode,
     context: BTreeMap<String, String>,
     problems: Vec<Problem>,
     suggestions: Vec<String>,
@@ -36,9 +36,9 @@ pub struct Failure {
 impl Failure {
     /// Creates a failure with an empty context.
     #[must_use]
-    pub const fn new(slug: ErrorCode) -> Self {
+    pub const fn new(code: ErrorCode) -> Self {
         Self {
-            slug,
+            code,
             context: BTreeMap::new(),
             problems: Vec::new(),
             suggestions: Vec::new(),
@@ -95,20 +95,20 @@ impl Failure {
     }
 
     #[must_use]
-    pub const fn slug(&self) -> ErrorCode {
-        self.slug
+    pub const fn code(&self) -> ErrorCode {
+        self.code
     }
 
     /// Returns the exit code of the process.
     #[must_use]
-    pub const fn exit(&self) -> u8 {
-        self.slug.exit()
+    pub const fn exit_code(&self) -> u8 {
+        self.code.exit()
     }
 
     /// Returns the HTTP status for the control API.
     #[must_use]
     pub const fn http_status(&self) -> u16 {
-        self.slug.http_status()
+        self.code.http_status()
     }
 
     /// Returns the arguments for the localised messages.
@@ -137,8 +137,8 @@ impl Failure {
 
     /// Returns the topic of `kreisnetz help` that explains the failure.
     #[must_use]
-    pub const fn help(&self) -> &'static str {
-        self.slug.as_str()
+    pub const fn help_topic(&self) -> &'static str {
+        self.code.as_str()
     }
 }
 
@@ -151,7 +151,7 @@ impl fmt::Display for Failure {
 impl std::error::Error for Failure {}
 
 impl From<ErrorCode> for Failure {
-    fn from(slug: ErrorCode) -> Self {
-        Self::new(slug)
+    fn from(code: ErrorCode) -> Self {
+        Self::new(code)
     }
 }

@@ -104,7 +104,7 @@ checks! {
 
 /// A node component that can fail independently.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum Part {
+pub enum Component {
     /// The storage and signing thread. Counts as failed while it is unresponsive.
     Storage,
     /// The search index.
@@ -131,7 +131,7 @@ pub enum Part {
     Log,
 }
 
-impl Part {
+impl Component {
     pub const ALL: [Self; 12] = [
         Self::Storage,
         Self::Index,
@@ -206,11 +206,11 @@ impl Checks {
     /// cannot be evaluated on a stopped node.
     #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
-        let fine = self.language.say("check-fine");
+        let ok_message = self.language.say("check-fine");
         let passed = |id: CheckId| Check {
             id: id.as_str().to_owned(),
             level: Level::Ok,
-            message: fine.clone(),
+            message: ok_message.clone(),
             hint: None,
         };
         let row = |id: &CheckId| {
@@ -224,7 +224,7 @@ impl Checks {
 
 /// Derives the overall state from the most severe check.
 #[must_use]
-pub fn state_of(checks: &[Check]) -> NodeState {
+pub fn overall_state(checks: &[Check]) -> NodeState {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => NodeState::NotReady,
         Some(Level::Warning) => NodeState::Degraded,
@@ -256,15 +256,15 @@ mod tests {
     }
 
     #[test]
-    fn parts_have_localised_names() {
-        for (language, part) in Language::ALL
+    fn components_have_localised_names() {
+        for (language, component) in Language::ALL
             .into_iter()
-            .flat_map(|language| Part::ALL.map(|part| (language, part)))
+            .flat_map(|language| Component::ALL.map(|component| (language, component)))
         {
-            let name = language.say(&format!("part-{}", part.as_str()));
+            let name = language.say(&format!("part-{}", component.as_str()));
             assert!(
                 !name.is_empty() && !name.starts_with("part-"),
-                "{part:?}: {name}"
+                "{component:?}: {name}"
             );
         }
     }
@@ -277,13 +277,13 @@ mod tests {
                 .for_each(|id| checks.report(*id, &Args::default()));
             checks.finish(is_running)
         };
-        assert_eq!(state_of(&checks(&[], true)), NodeState::Ready);
+        assert_eq!(overall_state(&checks(&[], true)), NodeState::Ready);
         assert_eq!(
-            state_of(&checks(&[CheckId::Lag], true)),
+            overall_state(&checks(&[CheckId::Lag], true)),
             NodeState::Degraded
         );
         assert_eq!(
-            state_of(&checks(&[CheckId::Lag, CheckId::Moved], true)),
+            overall_state(&checks(&[CheckId::Lag, CheckId::Moved], true)),
             NodeState::NotReady
         );
         assert_eq!(checks(&[CheckId::Lag], true).len(), CheckId::ALL.len());

@@ -13,8 +13,8 @@ mod tests;
 
 pub use crate::args;
 pub use args::{Args, Value};
-pub use date::{ago, day, day_of, instant};
-pub use number::{decimal, decimal_of, pointed, size, whole};
+pub use date::{ago, day, instant, utc_day};
+pub use number::{decimal, decimal_from_str, integer, size, with_fraction};
 
 use std::str::FromStr;
 

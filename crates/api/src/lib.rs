@@ -9,70 +9,70 @@
 //! the node.
 //!
 //! `request` has the table of endpoints and their request types, [`endpoint`] explains the table,
-//! and `answer` has one module per response. [`failure`] defines
+//! and `response` has one module per response. [`failure`] defines
 //! the error type and codes, and [`i18n`] the German and English messages.
 
-mod answer;
 pub mod choice;
 pub mod endpoint;
 mod entry;
 mod event;
 pub mod facets;
 pub mod failure;
-mod foreign;
 pub mod health;
 pub mod i18n;
 pub mod openapi;
 mod problem;
 mod request;
+mod response;
 mod schema;
 pub mod terminal;
 mod time;
+mod untrusted;
 mod uri;
 
-pub use answer::acknowledge::*;
-pub use answer::admission::*;
-pub use answer::adopt::*;
-pub use answer::adopters::*;
-pub use answer::adoptions::*;
-pub use answer::backup::*;
-pub use answer::bundle::*;
-pub use answer::charter::*;
-pub use answer::compare::*;
-pub use answer::config::*;
-pub use answer::costs::*;
-pub use answer::doctor::*;
-pub use answer::draft::*;
-pub use answer::events::*;
-pub use answer::fact::*;
-pub use answer::fetch::*;
-pub use answer::inbox::*;
-pub use answer::init::*;
-pub use answer::migrate::*;
-pub use answer::mirror::*;
-pub use answer::overview::*;
-pub use answer::paper::*;
-pub use answer::peers::*;
-pub use answer::proof::*;
-pub use answer::proposal::*;
-pub use answer::publish::*;
-pub use answer::publisher::*;
-pub use answer::reach::*;
-pub use answer::recover::*;
-pub use answer::search::*;
-pub use answer::show::*;
-pub use answer::stated::*;
-pub use answer::status::*;
-pub use answer::version::*;
-pub use answer::web::*;
-pub use answer::{Answer, ApiResult, Document, Source, Warning};
 pub use entry::{
     Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
     Publisher, PublisherKind,
 };
 pub use event::{Event, Unit};
-pub use foreign::Foreign;
 pub use problem::{Problem, ProblemLevel};
 pub use request::*;
-pub use time::{Day, Moment, NotATime};
+pub use response::acknowledge::*;
+pub use response::admission::*;
+pub use response::adopt::*;
+pub use response::adopters::*;
+pub use response::adoptions::*;
+pub use response::backup::*;
+pub use response::bundle::*;
+pub use response::charter::*;
+pub use response::compare::*;
+pub use response::config::*;
+pub use response::costs::*;
+pub use response::doctor::*;
+pub use response::draft::*;
+pub use response::events::*;
+pub use response::fact::*;
+pub use response::fetch::*;
+pub use response::inbox::*;
+pub use response::init::*;
+pub use response::migrate::*;
+pub use response::mirror::*;
+pub use response::overview::*;
+pub use response::paper::*;
+pub use response::peers::*;
+pub use response::proof::*;
+pub use response::proposal::*;
+pub use response::publish::*;
+pub use response::publisher::*;
+pub use response::reach::*;
+pub use response::recover::*;
+pub use response::reported::*;
+pub use response::search::*;
+pub use response::show::*;
+pub use response::status::*;
+pub use response::version::*;
+pub use response::web::*;
+pub use response::{ApiResponse, ApiResult, Document, Source, Warning};
+pub use time::{Day, InvalidTime, Moment};
+pub use untrusted::UntrustedText;
 pub use uri::encode_path;

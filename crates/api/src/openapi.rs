@@ -16,7 +16,7 @@ use crate::endpoint::{
 use crate::failure::{ErrorCode, Failure};
 use crate::request::{FetchRequest, visit_endpoints};
 use crate::schema::SLUG_PATTERN;
-use crate::{Answer, Document, Event};
+use crate::{ApiResponse, Document, Event};
 
 const DESCRIPTION: &str = "\
 The control API of a kreisnetz node, served on Unix sockets. `read.sock` serves the GET requests, \
@@ -307,7 +307,7 @@ trait Success {
     fn responses(generator: &mut SchemaGenerator) -> Value;
 }
 
-impl<T: Document + JsonSchema> Success for Answer<T> {
+impl<T: Document + JsonSchema> Success for ApiResponse<T> {
     fn responses(generator: &mut SchemaGenerator) -> Value {
         json_response(
             &format!("A `{}` document.", T::SCHEMA),

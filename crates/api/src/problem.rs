@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_entries::schema::Fault;
+use kreisnetz_entries::schema::Issue;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -74,13 +74,13 @@ impl Problem {
 
     /// Creates an error for an invalid entry, using `reference` as the file name.
     #[must_use]
-    pub fn in_entry(reference: impl Into<String>, fault: &Fault) -> Self {
-        let args = fault
+    pub fn from_violation(reference: impl Into<String>, violation: &Issue) -> Self {
+        let args = violation
             .args()
             .iter()
             .map(|(name, value)| ((*name).to_owned(), value.clone()))
             .collect();
-        Self::error(reference, fault.slug(), args).in_key(fault.path().to_string())
+        Self::error(reference, violation.slug(), args).with_key(violation.path().to_string())
     }
 
     /// Sets the line and column, both starting at 1.
@@ -93,7 +93,7 @@ impl Problem {
 
     /// Sets the field, which is also available to the message as `key`.
     #[must_use]
-    pub fn in_key(mut self, key: impl Into<String>) -> Self {
+    pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
         self.message = self.text(Language::English);
         self

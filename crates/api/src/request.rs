@@ -17,10 +17,10 @@ use crate::endpoint::{Body, Bundle, Cbor, Download, Json, Rdf, Route, Yaml, endp
 use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
-    AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, Answer, CharterData, CharterOperation,
-    CharterRequest, CompareData, EventsData, FetchData, ImportData, InboxData, MirrorsData,
-    OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData, ReachData,
-    SearchData, ShowData, StatusData, TrustData, VersionData, VouchData,
+    AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
+    CharterOperation, CharterRequest, CompareData, EventsData, FetchData, ImportData, InboxData,
+    MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData,
+    ReachData, SearchData, ShowData, StatusData, TrustData, VersionData, VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -29,40 +29,40 @@ use crate::{
 endpoints! {
     Query {
         /// Reports the state of the node and its health checks.
-        StatusRequest => Answer<StatusData>, Route::get("/v1/status");
+        StatusRequest => ApiResponse<StatusData>, Route::get("/v1/status");
         /// Lists the members and the news.
-        OverviewRequest => Answer<OverviewData>, Route::get("/v1/overview");
+        OverviewRequest => ApiResponse<OverviewData>, Route::get("/v1/overview");
         /// Searches all catalogs.
-        SearchRequest => Answer<SearchData>, Route::get("/v1/search");
+        SearchRequest => ApiResponse<SearchData>, Route::get("/v1/search");
         /// Returns an entry with its adopters, costs and evaluations.
-        ShowRequest => Answer<ShowData>, Route::get("/v1/entries/{county}/{slug}");
+        ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
-        AdoptersRequest => Answer<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
+        AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
         /// Returns an asset's publiccode.yml: the imported original if it is still current, or else
         /// one generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
-        CompareRequest => Answer<CompareData>, Route::get("/v1/compare");
+        CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
         /// Returns the facts for a council paper.
-        PaperRequest => Answer<PaperData>, Route::get("/v1/paper");
+        PaperRequest => ApiResponse<PaperData>, Route::get("/v1/paper");
         /// Lists this county's adoptions.
-        AdoptionsRequest => Answer<AdoptionsData>, Route::get("/v1/adoptions");
+        AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
         /// Lists the unread messages.
-        InboxRequest => Answer<InboxData>, Route::get("/v1/inbox");
+        InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
         /// Lists the entries that this county mirrors.
-        MirrorsRequest => Answer<MirrorsData>, Route::get("/v1/mirrors");
+        MirrorsRequest => ApiResponse<MirrorsData>, Route::get("/v1/mirrors");
         /// Lists the known peers.
-        PeersRequest => Answer<PeersData>, Route::get("/v1/peers");
+        PeersRequest => ApiResponse<PeersData>, Route::get("/v1/peers");
         /// Lists this county's vouches.
-        VouchesRequest => Answer<VouchData>, Route::get("/v1/vouch");
+        VouchesRequest => ApiResponse<VouchData>, Route::get("/v1/vouch");
         /// Lists the publishers that wait for admission.
-        PendingRequest => Answer<PendingData>, Route::get("/v1/pending");
+        PendingRequest => ApiResponse<PendingData>, Route::get("/v1/pending");
         /// Explains why a publisher is or is not a member.
-        TrustRequest => Answer<TrustData>, Route::get("/v1/trust/{county}");
+        TrustRequest => ApiResponse<TrustData>, Route::get("/v1/trust/{county}");
         /// Describes the current charter.
-        CharterRequest => Answer<CharterData>, Route::get("/v1/charter");
+        CharterRequest => ApiResponse<CharterData>, Route::get("/v1/charter");
         /// Describes a publisher and its heads.
-        PublisherRequest => Answer<PublisherData>, Route::get("/v1/publishers/{county}");
+        PublisherRequest => ApiResponse<PublisherData>, Route::get("/v1/publishers/{county}");
         /// Returns a publisher's signed head.
         HeadRequest => Cbor, Route::get("/v1/publishers/{county}/head");
         /// Returns the leaves under a publisher's head.
@@ -78,46 +78,46 @@ endpoints! {
     }
     Operation {
         /// Returns the version of the program.
-        VersionRequest => Answer<VersionData>, Route::get("/v1/version");
+        VersionRequest => ApiResponse<VersionData>, Route::get("/v1/version");
         /// Returns the OpenAPI description of this API.
         OpenApiRequest => Json, Route::get("/v1/openapi.json");
         /// Lists changes to the catalogs, optionally waiting for the next one.
-        EventsRequest => Answer<EventsData>, Route::get("/v1/events").long();
+        EventsRequest => ApiResponse<EventsData>, Route::get("/v1/events").long();
         /// Returns a proof file for `kreisnetz verify`.
         ProofRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/proof");
         /// Returns the list of an asset's files, exactly as it was hashed.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Signs and publishes drafts.
-        PublishRequest => Answer<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
-            check: |request| unless(request.dry_run, &["draft", "list"]);
+        PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
+            check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
         /// Withdraws an entry, or all entries of a mirror.
-        WithdrawRequest => Answer<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
+        WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
             check: WithdrawRequest::check;
         /// Declares or updates an adoption, after fetching the entry's files.
-        AdoptRequest => Answer<AdoptData>, Route::post("/v1/adopt").idempotent(),
-            check: |request| unless(request.dry_run, &["adoptions"]);
+        AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt").idempotent(),
+            check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Vouches for a publisher.
-        VouchRequest => Answer<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
-            check: |request| unless(request.dry_run, &["vouch"]);
+        VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
+            check: |request| unless_dry_run(request.dry_run, &["vouch"]);
         /// Clears the alarm about own heads that were signed on another machine.
-        AcknowledgeRequest => Answer<AcknowledgeData>, Route::post("/v1/acknowledge"),
-            check: |request| unless(request.dry_run, &["status"]);
+        AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),
+            check: |request| unless_dry_run(request.dry_run, &["status"]);
         /// Sets the local policy for a publisher.
-        SetTrustRequest => Answer<TrustData>, Route::post("/v1/trust"),
-            check: |request| unless(request.dry_run, &["trust", &request.county]);
+        SetTrustRequest => ApiResponse<TrustData>, Route::post("/v1/trust"),
+            check: |request| unless_dry_run(request.dry_run, &["trust", &request.county]);
         /// Examines, proposes or installs a charter.
-        CharterOperation => Answer<CharterData>, Route::post("/v1/charter/file"),
+        CharterOperation => ApiResponse<CharterData>, Route::post("/v1/charter/file"),
             check: |operation| match operation {
-                CharterOperation::Take(take) => unless(take.dry_run, &["charter", "show"]),
+                CharterOperation::Take(take) => unless_dry_run(take.dry_run, &["charter", "show"]),
                 CharterOperation::Examine(_) | CharterOperation::Propose(_) => None,
             };
         /// Marks a message as read and lists the remaining ones.
-        ReadRequest => Answer<InboxData>, Route::post("/v1/inbox/{id}"),
-            check: |request| unless(request.dry_run, &["inbox"]);
+        ReadRequest => ApiResponse<InboxData>, Route::post("/v1/inbox/{id}"),
+            check: |request| unless_dry_run(request.dry_run, &["inbox"]);
         /// Connects to a peer and lists the known peers.
-        DialRequest => Answer<PeersData>, Route::post("/v1/peers/dial");
+        DialRequest => ApiResponse<PeersData>, Route::post("/v1/peers/dial");
         /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
-        ReachRequest => Answer<ReachData>, Route::post("/v1/reach").body(Body::None);
+        ReachRequest => ApiResponse<ReachData>, Route::post("/v1/reach").body(Body::None);
         /// Shuts the node down gracefully.
         StopRequest => (), Route::post("/v1/stop").body(Body::None);
     }
@@ -127,13 +127,13 @@ endpoints! {
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
         /// Verifies a bundle of up to 8 GiB and stores its newer catalogs.
-        ImportRequest => Answer<ImportData>, Route::post("/v1/import").body(Body::Bundle);
+        ImportRequest => ApiResponse<ImportData>, Route::post("/v1/import").body(Body::Bundle);
         /// Fetches an asset's files from peers. Reports progress with `Accept: application/jsonl`.
-        FetchRequest => Answer<FetchData>, Route::post("/v1/fetch");
+        FetchRequest => ApiResponse<FetchData>, Route::post("/v1/fetch");
     }
 }
 
-fn unless(dry_run: bool, command: &[&str]) -> Option<Vec<String>> {
+fn unless_dry_run(dry_run: bool, command: &[&str]) -> Option<Vec<String>> {
     (!dry_run).then(|| command.iter().map(|word| (*word).to_owned()).collect())
 }
 
@@ -441,14 +441,14 @@ pub struct ImportRequest {
 /// or an object in JSON.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(untagged)]
-pub enum Expected {
+pub enum ExpectedHead {
     /// A sequence number in any epoch. Sequence numbers restart after a recovery.
     Seq(u64),
     /// A sequence number in a specific epoch.
     Position { epoch: u64, seq: u64 },
 }
 
-impl std::str::FromStr for Expected {
+impl std::str::FromStr for ExpectedHead {
     type Err = std::num::ParseIntError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
@@ -462,7 +462,7 @@ impl std::str::FromStr for Expected {
     }
 }
 
-impl std::fmt::Display for Expected {
+impl std::fmt::Display for ExpectedHead {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Seq(seq) => write!(formatter, "{seq}"),
@@ -482,7 +482,7 @@ pub struct PublishRequest {
     /// then selects among those entries.
     pub from: Option<String>,
     /// If set, the request fails unless the local head is at this position.
-    pub expect: Option<Expected>,
+    pub expect: Option<ExpectedHead>,
     /// Waits until this many peers have the new head.
     ///
     /// With 0, waits briefly for one peer, provided that any is connected. If absent, the
@@ -532,17 +532,17 @@ pub struct WithdrawRequest {
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
     /// If set, the request fails unless the local head is at this position.
-    pub expect: Option<Expected>,
+    pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
 
 impl WithdrawRequest {
     fn check(&self) -> Option<Vec<String>> {
         if self.source.is_some() {
-            return unless(self.dry_run, &["draft", "list"]);
+            return unless_dry_run(self.dry_run, &["draft", "list"]);
         }
         let slug = self.slug.rsplit('/').next().unwrap_or_default();
-        unless(self.dry_run, &["show", &format!("self/{slug}")])
+        unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
     }
 }
 
@@ -611,7 +611,7 @@ pub struct VouchRequest {
     #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
     pub method: Vec<String>,
     /// If set, the request fails unless the local head is at this position.
-    pub expect: Option<Expected>,
+    pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
 

@@ -13,13 +13,13 @@ const COMBINING_MAX: usize = 4;
 /// Sanitises `text`, replacing line breaks with spaces.
 #[must_use]
 pub fn line(text: &str) -> String {
-    clean(text, ' ')
+    sanitise(text, ' ')
 }
 
 /// Sanitises `text`, preserving line breaks.
 #[must_use]
 pub fn block(text: &str) -> String {
-    clean(text, '\n')
+    sanitise(text, '\n')
 }
 
 /// Whether [`block`] would change `text`.
@@ -31,7 +31,7 @@ pub fn is_altered(text: &str) -> bool {
 /// Whether `text` has no visible characters after sanitising.
 #[must_use]
 pub fn is_blank(text: &str) -> bool {
-    !text.contains(|character: char| is_harmless(character) && !character.is_whitespace())
+    !text.contains(|character: char| is_safe(character) && !character.is_whitespace())
 }
 
 /// Escapes the characters that [`block`] would remove as `\uXXXX`, without changing the JSON value.
@@ -42,7 +42,7 @@ pub fn escape_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
     for character in json.chars() {
         if character.is_ascii() && character != '\u{7f}'
-            || is_harmless(character)
+            || is_safe(character)
             || is_combining_mark(character)
         {
             escaped.push(character);
@@ -56,34 +56,34 @@ pub fn escape_json(json: &str) -> String {
     escaped
 }
 
-fn clean(text: &str, line_break: char) -> String {
+fn sanitise(text: &str, line_break: char) -> String {
     let mut marks = 0;
-    let mut cleaned = String::with_capacity(text.len());
+    let mut sanitised = String::with_capacity(text.len());
     for character in text.chars() {
         if is_combining_mark(character) {
             marks += 1;
-            if marks <= COMBINING_MAX && !is_hidden_mark(character) {
-                cleaned.push(character);
+            if marks <= COMBINING_MAX && !is_variation_selector(character) {
+                sanitised.push(character);
             }
             continue;
         }
         match character {
-            '\n' => cleaned.push(line_break),
-            '\t' => cleaned.push(' '),
-            _ if is_harmless(character) => cleaned.push(character),
+            '\n' => sanitised.push(line_break),
+            '\t' => sanitised.push(' '),
+            _ if is_safe(character) => sanitised.push(character),
             _ => continue,
         }
         marks = 0;
     }
-    cleaned
+    sanitised
 }
 
-/// Whether `character` is a variation selector, which is an invisible combining mark.
-fn is_hidden_mark(character: char) -> bool {
+/// Variation selectors are invisible combining marks.
+fn is_variation_selector(character: char) -> bool {
     matches!(character, '\u{180b}'..='\u{180f}' | '\u{fe00}'..='\u{fe0e}' | '\u{e0100}'..='\u{e01ef}')
 }
 
-fn is_harmless(character: char) -> bool {
+fn is_safe(character: char) -> bool {
     let is_space = matches!(
         character,
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}'

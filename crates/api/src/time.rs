@@ -13,8 +13,8 @@ use thiserror::Error;
 
 /// Error parsing an RFC 3339 time, or converting a number outside the years 1 to 9999.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
-#[error("not a time of RFC 3339, such as 2026-11-23T13:05:11Z")]
-pub struct NotATime;
+#[error("expected an RFC 3339 time, such as 2026-11-23T13:05:11Z")]
+pub struct InvalidTime;
 
 /// A timestamp with second precision, formatted as `2026-11-23T13:05:11Z` (RFC 3339, UTC).
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -25,12 +25,12 @@ impl Moment {
     ///
     /// # Errors
     ///
-    /// Returns [`NotATime`] for times after the year 9999.
-    pub fn from_unix(seconds: u64) -> Result<Self, NotATime> {
-        let seconds = i64::try_from(seconds).map_err(|_| NotATime)?;
+    /// Returns [`InvalidTime`] for times after the year 9999.
+    pub fn from_unix(seconds: u64) -> Result<Self, InvalidTime> {
+        let seconds = i64::try_from(seconds).map_err(|_| InvalidTime)?;
         Timestamp::from_second(seconds)
             .map(Self)
-            .map_err(|_| NotATime)
+            .map_err(|_| InvalidTime)
     }
 
     /// Returns the current time, truncated to seconds.
@@ -64,10 +64,10 @@ impl Moment {
 }
 
 impl FromStr for Moment {
-    type Err = NotATime;
+    type Err = InvalidTime;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let timestamp: Timestamp = text.parse().map_err(|_| NotATime)?;
+        let timestamp: Timestamp = text.parse().map_err(|_| InvalidTime)?;
         Ok(Self::from_timestamp(timestamp))
     }
 }
@@ -96,10 +96,10 @@ impl From<Date> for Day {
 }
 
 impl FromStr for Day {
-    type Err = NotATime;
+    type Err = InvalidTime;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        text.parse().map(Self).map_err(|_| NotATime)
+        text.parse().map(Self).map_err(|_| InvalidTime)
     }
 }
 
@@ -109,7 +109,7 @@ impl fmt::Display for Day {
     }
 }
 
-macro_rules! as_text {
+macro_rules! impl_string_serde {
     ($type:ident, $format:literal) => {
         impl JsonSchema for $type {
             fn inline_schema() -> bool {
@@ -140,8 +140,8 @@ macro_rules! as_text {
         }
     };
 }
-as_text!(Moment, "date-time");
-as_text!(Day, "date");
+impl_string_serde!(Moment, "date-time");
+impl_string_serde!(Day, "date");
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
@@ -157,7 +157,7 @@ mod tests {
         );
         assert_eq!(moment.unix(), 1_795_439_111);
         assert_eq!(Moment::from_unix(1_795_439_111), Ok(moment));
-        assert_eq!(Moment::from_unix(u64::MAX), Err(NotATime));
+        assert_eq!(Moment::from_unix(u64::MAX), Err(InvalidTime));
     }
 
     #[test]
@@ -166,6 +166,6 @@ mod tests {
             "2026-11-23".parse::<Day>().unwrap().to_string(),
             "2026-11-23"
         );
-        assert_eq!("2021-31-01".parse::<Day>(), Err(NotATime));
+        assert_eq!("2021-31-01".parse::<Day>(), Err(InvalidTime));
     }
 }

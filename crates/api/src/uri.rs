@@ -266,7 +266,7 @@ mod tests {
     #[test]
     fn rejects_unknown_parameter() {
         let failure = search("q=x&limitt=3").unwrap_err();
-        assert_eq!(failure.slug(), ErrorCode::UnknownField);
+        assert_eq!(failure.code(), ErrorCode::UnknownField);
         assert_eq!(failure.context()["field"], "limitt");
     }
 
@@ -274,7 +274,7 @@ mod tests {
     fn rejects_invalid_values() {
         for query in ["all=maybe", "offset=-1", "q=%zz", "q=%f", "q=%ff"] {
             assert_eq!(
-                search(query).unwrap_err().slug(),
+                search(query).unwrap_err().code(),
                 ErrorCode::Usage,
                 "{query}"
             );
@@ -282,7 +282,7 @@ mod tests {
         let failure = search("q=x&limit=many").unwrap_err();
         assert_eq!(failure.context()["field"], "limit");
         let long = format!("q={}", "x".repeat(QUERY_BYTES_MAX));
-        assert_eq!(search(&long).unwrap_err().slug(), ErrorCode::TooLarge);
+        assert_eq!(search(&long).unwrap_err().code(), ErrorCode::TooLarge);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! `acknowledge`: clears the alarm raised by heads signed with our key on another machine.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, Answer, Source};
+use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResponse, Source};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::Reader;
 
@@ -19,15 +19,15 @@ impl<N: Announce> Authoring<N> {
     pub async fn acknowledge(
         &self,
         request: AcknowledgeRequest,
-    ) -> Result<Answer<AcknowledgeData>, Failure> {
+    ) -> Result<ApiResponse<AcknowledgeData>, Failure> {
         let reader = self.sources.store_view.reader.clone();
         let data = blocking(move || plan(&reader, request)).await?;
-        if let Some(count) = count_to_store(&data)
+        if let Some(count) = count_to_acknowledge(&data)
             && !self.storage.acknowledge(count).await?
         {
-            return Err(changed());
+            return Err(alarm_changed_error());
         }
-        Ok(self.sources.answer(data))
+        Ok(self.sources.respond(data))
     }
 }
 
@@ -40,19 +40,19 @@ pub fn acknowledge_stopped(
     home: &Home,
     request: AcknowledgeRequest,
     now: Timestamp,
-) -> Result<Answer<AcknowledgeData>, Failure> {
+) -> Result<ApiResponse<AcknowledgeData>, Failure> {
     home.require_initialised()?;
     let _lock = HomeLock::acquire(home)?;
     let mut store = store::open(home)?;
     let data = plan(store.reader(), request)?;
-    if let Some(count) = count_to_store(&data)
+    if let Some(count) = count_to_acknowledge(&data)
         && !store
-            .acknowledge(count)
-            .map_err(|fault| store::fault_failure(&fault))?
+            .acknowledge_alarm(count)
+            .map_err(|error| store::storage_failure(&error))?
     {
-        return Err(changed());
+        return Err(alarm_changed_error());
     }
-    Ok(Answer::new(data, moment_of(now), Source::Store))
+    Ok(ApiResponse::new(data, moment_of(now), Source::Store))
 }
 
 fn plan(reader: &Reader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {
@@ -61,7 +61,7 @@ fn plan(reader: &Reader, request: AcknowledgeRequest) -> Result<AcknowledgeData,
         .count
         .is_some_and(|seen| seen != foreign_heads.count)
     {
-        return Err(changed());
+        return Err(alarm_changed_error());
     }
     Ok(AcknowledgeData {
         dry_run: request.dry_run,
@@ -69,11 +69,11 @@ fn plan(reader: &Reader, request: AcknowledgeRequest) -> Result<AcknowledgeData,
     })
 }
 
-fn count_to_store(data: &AcknowledgeData) -> Option<u64> {
+fn count_to_acknowledge(data: &AcknowledgeData) -> Option<u64> {
     Some(data.foreign_heads.count).filter(|count| *count > 0 && !data.dry_run)
 }
 
-fn changed() -> Failure {
+fn alarm_changed_error() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed)
         .detail("alarm")
         .hint("shown")

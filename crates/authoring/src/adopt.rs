@@ -5,25 +5,25 @@
 use std::ops::RangeInclusive;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, Answer, Problem, choice};
+use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Problem, choice};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::schema::{Fault, Known};
+use kreisnetz_entries::schema::{Issue, ValidationContext};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
 
-use super::adoption::{Adopted, Wish, compose, previous_stage};
-use super::changes::{ChangeSet, published};
+use super::adoption::{AdoptOptions, AdoptionTarget, build_entry, previous_stage};
+use super::changes::{ChangeSet, published_entry};
 use super::plan::Plan;
-use super::publish::require_shown;
+use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject};
 use kreisnetz_replica::files::unconfirmed;
-use kreisnetz_replica::storage::Signed;
+use kreisnetz_replica::storage::PublishedHead;
 
 /// Prefix of adoption slugs.
 const PREFIX: &str = "nachnutzung";
@@ -34,7 +34,7 @@ const LANGUAGE: &str = "de";
 
 /// A planned adoption.
 #[derive(Clone, Debug)]
-struct Declared {
+struct PlannedAdoption {
     reference: String,
     adoption_ref: String,
     version: Option<String>,
@@ -63,111 +63,111 @@ impl<N: Announce> Authoring<N> {
     /// `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
     /// [`publish`](Self::publish). `usage` if a value or stage is invalid or the entry is our own.
     /// `missing_input` if a field required by the stage is missing.
-    pub async fn adopt(&self, request: AdoptRequest) -> Result<Answer<AdoptData>, Failure> {
-        let wish = std::sync::Arc::new(Wish::of(&request)?);
-        let (told, shown, dry_run) = (
+    pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
+        let options = std::sync::Arc::new(AdoptOptions::from_request(&request)?);
+        let (input, shown, dry_run) = (
             request.reference.clone(),
             request.shown.clone(),
             request.dry_run,
         );
-        let declared = std::sync::Arc::new(std::sync::Mutex::new(None));
-        let noted = std::sync::Arc::clone(&declared);
-        let make = move |sources: &PlanSources, next: Position| {
-            let (plan, declared) = plan(sources, &told, &wish, next).map_err(|failure| {
+        let planned = std::sync::Arc::new(std::sync::Mutex::new(None));
+        let slot = std::sync::Arc::clone(&planned);
+        let make_plan = move |sources: &PlanSources, next: Position| {
+            let (plan, planned) = plan(sources, &input, &options, next).map_err(|failure| {
                 sources
                     .view()
                     .suggester(&sources.store_view.reader)
-                    .explain(&told, failure)
+                    .add_suggestions(&input, failure)
             })?;
-            require_shown(shown.as_deref(), || declared.entry.clone())?;
-            *noted
+            require_confirmed(shown.as_deref(), || planned.entry.clone())?;
+            *slot
                 .lock()
-                .unwrap_or_else(std::sync::PoisonError::into_inner) = Some(declared);
+                .unwrap_or_else(std::sync::PoisonError::into_inner) = Some(planned);
             Ok(plan)
         };
-        let (plan, signed) = self.carry_out(None, dry_run, make).await?;
-        let declared = declared
+        let (plan, signed) = self.plan_and_sign(None, dry_run, make_plan).await?;
+        let planned = planned
             .lock()
             .unwrap_or_else(std::sync::PoisonError::into_inner)
             .take();
-        let declared = declared.ok_or_else(|| Failure::internal("the adoption was not planned"))?;
-        Ok(self.declared(&plan, signed.as_ref(), declared, dry_run))
+        let planned = planned.ok_or_else(|| Failure::internal("adoption plan is missing"))?;
+        Ok(self.adopt_response(&plan, signed.as_ref(), planned, dry_run))
     }
 
-    fn declared(
+    fn adopt_response(
         &self,
         plan: &Plan,
-        signed: Option<&Signed>,
-        declared: Declared,
+        signed: Option<&PublishedHead>,
+        planned: PlannedAdoption,
         dry_run: bool,
-    ) -> Answer<AdoptData> {
+    ) -> ApiResponse<AdoptData> {
         let before = plan.view.derived.head(&plan.view.own());
         let head = signed.map(|signed| &signed.head).or(before);
-        let is_plan = dry_run && !plan.changes.is_empty();
-        let undo = declared.undo.filter(|_| !plan.changes.is_empty());
+        let is_preview = dry_run && !plan.changes.is_empty();
+        let undo = planned.undo.filter(|_| !plan.changes.is_empty());
         let data = AdoptData {
-            version: declared.version.map(Into::into),
-            offered: declared.offered.map(Into::into),
-            digest: declared.digest,
-            entry: declared.entry,
-            stage: declared.stage,
-            adoption_ref: declared.adoption_ref,
+            version: planned.version.map(Into::into),
+            offered: planned.offered.map(Into::into),
+            digest: planned.digest,
+            entry: planned.entry,
+            stage: planned.stage,
+            adoption_ref: planned.adoption_ref,
             epoch: head.map_or(plan.next.epoch, |head| head.epoch),
             seq: head
-                .filter(|_| !is_plan)
+                .filter(|_| !is_preview)
                 .map_or(plan.next.seq, |head| head.seq),
             head: head
                 .filter(|_| !dry_run)
                 .map(|head| head.digest().to_string()),
             files: Vec::new(),
-            total_bytes: declared.file_bytes,
+            total_bytes: planned.file_bytes,
             fetched_bytes: 0,
             resumed_bytes: 0,
             holders: Vec::new(),
             to: None,
             undo,
-            licence: declared.licence.map(Into::into),
-            needs: declared.needs.map(Into::into),
-            reference: declared.reference.clone(),
+            licence: planned.licence.map(Into::into),
+            needs: planned.needs.map(Into::into),
+            reference: planned.reference.clone(),
         };
-        let mut answer = self.sources.answer(data);
-        if declared.files_unconfirmed {
-            answer = answer.warn("files_unconfirmed", Some(declared.reference.clone()));
+        let mut response = self.sources.respond(data);
+        if planned.files_unconfirmed {
+            response = response.warn("files_unconfirmed", Some(planned.reference.clone()));
         }
-        if declared.discontinued {
-            answer = answer.warn("discontinued", Some(declared.reference.clone()));
+        if planned.discontinued {
+            response = response.warn("discontinued", Some(planned.reference.clone()));
         }
-        if declared.recalled {
-            answer = answer.warn("recalled", Some(declared.reference));
+        if planned.recalled {
+            response = response.warn("recalled", Some(planned.reference));
         }
-        answer
+        response
     }
 }
 
 fn plan(
     sources: &PlanSources,
-    told: &str,
-    wish: &Wish,
+    input: &str,
+    options: &AdoptOptions,
     next: Position,
-) -> Result<(Plan, Declared), Failure> {
+) -> Result<(Plan, PlannedAdoption), Failure> {
     let view = sources.view();
     let own = view
         .derived
         .publisher(&view.own())
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
-    let reference: Reference = told.parse().map_err(|_| {
+    let reference: Reference = input.parse().map_err(|_| {
         Failure::new(ErrorCode::Usage)
             .detail("reference")
-            .with("ref", told)
+            .with("ref", input)
     })?;
     if reference.publisher().is_none()
-        && published(&sources.store_view.reader, &view, reference.slug())?.is_none()
+        && published_entry(&sources.store_view.reader, &view, reference.slug())?.is_none()
     {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("reference")
-            .with("ref", told));
+            .with("ref", input));
     }
-    let (subject, known) = provider(&view, &reference, told, wish)?;
+    let (subject, known) = resolve_provider(&view, &reference, input, options)?;
     let name = format!("{}/{}", known.slug(), subject.1);
     let reference: Reference = match reference.pin() {
         Some(pin) => format!("{}@{}", subject.1, pin.version()).parse(),
@@ -175,41 +175,41 @@ fn plan(
     }
     .map_err(Failure::internal)?;
 
-    let earlier = view
+    let existing_slug = view
         .derived
-        .ledger
-        .by(view.own())
+        .adoptions
+        .by_adopter(view.own())
         .find(|(about, _)| **about == subject)
         .map(|(_, adoption)| adoption.slug.clone());
-    let slug = match &earlier {
+    let slug = match &existing_slug {
         Some(slug) => slug.clone(),
         None => free_slug(sources, &view, &subject.1, known)?,
     };
-    let before = if earlier.is_some() {
-        published(&sources.store_view.reader, &view, &slug)?
+    let before = if existing_slug.is_some() {
+        published_entry(&sources.store_view.reader, &view, &slug)?
     } else {
         None
     };
-    let adopted = adopted(
+    let adopted = select_version(
         sources,
         &view,
         known,
         &reference,
         before.as_ref(),
-        wish,
+        options,
         &name,
     )?;
 
-    let root = compose(
+    let root = build_entry(
         &slug,
         &adopted,
         before.as_ref(),
-        wish,
+        options,
         sources.clock.today(),
     )?;
     let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
-    check(&entry, own, &name)?;
-    if adopted.recalled && goes_on(before.as_ref(), &entry) && !wish.despite_recall {
+    validate(&entry, own, &name)?;
+    if adopted.recalled && starts_or_advances(before.as_ref(), &entry) && !options.despite_recall {
         return Err(Failure::new(ErrorCode::Recalled).with("ref", &name));
     }
     let mut change_set = ChangeSet::default();
@@ -220,7 +220,7 @@ fn plan(
     let files_unconfirmed = unconfirmed(&sources.store_view.reader, &view.derived)?
         .iter()
         .any(|seen| seen.publisher == adopted.about.publisher() && Some(seen.manifest) == manifest);
-    let declared = Declared {
+    let planned = PlannedAdoption {
         files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
         offered: adopted.offered.filter(|offered| {
@@ -250,71 +250,73 @@ fn plan(
         discontinued: adopted.discontinued && entry.state() != Some("ended"),
         reference: name,
     };
-    let plan = Plan::of(sources, view.clone(), next, change_set)?;
-    Ok((plan, declared))
+    let plan = Plan::new(sources, view.clone(), next, change_set)?;
+    Ok((plan, planned))
 }
 
 /// Whether the change starts or restarts an adoption, or advances its stage. Confirming and ending
 /// do not count.
-fn goes_on(before: Option<&Entry>, after: &Entry) -> bool {
-    let place = |entry: &Entry| {
+fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
+    let stage_index = |entry: &Entry| {
         STAGE
             .values()
             .position(|stage| Some(stage) == entry.state())
     };
-    let (was, is) = (before.and_then(place), place(after));
+    let (old, new) = (before.and_then(stage_index), stage_index(after));
     after.state() != Some("ended")
-        && (was.is_none() || was < is || before.and_then(Entry::state) == Some("ended"))
+        && (old.is_none() || old < new || before.and_then(Entry::state) == Some("ended"))
 }
 
 /// Resolves a reference to an entry and its publisher.
-fn provider<'v>(
+fn resolve_provider<'v>(
     view: &'v View,
     reference: &Reference,
-    told: &str,
-    wish: &Wish,
+    input: &str,
+    options: &AdoptOptions,
 ) -> Result<(Subject, &'v KnownPublisher), Failure> {
-    let own_entry = || {
+    let own_entry_error = || {
         Failure::new(ErrorCode::Usage)
             .detail("own_entry")
-            .with("ref", told)
+            .with("ref", input)
     };
-    let name = reference.publisher().ok_or_else(own_entry)?;
+    let name = reference.publisher().ok_or_else(own_entry_error)?;
     let (id, known) = view
         .membership
         .resolve(&view.derived, name)
         .map_err(|error| naming_failure(name, error))?;
-    let (id, slug) = view.derived.follow(&(id, reference.slug().clone()));
+    let (id, slug) = view
+        .derived
+        .resolve_subject(&(id, reference.slug().clone()));
     let known = view.derived.publisher(&id).unwrap_or(known);
     if id == view.own() {
-        return Err(own_entry());
+        return Err(own_entry_error());
     }
     let subject = (id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
-    let is_ending = wish.stage.as_deref() == Some("ended")
-        && (view.derived.ledger.by(view.own())).any(|(about, _)| *about == subject);
-    if view.membership.is_searched(&id) || is_ending {
+    let is_ending = options.stage.as_deref() == Some("ended")
+        && (view.derived.adoptions.by_adopter(view.own())).any(|(about, _)| *about == subject);
+    if view.membership.is_member_or_own(&id) || is_ending {
         Ok((subject, known))
     } else {
-        Err(view.membership.refusal(&id, &known.slug()))
+        Err(view.membership.admission_failure(&id, &known.slug()))
     }
 }
 
 /// Selects the entry version to adopt. An existing adoption keeps its version unless the request
 /// pins a version or asks for an update.
-fn adopted(
+fn select_version(
     sources: &PlanSources,
     view: &View,
     known: &KnownPublisher,
     reference: &Reference,
     before: Option<&Entry>,
-    wish: &Wish,
+    options: &AdoptOptions,
     name: &str,
-) -> Result<Adopted, Failure> {
+) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
     let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
-    let held = before.and_then(Entry::adoption);
-    let held = held.map(|adoption| {
+    let existing = before.and_then(Entry::adoption);
+    let existing = existing.map(|adoption| {
         (
             adoption.about().clone(),
             adoption.version().map(str::to_owned),
@@ -328,7 +330,7 @@ fn adopted(
     // An adoption can still be ended after a recovery has dropped the entry without a tombstone.
     let dropped = || Leaf::withdrawn(reference.slug().clone(), String::new(), 0, String::new());
     let leaf = leaf
-        .or_else(|| held.is_some().then(dropped))
+        .or_else(|| existing.is_some().then(dropped))
         .ok_or_else(missing)?;
     let digest = match leaf.content() {
         Content::Live { digest, .. } => *digest,
@@ -337,12 +339,15 @@ fn adopted(
             // An existing adoption can still be ended or confirmed. Newly adopting a recalled entry
             // requires `despite_recall` and uses the newest version that other adopters signed.
             let others = || {
-                (recalled && wish.despite_recall)
-                    .then(|| last_adopted(view, &(publisher, reference.slug().clone()), leaf.rev()))
+                (recalled && options.despite_recall)
+                    .then(|| {
+                        newest_adopted(view, &(publisher, reference.slug().clone()), leaf.rev())
+                    })
                     .flatten()
             };
-            if let Some((about, version)) = held.or_else(|| others().map(|about| (about, None))) {
-                let entry = entry_of(sources, &about)?;
+            if let Some((about, version)) = existing.or_else(|| others().map(|about| (about, None)))
+            {
+                let entry = load_entry(sources, &about)?;
                 let version = version.or_else(|| {
                     entry
                         .as_ref()
@@ -353,7 +358,7 @@ fn adopted(
                     .as_ref()
                     .and_then(Entry::asset)
                     .and_then(|asset| asset.manifest());
-                return Ok(Adopted {
+                return Ok(AdoptionTarget {
                     about,
                     version,
                     offered: None,
@@ -377,7 +382,7 @@ fn adopted(
     };
     let current = EntryRef::new(publisher, reference.slug().clone(), leaf.rev(), digest)
         .with_ags(known.identity.ags());
-    let entry = entry_of(sources, &current)?.ok_or_else(missing)?;
+    let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("not_adoptable")
@@ -388,7 +393,7 @@ fn adopted(
     let newest = known.head.as_ref().map_or(0, |head| head.seq);
     let pinned = reference
         .pin()
-        .map(|pin| pinned(pin, offered, leaf.rev()..=newest))
+        .map(|pin| resolve_pin(pin, offered, leaf.rev()..=newest))
         .transpose();
     let pinned = pinned.map_err(|version| {
         Failure::new(ErrorCode::NotFound)
@@ -398,21 +403,21 @@ fn adopted(
     })?;
     // If the successor's entry has the same version and files, the adoption moves to it
     // automatically.
-    let is_copy = match &held {
+    let is_copy = match &existing {
         Some((about, version)) if about.publisher() != publisher => {
             let files = |entry: &Entry| entry.asset()?.manifest();
-            entry_of(sources, about)?.is_some_and(|before| {
+            load_entry(sources, about)?.is_some_and(|before| {
                 version.as_deref().or(before.content_version()) == offered
                     && files(&before) == files(&entry)
             })
         }
         _ => false,
     };
-    let takes_present = pinned.is_some() || wish.update || is_copy;
-    let (about, version) = match held.filter(|_| !takes_present) {
+    let uses_current = pinned.is_some() || options.update || is_copy;
+    let (about, version) = match existing.filter(|_| !uses_current) {
         Some((about, Some(version))) => (about, Some(version)),
         Some((about, None)) => {
-            let version = entry_of(sources, &about)?
+            let version = load_entry(sources, &about)?
                 .and_then(|entry| entry.content_version().map(str::to_owned));
             (about, version)
         }
@@ -425,18 +430,18 @@ fn adopted(
         .map(str::to_owned);
     let needs = asset.as_ref().and_then(|asset| asset.requirements());
     let needs = needs
-        .and_then(|needs| needs.best(wish.lang.as_deref().unwrap_or(LANGUAGE)))
+        .and_then(|needs| needs.best(options.lang.as_deref().unwrap_or(LANGUAGE)))
         .map(|(_, text)| text.to_owned());
     // Only the files of the adopted version are relevant.
-    let adopted = entry_of(sources, &about)?
+    let adopted_entry = load_entry(sources, &about)?
         .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
-    let files = adopted
+    let files = adopted_entry
         .as_ref()
         .and_then(Entry::asset)
         .and_then(|asset| asset.manifest());
     let discontinued = entry.is_discontinued();
     let offered = offered.filter(|_| !discontinued).map(str::to_owned);
-    Ok(Adopted {
+    Ok(AdoptionTarget {
         about,
         version,
         offered,
@@ -457,7 +462,7 @@ fn adopted(
 ///
 /// Returns the pin's text if it cannot be a version name. That is the case if the entry has no
 /// version, or if the pin is a number outside `seqs` while `offered` is not numeric.
-fn pinned<'a>(
+fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,
     seqs: RangeInclusive<u64>,
@@ -472,7 +477,7 @@ fn pinned<'a>(
 }
 
 /// Loads the referenced entry, or returns `None` if it is not stored locally.
-fn entry_of(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
+fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
     let Some(bytes) = sources
         .store_view
         .reader
@@ -487,19 +492,19 @@ fn entry_of(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Fa
 }
 
 /// Among the versions of an entry that members have adopted, returns the newest.
-fn last_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
+fn newest_adopted(view: &View, subject: &Subject, recall_rev: u64) -> Option<EntryRef> {
     let recall = Position {
         epoch: view.derived.head(&subject.0)?.epoch,
         seq: recall_rev,
     };
     let counted = view
         .derived
-        .ledger
-        .of(subject)
+        .adoptions
+        .for_subject(subject)
         .into_iter()
-        .filter(|adoption| view.membership.is_searched(&adoption.adopter));
+        .filter(|adoption| view.membership.is_member_or_own(&adoption.adopter));
     let newest = counted.max_by_key(|adoption| adoption.version_order(recall))?;
-    let (publisher, slug) = newest.named.clone();
+    let (publisher, slug) = newest.target.clone();
     let about = EntryRef::new(publisher, slug, newest.about_seq, newest.about_digest);
     Some(about.with_ags(view.derived.publisher(&publisher)?.identity.ags()))
 }
@@ -515,43 +520,43 @@ fn free_slug(
         format!("{PREFIX}-{subject}"),
         format!("{PREFIX}-{}-{subject}", known.stable_slug()),
     ] {
-        let slug: Slug = cut(&name).parse().map_err(Failure::internal)?;
-        if published(&sources.store_view.reader, view, &slug)?.is_none() {
+        let slug: Slug = truncate_slug(&name).parse().map_err(Failure::internal)?;
+        if published_entry(&sources.store_view.reader, view, &slug)?.is_none() {
             return Ok(slug);
         }
     }
     Err(Failure::new(ErrorCode::Exists)
         .detail("entry")
-        .with("ref", cut(&format!("{PREFIX}-{subject}"))))
+        .with("ref", truncate_slug(&format!("{PREFIX}-{subject}"))))
 }
 
-fn cut(name: &str) -> &str {
+fn truncate_slug(name: &str) -> &str {
     name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
 }
 
 /// Validates the entry with the same rules that readers apply. If the stage requires a missing
 /// field, the error names the flag that sets it.
-fn check(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
+fn validate(entry: &Entry, own: &KnownPublisher, name: &str) -> Result<(), Failure> {
     let writer = own.writer();
-    let Conformance::Broken(faults) =
-        entry.conformance_given(Known::default().with_author(&writer))
+    let Conformance::Nonconforming(violations) =
+        entry.conformance_with(ValidationContext::default().with_author(&writer))
     else {
         return Ok(());
     };
-    let missing = |fault: &Fault| match fault.path().to_string().as_str() {
+    let missing = |violation: &Issue| match violation.path().to_string().as_str() {
         "operating_model" => Some(choice::missing("--operating-model", &OPERATING_MODEL)),
         "ended_reason" => Some(choice::missing("--ended-reason", &ENDED_REASON)),
         _ => None,
     };
-    if let Some(failure) = faults.iter().find_map(missing) {
+    if let Some(failure) = violations.iter().find_map(missing) {
         return Err(failure
             .with("ref", name)
             .with("stage", entry.state().unwrap_or_default()));
     }
-    let problems = faults
+    let problems = violations
         .iter()
-        .map(|fault| Problem::in_entry(entry.slug().as_str(), fault));
+        .map(|violation| Problem::from_violation(entry.slug().as_str(), violation));
     Err(Failure::new(ErrorCode::DraftInvalid)
-        .with("errors", faults.len())
+        .with("errors", violations.len())
         .with_problems(problems.collect()))
 }

@@ -12,7 +12,7 @@ use kreisnetz_entries::lifecycle::ADOPTION;
 use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE, Vocabulary};
-use kreisnetz_entries::{Slug, person, text, typed};
+use kreisnetz_entries::{Slug, lenient, person, text};
 
 /// Maximum number of cost items in an adoption.
 const COSTS_MAX: usize = 8;
@@ -20,7 +20,7 @@ const COSTS_MAX: usize = 8;
 const EFFORT_DAYS_MAX: u64 = 5000;
 
 /// The entry to adopt.
-pub(super) struct Adopted {
+pub(super) struct AdoptionTarget {
     pub(super) about: EntryRef,
     /// Adopted version, if known.
     pub(super) version: Option<String>,
@@ -37,13 +37,13 @@ pub(super) struct Adopted {
 }
 
 /// Validated fields of an adoption request.
-pub(super) struct Wish {
+pub(super) struct AdoptOptions {
     pub(super) stage: Option<String>,
     operating_model: Option<String>,
     ended_reason: Option<String>,
     note: Option<String>,
-    once: Option<u64>,
-    year: Option<u64>,
+    once_cents: Option<u64>,
+    year_cents: Option<u64>,
     effort_days: Option<u64>,
     pub(super) update: bool,
     pub(super) despite_recall: bool,
@@ -51,29 +51,29 @@ pub(super) struct Wish {
     pub(super) lang: Option<String>,
 }
 
-impl Wish {
-    pub(super) fn of(request: &AdoptRequest) -> Result<Self, Failure> {
+impl AdoptOptions {
+    pub(super) fn from_request(request: &AdoptRequest) -> Result<Self, Failure> {
         if request
             .effort_days
             .is_some_and(|days| days > EFFORT_DAYS_MAX)
         {
-            return Err(wrong(
+            return Err(invalid_value(
                 "--effort-days",
                 &request.effort_days.unwrap_or_default().to_string(),
                 &format!("0..{EFFORT_DAYS_MAX}"),
             ));
         }
         if let Some(note) = &request.note {
-            require_impersonal(note)?;
+            reject_personal_data(note)?;
         }
         Ok(Self {
-            stage: term("--stage", request.stage.as_deref(), &STAGE)?,
-            operating_model: term(
+            stage: parse_term("--stage", request.stage.as_deref(), &STAGE)?,
+            operating_model: parse_term(
                 "--operating-model",
                 request.operating_model.as_deref(),
                 &OPERATING_MODEL,
             )?,
-            ended_reason: term(
+            ended_reason: parse_term(
                 "--ended-reason",
                 request.ended_reason.as_deref(),
                 &ENDED_REASON,
@@ -83,8 +83,8 @@ impl Wish {
                 .as_deref()
                 .map(text::normalise)
                 .filter(|note| !note.is_empty()),
-            once: amount("--cost-once", request.cost_once.as_deref())?,
-            year: amount("--cost-year", request.cost_year.as_deref())?,
+            once_cents: parse_amount("--cost-once", request.cost_once.as_deref())?,
+            year_cents: parse_amount("--cost-year", request.cost_year.as_deref())?,
             effort_days: request.effort_days,
             update: request.update,
             despite_recall: request.despite_recall,
@@ -95,9 +95,9 @@ impl Wish {
 
 /// Rejects a note that contains a personal name or a phone number. In a draft, such data only
 /// causes a warning, but a note is signed without review.
-fn require_impersonal(note: &str) -> Result<(), Failure> {
+fn reject_personal_data(note: &str) -> Result<(), Failure> {
     let number = || {
-        let first = person::telephone_numbers(note).into_iter().next()?;
+        let first = person::find_phone_numbers(note).into_iter().next()?;
         Some(note[first].to_owned())
     };
     match person::name_in_text(note).or_else(number) {
@@ -108,7 +108,7 @@ fn require_impersonal(note: &str) -> Result<(), Failure> {
     }
 }
 
-fn term(
+fn parse_term(
     flag: &str,
     value: Option<&str>,
     vocabulary: &Vocabulary,
@@ -118,9 +118,9 @@ fn term(
         .transpose()
 }
 
-fn amount(flag: &str, value: Option<&str>) -> Result<Option<u64>, Failure> {
+fn parse_amount(flag: &str, value: Option<&str>) -> Result<Option<u64>, Failure> {
     let read = |text: &str| {
-        typed::cents(text).ok_or_else(|| {
+        lenient::cents(text).ok_or_else(|| {
             Failure::new(ErrorCode::Usage)
                 .detail("amount")
                 .with("flag", flag)
@@ -130,7 +130,7 @@ fn amount(flag: &str, value: Option<&str>) -> Result<Option<u64>, Failure> {
     value.map(read).transpose()
 }
 
-fn wrong(flag: &str, value: &str, allowed: &str) -> Failure {
+fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
     Failure::new(ErrorCode::Usage)
         .detail("values")
         .with("flag", flag)
@@ -139,16 +139,16 @@ fn wrong(flag: &str, value: &str, allowed: &str) -> Failure {
 }
 
 /// Builds the tree of the new or updated adoption. The caller validates it.
-pub(super) fn compose(
+pub(super) fn build_entry(
     slug: &Slug,
-    adopted: &Adopted,
+    adopted: &AdoptionTarget,
     before: Option<&Entry>,
-    wish: &Wish,
+    options: &AdoptOptions,
     today: Date,
 ) -> Result<TreeMap, Failure> {
     let mut root = match before {
         Some(entry) => entry.root().clone(),
-        None => begin(slug, today),
+        None => new_root(slug, today),
     };
     let mut body = root.map("body").cloned().unwrap_or_default();
     body.insert("about", adopted.about.to_tree());
@@ -157,20 +157,24 @@ pub(super) fn compose(
         None => body.remove("version"),
     };
     let stage_before = before.and_then(Entry::state);
-    let stage = wish.stage.as_deref().or(stage_before).unwrap_or("interest");
+    let stage = options
+        .stage
+        .as_deref()
+        .or(stage_before)
+        .unwrap_or("interest");
     set_stage(&mut body, stage_before, stage, today)?;
-    set_end(&mut body, stage, wish)?;
-    if let Some(model) = &wish.operating_model {
+    set_end(&mut body, stage, options)?;
+    if let Some(model) = &options.operating_model {
         body.insert("operating_model", Tree::from(model.as_str()));
     }
-    if let Some(note) = &wish.note {
-        body.insert("note", german(note));
+    if let Some(note) = &options.note {
+        body.insert("note", german_text(note));
     }
-    if let Some(days) = wish.effort_days {
+    if let Some(days) = options.effort_days {
         body.insert("effort_days", Tree::Uint(days));
     }
-    set_cost(&mut body, "one-off", wish.once, today)?;
-    set_cost(&mut body, "per-year", wish.year, today)?;
+    set_cost(&mut body, "one-off", options.once_cents, today)?;
+    set_cost(&mut body, "per-year", options.year_cents, today)?;
     root.insert("body", Tree::Map(body));
     let unchanged = before.is_some_and(|before| *before.root() == root);
     if !unchanged {
@@ -182,7 +186,7 @@ pub(super) fn compose(
     Ok(root)
 }
 
-fn begin(slug: &Slug, today: Date) -> TreeMap {
+fn new_root(slug: &Slug, today: Date) -> TreeMap {
     [
         ("v", Tree::Uint(VERSION)),
         ("kind", Tree::from(Kind::Adoption.name())),
@@ -208,12 +212,15 @@ fn set_stage(
             .with("stage", stage);
         return Err(failure.with("allowed", ADOPTION.next(before).join(", ")));
     }
-    let place = |stage: &str| STAGE.values().position(|known| known == stage);
+    let stage_index = |stage: &str| STAGE.values().position(|known| known == stage);
     let mut dates = body.map("dates").cloned().unwrap_or_default();
     if before == Some("ended") && stage != "ended" {
         dates = TreeMap::default();
     }
-    for later in STAGE.values().filter(|later| place(later) > place(stage)) {
+    for later in STAGE
+        .values()
+        .filter(|later| stage_index(later) > stage_index(stage))
+    {
         dates.remove(later);
     }
     // Clamp future dates, so that a clock that once ran fast does not block later changes.
@@ -244,13 +251,13 @@ pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) 
     (Some(&body) == before.body()).then_some(stage)
 }
 
-fn set_end(body: &mut TreeMap, stage: &str, wish: &Wish) -> Result<(), Failure> {
-    match (stage, &wish.ended_reason) {
+fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<(), Failure> {
+    match (stage, &options.ended_reason) {
         ("ended", Some(reason)) => {
             body.insert("ended_reason", Tree::from(reason.as_str()));
         }
         ("ended", None) => {}
-        (_, Some(_)) => return Err(wrong("--ended-reason", stage, "--stage ended")),
+        (_, Some(_)) => return Err(invalid_value("--ended-reason", stage, "--stage ended")),
         (_, None) => {
             body.remove("ended_reason");
             body.remove("replaced_by");
@@ -273,25 +280,28 @@ fn set_cost(
 ) -> Result<(), Failure> {
     let Some(cents) = cents else { return Ok(()) };
     let year = u64::from(today.year().unsigned_abs());
-    let counted = |cost: &Tree| {
+    let basis_and_year = |cost: &Tree| {
         cost.as_map()
             .and_then(|cost| Some((cost.text("basis")?.to_owned(), cost.uint("year")?)))
     };
-    let is_same_way = |cost: &Tree| counted(cost).is_some_and(|(counted, _)| counted == basis);
+    let has_same_basis = |cost: &Tree| {
+        basis_and_year(cost).is_some_and(|(basis_and_year, _)| basis_and_year == basis)
+    };
     let (de, en) = if basis == "per-year" {
         ("Betrieb", "Operation")
     } else {
         ("Einführung", "Introduction")
     };
-    let of_now =
-        |cost: &&Tree| is_same_way(cost) && counted(cost).is_some_and(|(_, of)| of == year);
-    let is_ours =
+    let is_current = |cost: &&Tree| {
+        has_same_basis(cost) && basis_and_year(cost).is_some_and(|(_, cost_year)| cost_year == year)
+    };
+    let is_generated =
         |cost: &Tree| cost.as_map().and_then(|cost| cost.map("what")?.text("de")) == Some(de);
     if body
         .items("costs")
         .iter()
-        .filter(of_now)
-        .any(|cost| !is_ours(cost))
+        .filter(is_current)
+        .any(|cost| !is_generated(cost))
     {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("costs")
@@ -300,17 +310,20 @@ fn set_cost(
     let mut costs: Vec<Tree> = body
         .items("costs")
         .iter()
-        .filter(|cost| !is_same_way(cost) || counted(cost).is_some_and(|(_, of)| of != year))
+        .filter(|cost| {
+            !has_same_basis(cost)
+                || basis_and_year(cost).is_some_and(|(_, cost_year)| cost_year != year)
+        })
         .cloned()
         .collect();
     if costs.len() >= COSTS_MAX {
         let oldest = costs
             .iter()
             .enumerate()
-            .filter(|(_, cost)| is_same_way(cost))
-            .min_by_key(|(_, cost)| counted(cost).map(|(_, of)| of));
-        if let Some(place) = oldest.map(|(place, _)| place) {
-            costs.remove(place);
+            .filter(|(_, cost)| has_same_basis(cost))
+            .min_by_key(|(_, cost)| basis_and_year(cost).map(|(_, cost_year)| cost_year));
+        if let Some(index) = oldest.map(|(index, _)| index) {
+            costs.remove(index);
         }
     }
     let what = Tree::Map(
@@ -330,6 +343,6 @@ fn set_cost(
     Ok(())
 }
 
-fn german(text: &str) -> Tree {
+fn german_text(text: &str) -> Tree {
     Tree::Map([("de", Tree::from(text))].into_iter().collect())
 }

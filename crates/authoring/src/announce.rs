@@ -3,19 +3,19 @@
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 
-use kreisnetz_replica::storage::Signed;
+use kreisnetz_replica::storage::PublishedHead;
 
 /// Announces our new heads to the network.
 pub trait Announce: Clone + Send + Sync + 'static {
     /// Announces a head that has been persisted. Does not block.
-    fn announce(&self, signed: &Signed);
+    fn announce(&self, signed: &PublishedHead);
 
     /// Sends a greeting to every peer, so that delivery of the last announcement does not rely on
     /// gossip alone.
-    fn urge(&self);
+    fn greet_peers(&self);
 
     /// Returns the number of other nodes known to have our latest head. Sends no requests.
-    fn holders(&self) -> usize;
+    fn holder_count(&self) -> usize;
 
     /// Returns the publishers whose connected nodes are known to have this head or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
@@ -33,11 +33,11 @@ pub trait Announce: Clone + Send + Sync + 'static {
 pub struct NoNetwork;
 
 impl Announce for NoNetwork {
-    fn announce(&self, _signed: &Signed) {}
+    fn announce(&self, _signed: &PublishedHead) {}
 
-    fn urge(&self) {}
+    fn greet_peers(&self) {}
 
-    fn holders(&self) -> usize {
+    fn holder_count(&self) -> usize {
         0
     }
 

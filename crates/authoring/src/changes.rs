@@ -15,13 +15,13 @@ use kreisnetz_home::store::read_failure;
 #[derive(Default)]
 pub(super) struct ChangeSet {
     pub(super) changes: Vec<Change>,
-    pub(super) listed: Vec<kreisnetz_api::Change>,
+    pub(super) descriptions: Vec<kreisnetz_api::Change>,
     pub(super) problems: Vec<Problem>,
     pub(super) manifests: Vec<(EntrySlug, Manifest)>,
 }
 
 /// Returns the entry currently published under `slug` in our catalog.
-pub(super) fn published(
+pub(super) fn published_entry(
     reader: &Reader,
     view: &View,
     slug: &EntrySlug,
@@ -36,7 +36,7 @@ pub(super) fn published(
 
 impl ChangeSet {
     /// Whether the draft `file` has errors. If `file` is `None`, checks all drafts.
-    pub(super) fn has_faults(&self, file: Option<&str>) -> bool {
+    pub(super) fn has_errors(&self, file: Option<&str>) -> bool {
         self.problems.iter().any(|problem| {
             problem.level == ProblemLevel::Error && file.is_none_or(|file| problem.file == file)
         })
@@ -54,7 +54,7 @@ impl ChangeSet {
             slug: leaf.slug().clone(),
             reason: reason.to_owned(),
         });
-        self.listed.push(kreisnetz_api::Change {
+        self.descriptions.push(kreisnetz_api::Change {
             op: Operation::Withdraw,
             reference: format!("{county}/{}", leaf.slug()),
             kind: leaf.kind().to_owned(),
@@ -82,7 +82,7 @@ impl ChangeSet {
             kind: entry.kind_name().to_owned(),
             entry: entry.bytes().to_vec(),
         });
-        self.listed.push(kreisnetz_api::Change {
+        self.descriptions.push(kreisnetz_api::Change {
             op: if before.is_some() {
                 Operation::Change
             } else {
@@ -99,14 +99,14 @@ impl ChangeSet {
             files: manifest
                 .map_or(&[][..], Manifest::files)
                 .iter()
-                .map(planned)
+                .map(planned_file)
                 .collect(),
             files_held_by: None,
         });
     }
 }
 
-fn planned(file: &ManifestFile) -> PlannedFile {
+fn planned_file(file: &ManifestFile) -> PlannedFile {
     PlannedFile {
         path: file.path().to_string(),
         size_bytes: file.size(),

@@ -11,14 +11,16 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::{Digest, PublisherId};
 
-/// Returns the digest of `changes`. `held` contains the current leaves of the catalog.
-pub(super) fn digest(own: PublisherId, held: &[Leaf], changes: &[Change]) -> String {
+/// Returns the digest of `changes`. `leaves` contains the current leaves of the catalog.
+pub(super) fn digest(own: PublisherId, leaves: &[Leaf], changes: &[Change]) -> String {
     let is_node = |kind: &str| kind == Kind::Node.name();
     let lines = changes.iter().filter_map(|change| match change {
         Change::Put { kind, .. } if is_node(kind) => None,
-        Change::Put { slug, entry, .. } => Some(format!("+{slug} {}\n", content(own, entry))),
+        Change::Put { slug, entry, .. } => {
+            Some(format!("+{slug} {}\n", content_digest(own, entry)))
+        }
         Change::Withdraw { slug, reason } => {
-            let version = held
+            let version = leaves
                 .iter()
                 .find(|leaf| leaf.slug() == slug && !is_node(leaf.kind()))
                 .and_then(Leaf::entry)
@@ -37,28 +39,30 @@ pub(super) fn with_node_draft(digest: &str, text: &str) -> String {
     Digest::of(format!("{digest}{text}").as_bytes()).to_string()
 }
 
-fn content(own: PublisherId, entry: &[u8]) -> Digest {
+fn content_digest(own: PublisherId, entry: &[u8]) -> Digest {
     let Ok(Tree::Map(mut root)) = Tree::decode(entry, ENTRY_BYTES_MAX) else {
         return Digest::of(entry);
     };
     root.remove("issued");
     root.remove("modified");
-    Digest::of(&unpinned(own, &Tree::Map(root)).encode())
+    Digest::of(&strip_own_pins(own, &Tree::Map(root)).encode())
 }
 
 /// Strips `seq` and `digest` from references to our own entries.
-fn unpinned(own: PublisherId, tree: &Tree) -> Tree {
+fn strip_own_pins(own: PublisherId, tree: &Tree) -> Tree {
     match tree {
-        Tree::List(items) => Tree::List(items.iter().map(|item| unpinned(own, item)).collect()),
+        Tree::List(items) => {
+            Tree::List(items.iter().map(|item| strip_own_pins(own, item)).collect())
+        }
         Tree::Map(map) => {
-            let is_own = EntryRef::of(map).is_some_and(|to| to.publisher() == own);
-            let mut kept = TreeMap::default();
+            let is_own = EntryRef::from_map(map).is_some_and(|to| to.publisher() == own);
+            let mut stripped = TreeMap::default();
             for (key, value) in map.iter() {
                 if !(is_own && matches!(key, "seq" | "digest")) {
-                    kept.insert(key, unpinned(own, value));
+                    stripped.insert(key, strip_own_pins(own, value));
                 }
             }
-            Tree::Map(kept)
+            Tree::Map(stripped)
         }
         other => other.clone(),
     }

@@ -6,18 +6,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use jiff::civil::Date;
-use kreisnetz_entries::draft::{Context, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{Context, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::{Slug, ThisNode};
+use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_store::Reader;
 
 use super::View;
 use super::files::FileLister;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
-use kreisnetz_replica::storage::versions_named;
+use kreisnetz_replica::storage::referenced_versions;
 
 /// Provides the lookups needed to resolve drafts into entries.
 pub(crate) struct DraftContext {
@@ -30,9 +30,9 @@ pub(crate) struct DraftContext {
     /// Sequence number of the head that this run will sign.
     next_seq: u64,
     /// The publishing node, if its entry is maintained automatically.
-    node: Option<ThisNode>,
+    node: Option<LocalNode>,
     /// Entries resolved so far in this run.
-    made: RefCell<BTreeMap<Slug, Entry>>,
+    resolved: RefCell<BTreeMap<Slug, Entry>>,
 }
 
 impl DraftContext {
@@ -46,7 +46,7 @@ impl DraftContext {
         files: PathBuf,
         next_seq: u64,
     ) -> Self {
-        let predecessors = view.derived.former_keys();
+        let predecessors = view.derived.predecessor_ags();
         Self {
             view,
             reader,
@@ -56,18 +56,20 @@ impl DraftContext {
             predecessors,
             next_seq,
             node: None,
-            made: RefCell::default(),
+            resolved: RefCell::default(),
         }
     }
 
     /// Fills in the `node` entry from the current state of the publishing node.
-    pub(crate) fn with_node(self, node: Option<ThisNode>) -> Self {
+    pub(crate) fn with_node(self, node: Option<LocalNode>) -> Self {
         Self { node, ..self }
     }
 
     /// Registers an entry so that later drafts in this run can refer to it.
-    pub(crate) fn made(&self, entry: Entry) {
-        self.made.borrow_mut().insert(entry.slug().clone(), entry);
+    pub(crate) fn add_resolved(&self, entry: Entry) {
+        self.resolved
+            .borrow_mut()
+            .insert(entry.slug().clone(), entry);
     }
 
     /// Whether `name`, the part of a reference before the `/`, resolves to our own publisher.
@@ -110,18 +112,18 @@ impl DraftContext {
     /// Looks for `pin` among the older versions that our published entries already refer to. This
     /// way, the draft of an adoption or evaluation can be republished after the entry it is about
     /// has changed.
-    fn named_before(
+    fn find_referenced_version(
         &self,
         publisher: &PublisherId,
         reference: &Reference,
         pin: &Pin,
     ) -> Option<EntryRef> {
         let subject = (*publisher, reference.slug().clone());
-        let named = versions_named(&self.view.derived, self.view.own(), &subject);
+        let named = referenced_versions(&self.view.derived, self.view.own(), &subject);
         let (seq, digest) = named.into_iter().find(|(seq, digest)| {
             let bytes = self.reader.entry(digest).ok().flatten();
             let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-            entry.is_some_and(|entry| is_pinned(&entry, *seq, *seq, pin))
+            entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
         })?;
         Some(
             EntryRef::new(subject.0, subject.1, seq, digest)
@@ -135,7 +137,7 @@ impl DraftContext {
     }
 
     /// Returns a live entry with the `rev` of its leaf.
-    fn live(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
+    fn live_entry(&self, publisher: &PublisherId, slug: &Slug) -> Result<(u64, Entry), RefError> {
         let leaf = self
             .reader
             .leaf(publisher, slug)
@@ -163,43 +165,46 @@ impl Context for DraftContext {
     }
 
     fn previous(&self, slug: &Slug) -> Option<Entry> {
-        self.live(&self.view.own(), slug)
+        self.live_entry(&self.view.own(), slug)
             .ok()
             .map(|(_, entry)| entry)
     }
 
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {
         let own = self.view.own();
-        let suggesting = |error| match error {
+        let with_suggestion = |error| match error {
             RefError::NotFound | RefError::Publisher => {
-                let typed = reference.to_string();
-                let similar = self.view.suggester(&self.reader).references(&typed);
+                let input = reference.to_string();
+                let similar = self.view.suggester(&self.reader).references(&input);
                 similar.into_iter().next().map_or(error, RefError::Similar)
             }
             other => other,
         };
         let (publisher, newest) = match reference.publisher() {
-            Some(name) => self.resolve(name).map_err(suggesting)?,
+            Some(name) => self.resolve(name).map_err(with_suggestion)?,
             None => (own, self.next_seq),
         };
-        let made = if publisher == own {
-            self.made.borrow().get(reference.slug()).cloned()
+        let resolved = if publisher == own {
+            self.resolved.borrow().get(reference.slug()).cloned()
         } else {
             None
         };
-        let (seq, newest, entry) = match made {
+        let (seq, newest, entry) = match resolved {
             Some(entry) if self.previous(entry.slug()).as_ref() != Some(&entry) => {
                 (self.next_seq, self.next_seq, entry)
             }
-            _ => match (self.live(&publisher, reference.slug()), reference.pin()) {
+            _ => match (
+                self.live_entry(&publisher, reference.slug()),
+                reference.pin(),
+            ) {
                 (Err(RefError::Withdrawn), Some(pin)) => {
                     return self
-                        .named_before(&publisher, reference, pin)
+                        .find_referenced_version(&publisher, reference, pin)
                         .ok_or(RefError::Withdrawn);
                 }
                 (found, _) => found
                     .map(|(rev, entry)| (rev, newest, entry))
-                    .map_err(suggesting)?,
+                    .map_err(with_suggestion)?,
             },
         };
         if !kinds.is_empty() && !kinds.contains(&entry.kind_name()) {
@@ -207,10 +212,10 @@ impl Context for DraftContext {
         }
         if let Some(pin) = reference
             .pin()
-            .filter(|pin| !is_pinned(&entry, seq, newest, pin))
+            .filter(|pin| !matches_pin(&entry, seq, newest, pin))
         {
             return self
-                .named_before(&publisher, reference, pin)
+                .find_referenced_version(&publisher, reference, pin)
                 .ok_or(RefError::Version);
         }
         if reference.part().is_some_and(|part| !entry.has_part(part)) {
@@ -224,26 +229,26 @@ impl Context for DraftContext {
         )
     }
 
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         self.files.list(slug, path)
     }
 
-    fn unnamed_files(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
-        self.files.unnamed(slug, named)
+    fn unlisted_files(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
+        self.files.unlisted(slug, named)
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {
         &self.predecessors
     }
 
-    fn this_node(&self) -> Option<&ThisNode> {
+    fn local_node(&self) -> Option<&LocalNode> {
         self.node.as_ref()
     }
 }
 
 /// Whether `pin` matches the entry's version name, or the sequence number of a head that contains
 /// this revision.
-fn is_pinned(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
+fn matches_pin(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
     entry.content_version() == Some(pin.version())
         || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))
 }

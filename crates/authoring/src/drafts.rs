@@ -24,11 +24,11 @@ pub use confirm::confirm;
 pub use import::import;
 pub use lint::lint;
 pub use list::list;
-pub use propose::Intake;
-pub use review::{discard, take};
+pub use propose::ProposalIntake;
+pub use review::{accept, discard};
 
 use kreisnetz_home::Home;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::system::clock::Clock;
 
@@ -36,7 +36,7 @@ use kreisnetz_home::system::clock::Clock;
 #[derive(Clone, Copy, Debug)]
 pub struct DraftsFolder<'a> {
     /// Loaded settings, including the home path.
-    pub loaded: &'a Loaded,
+    pub loaded: &'a LoadedConfig,
     /// Used to date new drafts.
     pub clock: Clock,
 }
@@ -47,7 +47,7 @@ impl DraftsFolder<'_> {
     }
 
     fn proposals(&self) -> ProposalFolder {
-        ProposalFolder::among(&self.drafts())
+        ProposalFolder::new(&self.drafts())
     }
 
     fn drafts(&self) -> std::path::PathBuf {

@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_blobs::{ScanError, ScannedFile};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{FilesError, Found, holds_secret, is_left_out};
+use kreisnetz_entries::draft::{FileListing, FilesError, contains_secret, is_excluded};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_interop::publiccode::{self, BYTES_MAX};
 
 /// Number of bytes at the start of each file that are scanned for secrets.
-const BEGINNING_BYTES: u64 = 64 * 1024;
+const SECRET_SCAN_BYTES: u64 = 64 * 1024;
 
 /// Lists and hashes asset files. Each asset has a subfolder of the drafts folder, named after its
 /// slug.
@@ -27,25 +27,26 @@ impl FileLister {
 
     /// Returns the manifest entries for the file or folder at `path`. Paths are relative to the
     /// asset's folder.
-    pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         let folder = self.drafts.join(slug.as_str());
-        let scanned = kreisnetz_blobs::scan_without(&folder, &[path.as_str()], is_left_out, |_| {});
+        let scanned =
+            kreisnetz_blobs::scan_excluding(&folder, &[path.as_str()], is_excluded, |_| {});
         let (scanned, left_out) = scanned.map_err(|error| match error {
-            ScanError::Missing { .. } => FilesError::NotFound,
+            ScanError::NotFound { .. } => FilesError::NotFound,
             error => FilesError::Unreadable(error.to_string()),
         })?;
         let file = |file: ScannedFile| {
-            let unreadable = |why: &dyn std::fmt::Display| {
-                FilesError::Unreadable(format!("{}: {why}", file.path()))
+            let unreadable = |reason: &dyn std::fmt::Display| {
+                FilesError::Unreadable(format!("{}: {reason}", file.path()))
             };
-            let mut beginning = Vec::new();
+            let mut prefix = Vec::new();
             let opened = kreisnetz_blobs::open_beneath(&folder, file.path())
                 .map_err(|error| unreadable(&error))?;
             opened
-                .take(BEGINNING_BYTES)
-                .read_to_end(&mut beginning)
+                .take(SECRET_SCAN_BYTES)
+                .read_to_end(&mut prefix)
                 .map_err(|error| unreadable(&error))?;
-            if holds_secret(&beginning) {
+            if contains_secret(&prefix) {
                 return Err(FilesError::Secret(file.path().to_owned()));
             }
             let path = file.path().parse().map_err(|error| unreadable(&error))?;
@@ -61,7 +62,8 @@ impl FileLister {
             // The copy written by an import is anonymised, but a project's own publiccode.yml may
             // contain personal data.
             let is_named = scanned.path() == path.as_str();
-            if is_publiccode(scanned.path()) && self.names_somebody(&folder, scanned.path()) {
+            if is_publiccode(scanned.path()) && self.contains_personal_data(&folder, scanned.path())
+            {
                 if is_named {
                     return Err(FilesError::Person(scanned.path().to_owned()));
                 }
@@ -70,12 +72,15 @@ impl FileLister {
                 files.push(file(scanned)?);
             }
         }
-        Ok(Found { files, left_out })
+        Ok(FileListing {
+            files,
+            skipped: left_out,
+        })
     }
 
     /// Returns the files and non-empty folders of an entry that are not covered by any path in
     /// `named`.
-    pub fn unnamed(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
+    pub fn unlisted(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
         let folder = self.drafts.join(slug.as_str());
         let named: Vec<&Path> = named.iter().map(Path::new).collect();
         let (mut unnamed, mut pending) = (Vec::new(), vec![PathBuf::new()]);
@@ -97,7 +102,7 @@ impl FileLister {
         unnamed
     }
 
-    fn names_somebody(&self, folder: &Path, path: &str) -> bool {
+    fn contains_personal_data(&self, folder: &Path, path: &str) -> bool {
         let mut bytes = Vec::new();
         let read = kreisnetz_blobs::open_beneath(folder, path)
             .map(|file| file.take(BYTES_MAX as u64).read_to_end(&mut bytes));
@@ -115,7 +120,7 @@ fn visible_names(folder: &Path) -> impl Iterator<Item = OsString> + use<> {
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
     entries
         .map(|entry| entry.file_name())
-        .filter(|name| !is_left_out(&name.to_string_lossy()))
+        .filter(|name| !is_excluded(&name.to_string_lossy()))
 }
 
 fn is_publiccode(path: &str) -> bool {
@@ -154,13 +159,13 @@ mod tests {
             ["quellen/README.md"]
         );
         assert_eq!(
-            found.left_out,
+            found.skipped,
             ["quellen/.env", "quellen/.git", "quellen/~$README.docx"]
         );
         assert_eq!(
             list("quellen/.git/config").unwrap().files.len(),
             1,
-            "whoever names one means it"
+            "an explicitly named hidden file is included"
         );
         fs::write(
             folder.join("publiccode.yml"),
@@ -168,9 +173,9 @@ mod tests {
         )
         .unwrap();
         assert_eq!(
-            list("quellen").unwrap().left_out.last().unwrap(),
+            list("quellen").unwrap().skipped.last().unwrap(),
             "quellen/publiccode.yml",
-            "it names somebody"
+            "the file contains personal data"
         );
         assert_eq!(
             list("quellen/publiccode.yml").unwrap_err(),

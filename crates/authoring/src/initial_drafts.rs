@@ -7,23 +7,24 @@ use kreisnetz_entries::text;
 use kreisnetz_identity::Ags;
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, Table, Value, value};
 
-use super::holder::Holder;
+use super::owner::IdentityOwner;
 
 /// Header comment for drafts of publishers that are not on the official list.
-const SELF: &str = "# The summary and the contact are suggestions. Edit them as needed.\n";
+const UNLISTED_HEADER: &str =
+    "# The summary and the contact are suggestions. Edit them as needed.\n";
 /// Footer comment of the `node` draft.
-const KEPT: &str = "# The node always publishes its current peer id and addresses, ignoring the values here. See: kreisnetz help reachability\n";
+const NODE_FOOTER: &str = "# The node always publishes its current peer id and addresses, ignoring the values here. See: kreisnetz help reachability\n";
 /// NUTS revision used by the official list.
 const NUTS_VERSION: i64 = 2024;
 /// Maximum number of decimal places in a draft.
-const PLACES_MAX: usize = 4;
+const DECIMAL_PLACES_MAX: usize = 4;
 
 /// Returns the draft of the publisher's profile, the first entry of every catalog.
-pub fn profile(holder: &Holder, contact: &str) -> String {
-    let draft = match holder {
-        Holder::County(county) => self::county(county, contact),
-        Holder::Municipality { ags, name } => municipality(*ags, name, contact),
-        Holder::Partner { name } => partner(name, contact),
+pub fn profile(owner: &IdentityOwner, contact: &str) -> String {
+    let draft = match owner {
+        IdentityOwner::County(county) => self::county(county, contact),
+        IdentityOwner::Municipality { ags, name } => municipality(*ags, name, contact),
+        IdentityOwner::Partner { name } => partner(name, contact),
     };
     directive(Kind::County) + &draft
 }
@@ -32,15 +33,15 @@ fn municipality(ags: Ags, name: &str, contact: &str) -> String {
     let mut draft = DocumentMut::new();
     draft["kind"] = value("county");
     draft["title"] = value(name);
-    let place = county::by_ags(ags)
+    let location = county::by_ags(ags)
         .map(|county| format!(" im Gebiet {}, {}", county.full_name(), county.land()))
         .unwrap_or_default();
-    draft["summary"] = value(format!("Gemeinde {name}{place}."));
+    draft["summary"] = value(format!("Gemeinde {name}{location}."));
     draft["level"] = value("municipality");
     draft["ags"] = value(ags.as_str());
-    draft["short_name"] = value(text::slug_of(name));
-    draft["contact"] = office(contact);
-    format!("{SELF}{draft}")
+    draft["short_name"] = value(text::slugify(name));
+    draft["contact"] = contact_table(contact);
+    format!("{UNLISTED_HEADER}{draft}")
 }
 
 fn partner(name: &str, contact: &str) -> String {
@@ -51,12 +52,12 @@ fn partner(name: &str, contact: &str) -> String {
         "{name} stellt bereit, was Landkreise nachnutzen können."
     ));
     draft["level"] = value("partner");
-    draft["short_name"] = value(text::slug_of(name));
-    draft["contact"] = office(contact);
-    format!("{SELF}{draft}")
+    draft["short_name"] = value(text::slugify(name));
+    draft["contact"] = contact_table(contact);
+    format!("{UNLISTED_HEADER}{draft}")
 }
 
-fn office(contact: &str) -> Item {
+fn contact_table(contact: &str) -> Item {
     inline([
         ("role", "Digitalisierung".into()),
         ("email", contact.into()),
@@ -82,22 +83,22 @@ fn county(county: &County, contact: &str) -> String {
     if let (Some(lat), Some(lon)) = (number(lat).into_value().ok(), number(lon).into_value().ok()) {
         draft["position"] = inline([("lat", lat), ("lon", lon)]);
     }
-    draft["contact"] = office(contact);
+    draft["contact"] = contact_table(contact);
     let source = "# Name, keys, size and position come from the official list. Enter your office under `contact`.\n";
     format!("{source}{draft}")
 }
 
 /// Returns the draft of the `node` entry. The running node adds its addresses later.
-pub fn node(holder: &Holder, peer_id: &str) -> String {
+pub fn node(owner: &IdentityOwner, peer_id: &str) -> String {
     let mut draft = DocumentMut::new();
     draft["kind"] = value("node");
-    draft["title"] = value(format!("Knoten {}", holder.full_name()));
-    let mut one = Table::new();
-    one["peer_id"] = value(peer_id);
+    draft["title"] = value(format!("Knoten {}", owner.full_name()));
+    let mut node_table = Table::new();
+    node_table["peer_id"] = value(peer_id);
     let mut nodes = ArrayOfTables::new();
-    nodes.push(one);
+    nodes.push(node_table);
     draft["nodes"] = Item::ArrayOfTables(nodes);
-    format!("{}{draft}{KEPT}", directive(Kind::Node))
+    format!("{}{draft}{NODE_FOOTER}", directive(Kind::Node))
 }
 
 fn population(county: &County) -> Item {
@@ -116,11 +117,11 @@ fn inline<const N: usize>(pairs: [(&str, Value); N]) -> Item {
     Item::Value(Value::InlineTable(InlineTable::from_iter(pairs)))
 }
 
-/// Parses a decimal number, truncated to `PLACES_MAX` places.
+/// Parses a decimal number, truncated to `DECIMAL_PLACES_MAX` places.
 fn number(text: &str) -> Item {
-    let end = text
-        .find('.')
-        .map_or(text.len(), |point| text.len().min(point + 1 + PLACES_MAX));
+    let end = text.find('.').map_or(text.len(), |point| {
+        text.len().min(point + 1 + DECIMAL_PLACES_MAX)
+    });
     text[..end]
         .parse::<Value>()
         .map_or_else(|_| value(text), Item::Value)
@@ -131,12 +132,12 @@ fn number(text: &str) -> Item {
 mod tests {
     use kreisnetz_entries::county;
 
-    use super::Holder;
+    use super::IdentityOwner;
 
     #[test]
     fn county_draft_matches_official_list() {
         let draft = super::profile(
-            &Holder::County(county::find("uelzen").unwrap()),
+            &IdentityOwner::County(county::find("uelzen").unwrap()),
             "digital@uelzen.example",
         );
         for line in [
@@ -153,7 +154,10 @@ mod tests {
 
     #[test]
     fn node_draft_omits_addresses() {
-        let draft = super::node(&Holder::County(county::find("03354").unwrap()), "12D3KooWX");
+        let draft = super::node(
+            &IdentityOwner::County(county::find("03354").unwrap()),
+            "12D3KooWX",
+        );
         let table: toml::Table = toml::from_str(&draft).unwrap();
         assert_eq!(table["nodes"][0]["peer_id"].as_str(), Some("12D3KooWX"));
         assert!(table["nodes"][0].get("addresses").is_none());

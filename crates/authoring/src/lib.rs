@@ -17,16 +17,16 @@ mod confirmation;
 mod draft_context;
 pub mod drafts;
 mod files;
-pub mod holder;
+mod inherit;
 pub mod initial_drafts;
 mod lost_entries;
 mod missing_drafts;
 mod node_entry;
+pub mod owner;
 mod plan;
 mod problems;
 mod publish;
 pub mod skipped_drafts;
-mod take_over;
 #[cfg(test)]
 #[path = "../../replica/src/test_home.rs"]
 mod test_home;
@@ -47,9 +47,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Document, Expected, Moment, Publisher, Source};
+use kreisnetz_api::{ApiResponse, Document, ExpectedHead, Moment, Publisher, Source};
 use kreisnetz_catalog::{Change, Rank, Ranked};
-use kreisnetz_entries::ThisNode;
+use kreisnetz_entries::LocalNode;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
@@ -57,10 +57,10 @@ use tokio::sync::watch;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_replica::derived::{Derived, MembershipView, RECALL, Suggester};
 use kreisnetz_replica::files::OwnFiles;
-use kreisnetz_replica::storage::{PublishOrder, Signed, StorageHandle, StoreView};
+use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
-const PLANS_MAX: usize = 4;
+const PLAN_ATTEMPTS_MAX: usize = 4;
 
 /// Writes the county's own catalog.
 #[derive(Clone, Debug)]
@@ -80,7 +80,7 @@ pub(crate) struct PlanSources {
     pub store_view: StoreView,
     pub clock: Clock,
     /// Current values for the `node` entry. If `None`, the draft supplies them.
-    node: Option<watch::Receiver<ThisNode>>,
+    node: Option<watch::Receiver<LocalNode>>,
 }
 
 impl<N: Announce> Authoring<N> {
@@ -117,7 +117,7 @@ impl<N: Announce> Authoring<N> {
     /// Fills in the `node` entry from `node`, overriding its draft. If `None`, the draft is used as
     /// is.
     #[must_use]
-    pub fn with_node(mut self, node: Option<watch::Receiver<ThisNode>>) -> Self {
+    pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
         self
     }
@@ -127,8 +127,8 @@ impl<N: Announce> Authoring<N> {
     /// # Errors
     ///
     /// See [`StorageHandle::publish`].
-    pub async fn renew(&self, based_on: Rank) -> Result<Signed, Failure> {
-        self.sign(PublishOrder {
+    pub async fn renew(&self, based_on: Rank) -> Result<PublishedHead, Failure> {
+        self.sign(PublishCommand {
             changes: Vec::new(),
             based_on: Some(based_on),
         })
@@ -137,12 +137,12 @@ impl<N: Announce> Authoring<N> {
 
     /// Returns the number of other nodes known to have our latest head. Sends no requests.
     #[must_use]
-    pub fn holders(&self) -> usize {
-        self.network.holders()
+    pub fn holder_count(&self) -> usize {
+        self.network.holder_count()
     }
 
     /// Signs and announces a new head, then waits until the changes are indexed.
-    async fn sign(&self, order: PublishOrder) -> Result<Signed, Failure> {
+    async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
         let is_recall = order
             .changes
             .iter()
@@ -154,7 +154,7 @@ impl<N: Announce> Authoring<N> {
             let signed = storage.publish(order).await?;
             network.announce(&signed);
             if is_recall {
-                network.urge();
+                network.greet_peers();
             }
             Ok::<_, Failure>(signed)
         });
@@ -162,7 +162,7 @@ impl<N: Announce> Authoring<N> {
         self.sources
             .store_view
             .index()
-            .indexed(signed.head.publisher, slugs)
+            .wait_indexed(signed.head.publisher, slugs)
             .await;
         Ok(signed)
     }
@@ -183,12 +183,12 @@ impl PlanSources {
         }
     }
 
-    fn this_node(&self) -> Option<ThisNode> {
+    fn this_node(&self) -> Option<LocalNode> {
         self.node.as_ref().map(|node| node.borrow().clone())
     }
 
-    fn answer<T: Document>(&self, data: T) -> Answer<T> {
-        Answer::new(data, self.now(), Source::Node)
+    fn respond<T: Document>(&self, data: T) -> ApiResponse<T> {
+        ApiResponse::new(data, self.now(), Source::Node)
     }
 
     fn now(&self) -> Moment {
@@ -231,14 +231,14 @@ impl View {
 
     /// Fails unless our head matches `expected`. An empty catalog has sequence number 0 in any
     /// epoch.
-    fn expect(&self, expected: Option<Expected>) -> Result<(), Failure> {
+    fn check_expected(&self, expected: Option<ExpectedHead>) -> Result<(), Failure> {
         let Some(expected) = expected else {
             return Ok(());
         };
         let seq = self.rank().map_or(0, |rank| rank.seq);
         let actual = match expected {
-            Expected::Seq(_) => Expected::Seq(seq),
-            Expected::Position { epoch, .. } => Expected::Position {
+            ExpectedHead::Seq(_) => ExpectedHead::Seq(seq),
+            ExpectedHead::Position { epoch, .. } => ExpectedHead::Position {
                 epoch: self.rank().map_or(epoch, |rank| rank.epoch),
                 seq,
             },
@@ -258,5 +258,5 @@ async fn blocking<T: Send + 'static>(
 ) -> Result<T, Failure> {
     tokio::task::spawn_blocking(work)
         .await
-        .map_err(|_| Failure::internal("the plan was not made"))?
+        .map_err(|_| Failure::internal("planning task failed"))?
 }

@@ -8,7 +8,7 @@ use kreisnetz_blobs::{BlobStore, Export, Limits};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::{self, Field, GivenBy, Shape};
+use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::Digest;
 use kreisnetz_store::Reader;
@@ -53,13 +53,13 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
     let (slug, digest) = (entry.slug(), entry.digest().to_string());
     let folder = home.conflicts();
     kreisnetz_home::create_folder(&folder, FOLDER_MODE)?;
-    kreisnetz_home::sync_folder_of(&folder)?;
+    kreisnetz_home::sync_parent(&folder)?;
     // Fall back to the full digest: short ones can collide, and an attacker with a stolen key can
     // force a collision.
     for name in [&digest[..NAME_DIGITS], &digest].map(|digits| format!("{slug}.{digits}")) {
         let path = folder.join(format!("{name}.toml"));
         if path.symlink_metadata().is_ok() {
-            let start = kreisnetz_home::read_beginning(&path, FIRST_LINE_BYTES).unwrap_or_default();
+            let start = kreisnetz_home::read_prefix(&path, FIRST_LINE_BYTES).unwrap_or_default();
             if String::from_utf8_lossy(&start).contains(&digest) {
                 break;
             }
@@ -70,7 +70,7 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
             match copy_files(home, &manifest.digest(), &folder.join(&name)) {
                 Ok(()) => format!("#   cp -rT {FOLDER}/{name} drafts/{slug}\n"),
                 Err(why) => {
-                    tracing::warn!(event = "lost_files_not_saved", %slug, %why, "the files of a lost entry were not saved");
+                    tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
                     "#   (Die Dateien fehlen hier. / Its files are missing here.)\n".to_owned()
                 }
             }
@@ -95,9 +95,11 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
 
 fn copy_files(home: &Home, manifest: &Digest, to: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let store = BlobStore::open(&home.blobs(), Limits::default())?;
-    let manifest = store.manifest(manifest)?.ok_or("they are not stored")?;
-    store.require_room(manifest.bytes())?;
-    let export = Export::into_folder(to, &manifest)?;
+    let manifest = store
+        .manifest(manifest)?
+        .ok_or("files are not stored locally")?;
+    store.require_free_space(manifest.bytes())?;
+    let export = Export::open(to, &manifest)?;
     for file in export.missing()? {
         export.write(file, store.read(file)?)?;
     }
@@ -135,7 +137,7 @@ impl Converter<'_> {
         let values = pairs.into_iter().filter_map(|(key, tree)| {
             let field = index(key).map(|index| &fields[index]);
             field
-                .is_none_or(|field| field.given_by == GivenBy::Author)
+                .is_none_or(|field| field.set_by == SetBy::Author)
                 .then(|| (key, self.value(key, tree, field.map(|field| &field.shape))))
         });
         values.collect()
@@ -154,14 +156,20 @@ impl Converter<'_> {
             (Tree::Text(text), _) => text.as_str().into(),
             (Tree::Bytes(bytes), _) => hex::encode(bytes).into(),
             (Tree::List(items), _) => {
-                let of = match shape {
-                    Some(Shape::List { of, .. }) => Some(*of),
+                let item_shape = match shape {
+                    Some(Shape::List {
+                        element: item_shape,
+                        ..
+                    }) => Some(*item_shape),
                     _ => None,
                 };
-                items.iter().map(|item| self.value(key, item, of)).collect()
+                items
+                    .iter()
+                    .map(|item| self.value(key, item, item_shape))
+                    .collect()
             }
             (Tree::Map(map), _) => {
-                if let Some(to) = EntryRef::of(map) {
+                if let Some(to) = EntryRef::from_map(map) {
                     return self.reference(key, &to).into();
                 }
                 let fields = match shape {

@@ -10,7 +10,7 @@ use kreisnetz_entries::json_schema::directive;
 use kreisnetz_entries::schema::Origin;
 use kreisnetz_store::Reader;
 
-use super::drafts::published::Published;
+use super::drafts::published::PublishedDrafts;
 use super::drafts::schema_files;
 use super::lost_entries::to_draft;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
@@ -23,7 +23,7 @@ pub fn write_missing_drafts(
     reader: &Reader,
     drafts: &Path,
 ) -> Result<Vec<Warning>, Failure> {
-    let mut published = Published::of(drafts);
+    let mut published = PublishedDrafts::load(drafts);
     let (mut texts, mut with_files, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
     for entry in entries {
         let slug = entry.slug().to_string();

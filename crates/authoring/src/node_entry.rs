@@ -6,11 +6,11 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 
-use super::changes::{ChangeSet, published};
+use super::changes::{ChangeSet, published_entry};
 use super::plan::Plan;
 use super::{Announce, Authoring, DraftContext, PlanSources, View, blocking};
-use crate::holder::Holder;
 use crate::initial_drafts::node as node_draft;
+use crate::owner::IdentityOwner;
 use crate::problems;
 use kreisnetz_home::store::read_failure;
 
@@ -28,33 +28,37 @@ impl<N: Announce> Authoring<N> {
     /// # Errors
     ///
     /// Fails under the same conditions as [`publish`](Self::publish).
-    pub async fn correct_node_entry(&self) -> Result<Option<u64>, Failure> {
+    pub async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
         let sources = self.sources.clone();
-        let is_true =
-            blocking(move || Ok(correction(&sources, &sources.view())?.changes.is_empty())).await?;
-        if is_true {
+        let is_up_to_date = blocking(move || {
+            Ok(node_entry_changes(&sources, &sources.view())?
+                .changes
+                .is_empty())
+        })
+        .await?;
+        if is_up_to_date {
             return Ok(None);
         }
-        let (_, signed) = self.carry_out(None, false, plan).await?;
+        let (_, signed) = self.plan_and_sign(None, false, plan).await?;
         Ok(signed.map(|signed| signed.head.seq))
     }
 }
 
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let view = sources.view();
-    let correction = correction(sources, &view)?;
-    Plan::of(sources, view, next, correction)
+    let change_set = node_entry_changes(sources, &view)?;
+    Plan::new(sources, view, next, change_set)
 }
 
-fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> {
+fn node_entry_changes(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> {
     let mut change_set = ChangeSet::default();
     let (Some(node), Some(head)) = (sources.this_node(), view.derived.head(&view.own())) else {
         return Ok(change_set);
     };
     let slug: Slug = NODE.parse().map_err(Failure::internal)?;
-    let before = published(&sources.store_view.reader, view, &slug)?;
+    let before = published_entry(&sources.store_view.reader, view, &slug)?;
     let entry = match &before {
-        Some(entry) => node.corrected(entry, sources.clock.today()),
+        Some(entry) => node.update_entry(entry, sources.clock.today()),
         None => {
             let leaf = sources
                 .store_view
@@ -70,7 +74,7 @@ fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> 
             if was_withdrawn {
                 None
             } else {
-                first(sources, view)?
+                initial_entry(sources, view)?
             }
         }
     };
@@ -81,13 +85,16 @@ fn correction(sources: &PlanSources, view: &View) -> Result<ChangeSet, Failure> 
 }
 
 /// Builds the `node` entry from the default draft that `init` writes.
-fn first(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
+fn initial_entry(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
     let own = view
         .derived
         .publisher(&view.own())
         .cloned()
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
-    let (Some(holder), Some(node)) = (Holder::of(&own.identity), sources.this_node()) else {
+    let (Some(owner), Some(node)) = (
+        IdentityOwner::from_identity(&own.identity),
+        sources.this_node(),
+    ) else {
         return Ok(None);
     };
     let context = DraftContext::new(
@@ -98,11 +105,16 @@ fn first(sources: &PlanSources, view: &View) -> Result<Option<Entry>, Failure> {
         sources.drafts.clone(),
         0,
     );
-    let text = node_draft(&holder, &node.peer_id);
+    let text = node_draft(&owner, &node.peer_id);
     let resolved = Draft::parse("node.toml", &text)
         .and_then(|draft| draft.resolve(&context.with_node(Some(node))));
-    let resolved = resolved.map_err(|faults| {
-        problems::invalid(faults.into_iter().filter_map(problems::problem).collect())
+    let resolved = resolved.map_err(|diagnostics| {
+        problems::draft_invalid(
+            diagnostics
+                .into_iter()
+                .filter_map(problems::problem)
+                .collect(),
+        )
     })?;
     Ok(Some(resolved.entry().clone()))
 }

@@ -14,7 +14,7 @@ use kreisnetz_entries::vocabulary::nearest;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_store::Reader;
 
-use super::changes::{ChangeSet, published};
+use super::changes::{ChangeSet, published_entry};
 use super::skipped_drafts::SkippedDrafts;
 use super::{DraftContext, PlanSources, View, confirmation};
 use crate::problems;
@@ -26,9 +26,9 @@ pub(super) struct Plan {
     pub(super) based_on: Option<Rank>,
     pub(super) next: Position,
     pub(super) changes: Vec<Change>,
-    pub(super) listed: Vec<kreisnetz_api::Change>,
+    pub(super) descriptions: Vec<kreisnetz_api::Change>,
     /// See [`confirmation`].
-    pub(super) shown: String,
+    pub(super) digest: String,
     pub(super) problems: Vec<Problem>,
     /// File manifests of the drafts.
     pub(super) manifests: Vec<(Slug, Manifest)>,
@@ -41,14 +41,14 @@ pub(super) struct Plan {
 
 impl Plan {
     /// Plans the drafts named in `slugs`, or all drafts if `slugs` is empty.
-    pub(super) fn of_drafts(
+    pub(super) fn from_drafts(
         sources: &PlanSources,
         drafts: &[DraftText],
         slugs: &[String],
         next: Position,
     ) -> Result<Self, Failure> {
         let view = sources.view();
-        let chosen = choose(drafts, slugs)?;
+        let selected = select_drafts(drafts, slugs)?;
         let own = view
             .derived
             .publisher(&view.own())
@@ -64,9 +64,9 @@ impl Plan {
             next.seq,
         )
         .with_node(sources.this_node());
-        let skipped = SkippedDrafts::of(&view, &context, &chosen, slugs.is_empty());
+        let skipped = SkippedDrafts::new(&view, &context, &selected, slugs.is_empty());
         let mut change_set = resolve(
-            &chosen,
+            &selected,
             &context,
             &name,
             &skipped,
@@ -74,27 +74,27 @@ impl Plan {
             &view,
         )?;
         change_set
-            .listed
+            .descriptions
             .sort_by(|a, b| a.reference.cmp(&b.reference));
-        let mut plan = Self::of(sources, view, next, change_set)?;
+        let mut plan = Self::new(sources, view, next, change_set)?;
         let is_node = |draft: &&&DraftText| Some(draft.slug.as_str()) == Kind::Node.fixed_slug();
-        if let Some(node) = chosen.iter().find(is_node) {
-            plan.shown = confirmation::with_node_draft(&plan.shown, &node.text);
+        if let Some(node) = selected.iter().find(is_node) {
+            plan.digest = confirmation::with_node_draft(&plan.digest, &node.text);
         }
         Ok(plan)
     }
 
     /// Plans `change_set` on top of the stored catalog.
-    pub(super) fn of(
+    pub(super) fn new(
         sources: &PlanSources,
         view: View,
         next: Position,
         change_set: ChangeSet,
     ) -> Result<Self, Failure> {
-        let held: Vec<Leaf> = sources
+        let leaves: Vec<Leaf> = sources
             .store_view
             .reader
-            .held(&view.own())
+            .catalog(&view.own())
             .map_err(read_failure)?
             .leaves()
             .to_vec();
@@ -102,9 +102,9 @@ impl Plan {
         let floor = head.map_or(0, |head| head.purge_floor);
         // Enforce the limits on entry count and size early. They are checked again when signing.
         let changes = change_set.changes.clone();
-        let revision = Revision::after(head, &LeafTree::new(&held), changes, floor);
+        let revision = Revision::next(head, &LeafTree::new(&leaves), changes, floor);
         let revision = revision.map_err(|error| match error {
-            RevisionError::NotThere(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
+            RevisionError::NotFound(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
             RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
             error => Failure::new(ErrorCode::TooLarge)
                 .detail("catalog")
@@ -112,12 +112,12 @@ impl Plan {
         })?;
         Ok(Self {
             based_on: view.rank(),
-            shown: confirmation::digest(view.own(), &held, &change_set.changes),
+            digest: confirmation::digest(view.own(), &leaves, &change_set.changes),
             lapsing: lapsing(&view, &change_set.changes),
             view,
             next,
             changes: change_set.changes,
-            listed: change_set.listed,
+            descriptions: change_set.descriptions,
             problems: change_set.problems,
             manifests: change_set.manifests,
             root: revision.root().to_string(),
@@ -129,13 +129,16 @@ impl Plan {
 /// Returns our vouches after applying `changes`, in slug order.
 pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
     let own = view.own();
-    let given = view.derived.vouches.of(&own);
-    let mut vouches: BTreeMap<_, _> = given.map(|(slug, vouch)| (slug, *vouch)).collect();
+    let current = view.derived.vouches.by_author(&own);
+    let mut vouches: BTreeMap<_, _> = current.map(|(slug, vouch)| (slug, *vouch)).collect();
     for change in changes {
         vouches.remove(change.slug());
         if let Change::Put { slug, entry, kind } = change
             && kind == Kind::Vouch.name()
-            && let Some(vouch) = Entry::parse(entry).ok().as_ref().and_then(Vouch::of)
+            && let Some(vouch) = Entry::parse(entry)
+                .ok()
+                .as_ref()
+                .and_then(Vouch::from_entry)
         {
             vouches.insert(slug, vouch);
         }
@@ -153,7 +156,10 @@ fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     view.membership.lapsing_with_vouches(&view.derived, &after)
 }
 
-fn choose<'d>(drafts: &'d [DraftText], slugs: &[String]) -> Result<Vec<&'d DraftText>, Failure> {
+fn select_drafts<'d>(
+    drafts: &'d [DraftText],
+    slugs: &[String],
+) -> Result<Vec<&'d DraftText>, Failure> {
     if let Some(missing) = slugs
         .iter()
         .find(|slug| !drafts.iter().any(|draft| draft.slug == **slug))
@@ -192,29 +198,29 @@ fn resolve(
     for text in texts {
         match Draft::parse(&text.path, &text.text) {
             Ok(draft) => drafts.push(draft),
-            Err(faults) => change_set
+            Err(diagnostics) => change_set
                 .problems
-                .extend(faults.into_iter().filter_map(problems::problem)),
+                .extend(diagnostics.into_iter().filter_map(problems::problem)),
         }
     }
-    let places = order(
+    let indices = order(
         &drafts,
         |name| context.is_own(name),
         |slug| context.is_published(slug),
     )
-    .unwrap_or_else(|faults| {
+    .unwrap_or_else(|diagnostics| {
         change_set
             .problems
-            .extend(faults.into_iter().filter_map(problems::problem));
+            .extend(diagnostics.into_iter().filter_map(problems::problem));
         // Continue in input order, so that each draft's own errors are still reported.
         (0..drafts.len()).collect()
     });
-    for place in places {
-        let draft = &drafts[place];
-        let became = draft.resolve(context);
-        if change_set.has_faults(Some(draft.file())) {
+    for index in indices {
+        let draft = &drafts[index];
+        let result = draft.resolve(context);
+        if change_set.has_errors(Some(draft.file())) {
             change_set.problems.extend(
-                became
+                result
                     .err()
                     .into_iter()
                     .flatten()
@@ -222,11 +228,11 @@ fn resolve(
             );
             continue;
         }
-        if let Some(said) = skipped.reason_to_skip(draft, &became) {
-            change_set.problems.extend(said);
+        if let Some(skip_problems) = skipped.reason_to_skip(draft, &result) {
+            change_set.problems.extend(skip_problems);
             continue;
         }
-        match became {
+        match result {
             Ok(resolved) => {
                 change_set.problems.extend(
                     resolved
@@ -240,10 +246,10 @@ fn resolve(
                         .manifest()
                         .map(|manifest| (draft.slug().clone(), manifest.clone())),
                 );
-                context.made(resolved.entry().clone());
+                context.add_resolved(resolved.entry().clone());
                 if resolved.is_changed() {
                     change_set.problems.extend(skipped.warning(draft));
-                    let before = published(reader, view, resolved.entry().slug())?;
+                    let before = published_entry(reader, view, resolved.entry().slug())?;
                     change_set.put(
                         county,
                         resolved.entry(),
@@ -252,17 +258,17 @@ fn resolve(
                     );
                 }
             }
-            Err(faults) => change_set
+            Err(diagnostics) => change_set
                 .problems
-                .extend(faults.into_iter().filter_map(problems::problem)),
+                .extend(diagnostics.into_iter().filter_map(problems::problem)),
         }
     }
-    if change_set.has_faults(None) {
+    if change_set.has_errors(None) {
         change_set
             .problems
             .sort_by(|a, b| (&a.file, a.line, a.column).cmp(&(&b.file, b.line, b.column)));
-        if !skipped.is_possible() || change_set.changes.is_empty() {
-            return Err(problems::invalid(change_set.problems));
+        if !skipped.may_skip() || change_set.changes.is_empty() {
+            return Err(problems::draft_invalid(change_set.problems));
         }
     }
     Ok(change_set)

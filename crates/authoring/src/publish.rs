@@ -4,22 +4,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Change, Expected, Operation, PublishData, PublishRequest, Publisher};
+use kreisnetz_api::{
+    ApiResponse, Change, ExpectedHead, Operation, PublishData, PublishRequest, Publisher,
+};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::schema::{self, Origin};
 use kreisnetz_identity::Verified;
 
 use super::plan::Plan;
-use super::{Announce, Authoring, PLANS_MAX, PlanSources, blocking};
+use super::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking};
 use kreisnetz_catalog::SILENT_AFTER_SECONDS;
-use kreisnetz_replica::storage::{PublishOrder, Signed};
+use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
 /// Interval for polling which peers have a head.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How long to wait for the first peer to store a head, if the caller did not ask to wait for
 /// peers. Long enough for three comparisons with peers.
-const FIRST_HOLDER_WITHIN: Duration = Duration::from_millis(2_500);
+const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 /// Maximum time to wait for peers to store a head.
 const WAIT_MAX: Duration = Duration::from_secs(60);
 /// Maximum number of changes for which undo commands are generated.
@@ -33,53 +35,56 @@ impl<N: Announce> Authoring<N> {
     /// `timeout` if the head was signed but too few peers stored it. `draft_invalid`, listing all
     /// problems. `not_found` if a requested draft does not exist. Also `expectation_failed`,
     /// `too_large`, `moved`, `seq_exhausted` and `disk_full`.
-    pub async fn publish(&self, request: PublishRequest) -> Result<Answer<PublishData>, Failure> {
+    pub async fn publish(
+        &self,
+        request: PublishRequest,
+    ) -> Result<ApiResponse<PublishData>, Failure> {
         let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
         let request = Arc::new(request);
-        let make = move |sources: &PlanSources, next: Position| {
-            let plan = Plan::of_drafts(sources, &request.drafts, &request.slugs, next)?;
-            require_shown(request.shown.as_deref(), || plan.shown.clone())?;
+        let make_plan = move |sources: &PlanSources, next: Position| {
+            let plan = Plan::from_drafts(sources, &request.drafts, &request.slugs, next)?;
+            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
             Ok(plan)
         };
-        let (plan, signed) = self.carry_out(expect, dry_run, make).await?;
+        let (plan, signed) = self.plan_and_sign(expect, dry_run, make_plan).await?;
         self.report(plan, signed, dry_run, wait).await
     }
 
     /// Plans and signs. Retries if the catalog changed in between, unless `expect` is set.
-    pub(super) async fn carry_out(
+    pub(super) async fn plan_and_sign(
         &self,
-        expect: Option<Expected>,
+        expect: Option<ExpectedHead>,
         dry_run: bool,
-        make: impl Fn(&PlanSources, Position) -> Result<Plan, Failure> + Clone + Send + 'static,
-    ) -> Result<(Plan, Option<Signed>), Failure> {
+        make_plan: impl Fn(&PlanSources, Position) -> Result<Plan, Failure> + Clone + Send + 'static,
+    ) -> Result<(Plan, Option<PublishedHead>), Failure> {
         let mut attempt = 0;
         loop {
             attempt += 1;
             let next = self.storage.next_position().await?;
-            let (sources, make) = (self.sources.clone(), make.clone());
+            let (sources, make_plan) = (self.sources.clone(), make_plan.clone());
             let plan = blocking(move || {
-                sources.view().expect(expect)?;
-                make(&sources, next)
+                sources.view().check_expected(expect)?;
+                make_plan(&sources, next)
             });
             let plan = plan.await?;
             if dry_run {
                 return Ok((plan, None));
             }
-            self.take_files_over(&plan).await?;
+            self.import_files(&plan).await?;
             let now = self.sources.clock.now();
             if plan.changes.is_empty() && !plan.view.is_renewal_due(now, SILENT_AFTER_SECONDS) {
                 return Ok((plan, None));
             }
-            let order = PublishOrder {
+            let order = PublishCommand {
                 changes: plan.changes.clone(),
                 based_on: plan.based_on,
             };
             match self.sign(order).await {
                 Ok(signed) => return Ok((plan, Some(signed))),
                 Err(failure)
-                    if failure.slug() == ErrorCode::ExpectationFailed
+                    if failure.code() == ErrorCode::ExpectationFailed
                         && expect.is_none()
-                        && attempt < PLANS_MAX => {}
+                        && attempt < PLAN_ATTEMPTS_MAX => {}
                 Err(failure) => return Err(failure),
             }
         }
@@ -87,7 +92,7 @@ impl<N: Announce> Authoring<N> {
 
     /// Copies the plan's files into the store, so that peers can fetch them as soon as the head is
     /// announced.
-    async fn take_files_over(&self, plan: &Plan) -> Result<(), Failure> {
+    async fn import_files(&self, plan: &Plan) -> Result<(), Failure> {
         let Some(files) = self.files.clone().filter(|_| !plan.manifests.is_empty()) else {
             return Ok(());
         };
@@ -99,7 +104,7 @@ impl<N: Announce> Authoring<N> {
         blocking(move || {
             manifests
                 .iter()
-                .try_for_each(|(slug, manifest)| files.take_over(own, &drafts, slug, manifest))
+                .try_for_each(|(slug, manifest)| files.import(own, &drafts, slug, manifest))
         })
         .await
     }
@@ -108,37 +113,44 @@ impl<N: Announce> Authoring<N> {
     pub(super) async fn report(
         &self,
         plan: Plan,
-        signed: Option<Signed>,
+        signed: Option<PublishedHead>,
         dry_run: bool,
         wait: Option<u64>,
-    ) -> Result<Answer<PublishData>, Failure> {
+    ) -> Result<ApiResponse<PublishData>, Failure> {
         let before = plan.view.derived.head(&plan.view.own()).cloned();
         let head = signed.as_ref().map(|signed| &signed.head);
         let held_by = match (head, wait) {
             (Some(head), Some(0)) if self.network.is_connected().await => {
-                self.wait_for(head, 1, FIRST_HOLDER_WITHIN).await
+                self.wait_for_holders(head, 1, FIRST_HOLDER_TIMEOUT).await
             }
-            (Some(head), Some(enough @ 1..)) => self.wait_for(head, enough, WAIT_MAX).await,
+            (Some(head), Some(min_holders @ 1..)) => {
+                self.wait_for_holders(head, min_holders, WAIT_MAX).await
+            }
             _ => Vec::new(),
         };
-        let mut changes = plan.listed;
+        let mut changes = plan.descriptions;
         for change in changes.iter_mut().filter(|_| head.is_some()) {
-            let is_its = |slug: &Slug| change.reference.ends_with(&format!("/{slug}"));
-            let manifest = plan.manifests.iter().find(|(slug, _)| is_its(slug));
+            let matches_slug = |slug: &Slug| change.reference.ends_with(&format!("/{slug}"));
+            let manifest = plan.manifests.iter().find(|(slug, _)| matches_slug(slug));
             change.files_held_by =
                 manifest.map(|(_, manifest)| self.network.files_held_by(&manifest.digest()));
         }
         let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
-        let is_plan = dry_run && !plan.changes.is_empty();
+        let is_preview = dry_run && !plan.changes.is_empty();
         let newest = head.or(before.as_ref());
         let data = PublishData {
             dry_run,
             publisher: plan.view.own_publisher()?,
             epoch: plan.next.epoch,
             seq_before,
-            seq_after: head.map_or(if is_plan { plan.next.seq } else { seq_before }, |head| {
-                head.seq
-            }),
+            seq_after: head.map_or(
+                if is_preview {
+                    plan.next.seq
+                } else {
+                    seq_before
+                },
+                |head| head.seq,
+            ),
             head: if dry_run {
                 None
             } else {
@@ -146,9 +158,9 @@ impl<N: Announce> Authoring<N> {
             },
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            undo: undo(&changes),
+            undo: undo_command(&changes),
             changes,
-            shown: plan.shown,
+            shown: plan.digest,
             problems: plan.problems,
             lapsing: plan.lapsing,
             held_by,
@@ -162,27 +174,27 @@ impl<N: Announce> Authoring<N> {
                 .with("wait", wait.unwrap_or_default());
             return Err(failure.with("seq", data.seq_after));
         }
-        Ok(self.sources.answer(data))
+        Ok(self.sources.respond(data))
     }
 
-    /// Waits until `enough` other publishers have the head, or until `limit` elapses.
-    async fn wait_for(
+    /// Waits until `min_holders` other publishers have the head, or until `limit` elapses.
+    async fn wait_for_holders(
         &self,
         head: &Verified<Head>,
-        enough: u64,
+        min_holders: u64,
         limit: Duration,
     ) -> Vec<Publisher> {
         let deadline = tokio::time::Instant::now() + limit;
         loop {
             // Sleep first, to give peers time to store the head before they are queried.
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
             let (view, holders) = (self.sources.view(), self.network.held_by(head));
             let known: Vec<_> = holders
                 .iter()
                 .filter(|id| **id != view.own())
                 .filter_map(|id| view.derived.publisher(id))
                 .collect();
-            if known.len() as u64 >= enough || tokio::time::Instant::now() >= deadline {
+            if known.len() as u64 >= min_holders || tokio::time::Instant::now() >= deadline {
                 return known
                     .into_iter()
                     .map(|known| view.membership.publisher(known))
@@ -193,12 +205,12 @@ impl<N: Announce> Authoring<N> {
 }
 
 /// Fails if the plan differs from the one that the user confirmed.
-pub(super) fn require_shown(
+pub(super) fn require_confirmed(
     shown: Option<&str>,
     planned: impl FnOnce() -> String,
 ) -> Result<(), Failure> {
-    let is_other = shown.is_some_and(|shown| shown != planned());
-    if is_other {
+    let differs = shown.is_some_and(|shown| shown != planned());
+    if differs {
         Err(Failure::new(ErrorCode::ExpectationFailed)
             .detail("shown")
             .hint("shown"))
@@ -209,19 +221,19 @@ pub(super) fn require_shown(
 
 /// Whether entries of this kind are written as drafts rather than created by a command.
 fn has_draft(kind: &str) -> bool {
-    schema::named(kind).is_none_or(|schema| schema.origin != Origin::Command)
+    schema::by_name(kind).is_none_or(|schema| schema.origin != Origin::Command)
 }
 
 /// Returns a command line that reverts `changes`, or `None` if they cannot be reverted or there are
 /// too many.
-fn undo(changes: &[Change]) -> Option<String> {
+fn undo_command(changes: &[Change]) -> Option<String> {
     let mut commands = Vec::new();
     for change in changes {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         commands.push(match change.op {
             // Every publisher needs its `county` and `node` entries.
             Operation::Add
-                if schema::named(&change.kind).is_some_and(|schema| schema.singleton) =>
+                if schema::by_name(&change.kind).is_some_and(|schema| schema.singleton) =>
             {
                 return None;
             }

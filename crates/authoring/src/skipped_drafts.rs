@@ -33,90 +33,88 @@ pub const RECALLED: &str = "draft_recalled";
 pub(super) struct SkippedDrafts<'a> {
     context: &'a DraftContext,
     /// Slugs of drafts that are unchanged since they were last published.
-    untouched: BTreeSet<&'a str>,
+    unedited: BTreeSet<&'a str>,
     /// Digest of the entry last published from each draft, by slug.
-    became: BTreeMap<&'a str, &'a str>,
+    base_digests: BTreeMap<&'a str, &'a str>,
     /// Whether skipping is allowed, which is only the case if no draft was named explicitly.
-    is_possible: bool,
+    may_skip: bool,
     /// Whether a purge or `recover` may have removed entries without leaving tombstones.
-    has_forgotten: bool,
+    may_lack_tombstones: bool,
 }
 
 impl<'a> SkippedDrafts<'a> {
-    pub(super) fn of(
+    pub(super) fn new(
         view: &View,
         context: &'a DraftContext,
         drafts: &[&'a DraftText],
-        are_all: bool,
+        publishes_all: bool,
     ) -> Self {
-        let untouched = drafts
+        let unedited = drafts
             .iter()
             .filter(|draft| draft.published)
             .map(|draft| draft.slug.as_str())
             .collect();
-        let became = drafts
+        let base_digests = drafts
             .iter()
             .filter_map(|draft| Some((draft.slug.as_str(), draft.entry.as_deref()?)))
             .collect();
-        let has_forgotten = view
+        let may_lack_tombstones = view
             .derived
             .head(&view.own())
             .is_some_and(|head| head.purge_floor > 0 || head.epoch > FIRST_EPOCH);
         Self {
             context,
-            untouched,
-            became,
-            is_possible: are_all,
-            has_forgotten,
+            unedited,
+            base_digests,
+            may_skip: publishes_all,
+            may_lack_tombstones,
         }
     }
 
     /// Whether this run may skip drafts.
-    pub(super) const fn is_possible(&self) -> bool {
-        self.is_possible
+    pub(super) const fn may_skip(&self) -> bool {
+        self.may_skip
     }
 
     /// Returns the problems to report if `draft` is skipped, or `None` if it should be published.
     pub(super) fn reason_to_skip(
         &self,
         draft: &Draft,
-        became: &Result<Resolved, Vec<draft::Problem>>,
+        result: &Result<Resolved, Vec<draft::Problem>>,
     ) -> Option<Vec<Problem>> {
-        if !self.is_possible {
+        if !self.may_skip {
             return None;
         }
-        let is_untouched = self.untouched.contains(draft.slug().as_str());
+        let is_unedited = self.unedited.contains(draft.slug().as_str());
         let Some(before) = self.context.previous(draft.slug()) else {
-            let is_withdrawn =
-                self.context.is_withdrawn(draft.slug()) || (is_untouched && self.has_forgotten);
+            let is_withdrawn = self.context.is_withdrawn(draft.slug())
+                || (is_unedited && self.may_lack_tombstones);
             return is_withdrawn.then(|| vec![note(draft, WITHDRAWN)]);
         };
-        match became {
+        match result {
             Ok(resolved)
-                if !is_untouched && resolved.is_changed() && self.is_behind(draft, &before) =>
+                if !is_unedited && resolved.is_changed() && self.is_behind(draft, &before) =>
             {
                 Some(vec![Problem {
                     level: ProblemLevel::Warning,
                     ..note(draft, BEHIND)
                 }])
             }
-            _ if !is_untouched => None,
+            _ if !is_unedited => None,
             // The draft was valid when published and its entry is still live, so downgrade errors
             // to warnings.
-            Err(faults) => Some(
-                faults
+            Err(diagnostics) => Some(
+                diagnostics
                     .iter()
                     .cloned()
                     .filter_map(problems::problem)
-                    .map(lowered)
+                    .map(downgrade_to_warning)
                     .collect(),
             ),
             Ok(resolved) if !resolved.is_changed() => None,
             // Only the files changed. Publish them, unless the entry has since been published from
             // elsewhere.
-            Ok(resolved)
-                if has_other_files(&before, resolved) && !self.is_behind(draft, &before) =>
-            {
+            Ok(resolved) if files_differ(&before, resolved) && !self.is_behind(draft, &before) => {
                 None
             }
             Ok(_) => Some(vec![note(draft, OVERTAKEN)]),
@@ -140,16 +138,17 @@ impl SkippedDrafts<'_> {
     /// Whether the entry was published from elsewhere after this draft was last published. Never
     /// true for the `node` entry, which is updated automatically.
     fn is_behind(&self, draft: &Draft, published: &Entry) -> bool {
-        let became = self.became.get(draft.slug().as_str());
+        let base = self.base_digests.get(draft.slug().as_str());
         draft.kind() != Some(Kind::Node)
-            && became.is_some_and(|became| **became != published.digest().to_string())
+            && base.is_some_and(|base| **base != published.digest().to_string())
     }
 }
 
 /// Whether the draft's files differ from those of the published entry.
-fn has_other_files(before: &Entry, resolved: &Resolved) -> bool {
-    let held = before.asset().and_then(|asset| asset.manifest());
-    held.map(|held| held.digest()) != resolved.manifest().map(Manifest::digest)
+fn files_differ(before: &Entry, resolved: &Resolved) -> bool {
+    let manifest_before = before.asset().and_then(|asset| asset.manifest());
+    manifest_before.map(|manifest_before| manifest_before.digest())
+        != resolved.manifest().map(Manifest::digest)
 }
 
 fn note(draft: &Draft, slug: &str) -> Problem {
@@ -157,7 +156,7 @@ fn note(draft: &Draft, slug: &str) -> Problem {
     Problem::new(ProblemLevel::Note, draft.file(), slug, args)
 }
 
-fn lowered(problem: Problem) -> Problem {
+fn downgrade_to_warning(problem: Problem) -> Problem {
     Problem {
         level: problem.level.max(ProblemLevel::Warning),
         ..problem

@@ -60,7 +60,7 @@ valid_until = 2027-06-30
 "#;
 
 /// A test county with its home and storage thread.
-struct Place {
+struct TestNode {
     folder: TempDir,
     authoring: Authoring<NoNetwork>,
     store_view: StoreView,
@@ -68,16 +68,16 @@ struct Place {
 }
 
 fn clock() -> Clock {
-    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+    Clock::fixed("2026-11-23T13:00:00Z").unwrap()
 }
 
 /// Creates a network in which all `counties` are founders.
-fn network<const N: usize>(counties: [&str; N]) -> [Place; N] {
+fn network<const N: usize>(counties: [&str; N]) -> [TestNode; N] {
     network_founded_by(N, counties)
 }
 
 /// Creates a network in which the first `founders` counties are founders.
-fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [Place; N] {
+fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [TestNode; N] {
     let folders = counties.map(|county| {
         let folder = TempDir::new().unwrap();
         let home = test_home(folder.path(), county, None);
@@ -94,7 +94,7 @@ fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [
     })
 }
 
-fn open(folder: TempDir) -> Place {
+fn open(folder: TempDir) -> TestNode {
     open_with(folder, |home, network, clock| {
         storage::open(home, network, Policy::default(), clock)
     })
@@ -102,19 +102,19 @@ fn open(folder: TempDir) -> Place {
 
 fn open_with(
     folder: TempDir,
-    opened: impl FnOnce(
+    open_storage: impl FnOnce(
         &Home,
         std::sync::Arc<Chain>,
         Clock,
     ) -> Result<(storage::Storage, StoreView), Failure>,
-) -> Place {
+) -> TestNode {
     let home = Home::new(folder.path().join("home"));
-    let network = kreisnetz_home::charter_file::of_home(&home).unwrap();
-    let (storage, store_view) = opened(&home, network, clock()).unwrap();
+    let network = kreisnetz_home::charter_file::load(&home).unwrap();
+    let (storage, store_view) = open_storage(&home, network, clock()).unwrap();
     let (handle, thread) = storage.start().unwrap();
     let drafts = home.drafts();
     let authoring = Authoring::new(drafts, store_view.clone(), handle, clock(), NoNetwork);
-    Place {
+    TestNode {
         folder,
         authoring,
         store_view,
@@ -122,7 +122,7 @@ fn open_with(
     }
 }
 
-impl Place {
+impl TestNode {
     fn drafts(&self) -> std::path::PathBuf {
         self.folder.path().join("home/drafts")
     }
@@ -159,7 +159,7 @@ impl Place {
     }
 
     /// Reads all drafts and marks them as unchanged since publication.
-    fn untouched(&self) -> PublishRequest {
+    fn unedited_request(&self) -> PublishRequest {
         let request = self.request();
         PublishRequest {
             drafts: request
@@ -180,14 +180,14 @@ impl Place {
     }
 
     /// Searches the catalogs of members only, like a real query.
-    fn found(&self, text: &str) -> Vec<String> {
+    fn search(&self, text: &str) -> Vec<String> {
         let membership = self.store_view.membership();
         let allowed = self
             .store_view
             .derived()
             .publishers
             .keys()
-            .filter(|id| membership.is_searched(id))
+            .filter(|id| membership.is_member_or_own(id))
             .map(|id| *id.as_bytes())
             .collect();
         let query = Query {
@@ -208,19 +208,19 @@ impl Place {
     }
 
     /// Waits until a search returns `number` hits. Pulled catalogs are indexed asynchronously.
-    async fn finds(&self, text: &str, number: usize) -> Vec<String> {
+    async fn wait_for_hits(&self, text: &str, number: usize) -> Vec<String> {
         for _ in 0..POLLS_MAX {
-            let found = self.found(text);
+            let found = self.search(text);
             if found.len() == number {
                 return found;
             }
             tokio::time::sleep(std::time::Duration::from_millis(10)).await;
         }
-        self.found(text)
+        self.search(text)
     }
 
     /// Copies the entire catalog to `other`, simulating a pull.
-    async fn hand_to(&self, other: &Self) -> StoreOutcome {
+    async fn replicate_to(&self, other: &Self) -> StoreOutcome {
         let view = self.authoring.sources.view();
         let identity = view
             .derived
@@ -238,7 +238,7 @@ impl Place {
         let serving = self
             .store_view
             .reader
-            .delta(&view.own(), Since::Nothing)
+            .delta(&view.own(), Since::Start)
             .unwrap()
             .unwrap();
         let (head, leaves) = (serving.head().clone(), serving.leaves().to_vec());
@@ -248,7 +248,7 @@ impl Place {
             .storage
             .put(Box::new(Delta {
                 head,
-                since: Since::Nothing,
+                since: Since::Start,
                 leaves,
                 entries,
             }))
@@ -275,7 +275,7 @@ impl Place {
 }
 
 async fn adopt(
-    place: &Place,
+    node: &TestNode,
     reference: &str,
     change: impl FnOnce(&mut AdoptRequest),
 ) -> Result<kreisnetz_api::AdoptData, Failure> {
@@ -284,28 +284,27 @@ async fn adopt(
         ..AdoptRequest::default()
     };
     change(&mut request);
-    place
-        .authoring
+    node.authoring
         .adopt(request)
         .await
-        .map(|answer| answer.data)
+        .map(|response| response.data)
 }
 
 #[tokio::test]
 async fn publishes_initial_drafts() {
     let [uelzen] = network(["uelzen"]);
-    let answer = uelzen
+    let response = uelzen
         .authoring
         .publish(uelzen.request())
         .await
         .unwrap()
         .data;
     assert_eq!(
-        (answer.seq_before, answer.seq_after, answer.count),
+        (response.seq_before, response.seq_after, response.count),
         (0, 1, 2)
     );
-    assert!(answer.problems.is_empty(), "{:?}", answer.problems);
-    let refs: Vec<_> = answer
+    assert!(response.problems.is_empty(), "{:?}", response.problems);
+    let refs: Vec<_> = response
         .changes
         .iter()
         .map(|change| (change.op, change.reference.as_str()))
@@ -317,8 +316,11 @@ async fn publishes_initial_drafts() {
             (Operation::Add, "uelzen/node")
         ]
     );
-    assert!(answer.head.is_some());
-    assert_eq!(answer.undo, None, "county and node are not to be withdrawn");
+    assert!(response.head.is_some());
+    assert_eq!(
+        response.undo, None,
+        "county and node entries cannot be withdrawn"
+    );
 }
 
 #[tokio::test]
@@ -358,7 +360,7 @@ async fn signs_head_only_on_change() {
     let done = uelzen
         .authoring
         .publish(PublishRequest {
-            expect: Some(Expected::Seq(1)),
+            expect: Some(ExpectedHead::Seq(1)),
             ..uelzen.request()
         })
         .await
@@ -371,12 +373,15 @@ async fn signs_head_only_on_change() {
     let moved = uelzen
         .authoring
         .publish(PublishRequest {
-            expect: Some(Expected::Seq(1)),
+            expect: Some(ExpectedHead::Seq(1)),
             ..uelzen.request()
         })
         .await
         .unwrap_err();
-    assert_eq!((moved.exit(), moved.context()["actual"].as_str()), (5, "2"));
+    assert_eq!(
+        (moved.exit_code(), moved.context()["actual"].as_str()),
+        (5, "2")
+    );
 }
 
 #[tokio::test]
@@ -384,7 +389,7 @@ async fn search_reflects_publish_and_withdraw() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    assert_eq!(uelzen.found("Bürgerbusse"), ["uelzen/buergerbus"]);
+    assert_eq!(uelzen.search("Bürgerbusse"), ["uelzen/buergerbus"]);
 
     let withdraw = |slug: &str, reason: &str| WithdrawRequest {
         slug: slug.into(),
@@ -397,7 +402,7 @@ async fn search_reflects_publish_and_withdraw() {
             .withdraw(withdraw("buergerbus", "whim"))
             .await
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::Usage
     );
     assert_eq!(
@@ -406,7 +411,7 @@ async fn search_reflects_publish_and_withdraw() {
             .withdraw(withdraw("bus", "mistake"))
             .await
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::NotFound
     );
     let done = uelzen
@@ -419,14 +424,14 @@ async fn search_reflects_publish_and_withdraw() {
         (done.seq_after, done.count, done.undo.as_deref()),
         (2, 3, Some("kreisnetz publish buergerbus"))
     );
-    assert!(uelzen.found("Bürgerbusse").is_empty());
+    assert!(uelzen.search("Bürgerbusse").is_empty());
     let again = uelzen
         .authoring
         .withdraw(withdraw("buergerbus", "mistake"))
         .await
         .unwrap_err();
     assert_eq!(
-        (again.slug(), again.context()["reason"].as_str()),
+        (again.code(), again.context()["reason"].as_str()),
         (ErrorCode::Withdrawn, "mistake")
     );
 
@@ -437,9 +442,9 @@ async fn search_reflects_publish_and_withdraw() {
         .unwrap()
         .data;
     assert_eq!(
-        (all.changes.len(), told(&all)),
+        (all.changes.len(), problem_codes(&all)),
         (0, vec![("drafts/buergerbus.toml", "draft_withdrawn")]),
-        "what was withdrawn stays so"
+        "publishing all drafts does not undo a withdrawal"
     );
     let named = PublishRequest {
         slugs: vec!["buergerbus".into()],
@@ -447,12 +452,12 @@ async fn search_reflects_publish_and_withdraw() {
     };
     let back = uelzen.authoring.publish(named).await.unwrap().data;
     assert_eq!(
-        (back.changes[0].op, uelzen.found("Bürgerbusse").len()),
+        (back.changes[0].op, uelzen.search("Bürgerbusse").len()),
         (Operation::Add, 1)
     );
 }
 
-fn told(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
+fn problem_codes(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
     data.problems
         .iter()
         .map(|problem| (problem.file.as_str(), problem.slug.as_str()))
@@ -464,11 +469,11 @@ async fn publish_all_does_not_undo_adopt() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     luechow.write("nachnutzung-bus", ADOPTION);
     luechow.authoring.publish(luechow.request()).await.unwrap();
-    let running = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("operation".into())
+    let running = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("operation".into())
     })
     .await
     .unwrap();
@@ -479,12 +484,12 @@ async fn publish_all_does_not_undo_adopt() {
 
     let all = luechow
         .authoring
-        .publish(luechow.untouched())
+        .publish(luechow.unedited_request())
         .await
         .unwrap()
         .data;
     assert_eq!(
-        (all.changes.len(), told(&all)),
+        (all.changes.len(), problem_codes(&all)),
         (0, vec![("drafts/nachnutzung-bus.toml", "draft_overtaken")])
     );
     luechow.write(
@@ -497,11 +502,7 @@ async fn publish_all_does_not_undo_adopt() {
         .await
         .unwrap()
         .data;
-    assert_eq!(
-        touched.changes.len(),
-        1,
-        "whoever edits a draft wants it published"
-    );
+    assert_eq!(touched.changes.len(), 1, "an edited draft is published");
 }
 
 #[tokio::test]
@@ -509,7 +510,7 @@ async fn stale_draft_does_not_block_others() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&coesfeld).await;
+    uelzen.replicate_to(&coesfeld).await;
     coesfeld.write("hospitation", OFFER);
     coesfeld
         .authoring
@@ -522,9 +523,9 @@ async fn stale_draft_does_not_block_others() {
         ..WithdrawRequest::default()
     };
     uelzen.authoring.withdraw(withdraw).await.unwrap();
-    uelzen.hand_to(&coesfeld).await;
+    uelzen.replicate_to(&coesfeld).await;
 
-    let mut request = coesfeld.untouched();
+    let mut request = coesfeld.unedited_request();
     coesfeld.write("rufbus", SERVICE);
     request.drafts.extend(
         coesfeld
@@ -542,9 +543,9 @@ async fn stale_draft_does_not_block_others() {
         ["coesfeld/rufbus"]
     );
     assert_eq!(
-        told(&done),
+        problem_codes(&done),
         [("drafts/hospitation.toml", "ref_withdrawn")],
-        "it is told all the same"
+        "the problem is still reported"
     );
     assert!(
         done.problems
@@ -557,9 +558,9 @@ async fn stale_draft_does_not_block_others() {
         .await
         .unwrap_err();
     assert_eq!(
-        refused.slug(),
+        refused.code(),
         ErrorCode::DraftInvalid,
-        "a draft that somebody touched has to be sound"
+        "an edited draft must be valid"
     );
 }
 
@@ -579,7 +580,7 @@ async fn reports_all_draft_errors_without_signing() {
     };
     let failure = uelzen.authoring.publish(named).await.unwrap_err();
     assert_eq!(
-        (failure.slug(), failure.exit()),
+        (failure.code(), failure.exit_code()),
         (ErrorCode::DraftInvalid, 7)
     );
     let places: Vec<_> = failure
@@ -619,7 +620,7 @@ async fn rejects_oversized_entry() {
         ..uelzen.request()
     };
     let failure = uelzen.authoring.publish(named).await.unwrap_err();
-    assert_eq!(failure.exit(), 7);
+    assert_eq!(failure.exit_code(), 7);
     assert!(
         failure
             .problems()
@@ -663,13 +664,13 @@ async fn hashes_and_lists_asset_files() {
         )
         .unwrap();
     }
-    let answer = uelzen
+    let response = uelzen
         .authoring
         .publish(uelzen.request())
         .await
         .unwrap()
         .data;
-    let kuubu = answer
+    let kuubu = response
         .changes
         .iter()
         .find(|change| change.reference == "uelzen/kuubu")
@@ -695,7 +696,7 @@ async fn restored_files_do_not_revert_entry() {
         .await
         .unwrap()
         .data;
-    let became = first
+    let digest = first
         .changes
         .iter()
         .find(|change| change.reference == "uelzen/kuubu")
@@ -709,25 +710,30 @@ async fn restored_files_do_not_revert_entry() {
         .unwrap();
     let old = fs::read(&file).unwrap();
 
-    let noted = |became: &Option<String>| {
+    let with_base = |digest: &Option<String>| {
         let note = |draft: DraftText| {
             if draft.slug == "kuubu" {
                 DraftText {
-                    entry: became.clone(),
+                    entry: digest.clone(),
                     ..draft
                 }
             } else {
                 draft
             }
         };
-        let request = uelzen.untouched();
+        let request = uelzen.unedited_request();
         PublishRequest {
             drafts: request.drafts.into_iter().map(note).collect(),
             ..request
         }
     };
     fs::write(&file, "neu").unwrap();
-    let second = uelzen.authoring.publish(noted(&became)).await.unwrap().data;
+    let second = uelzen
+        .authoring
+        .publish(with_base(&digest))
+        .await
+        .unwrap()
+        .data;
     assert_eq!(
         second.changes.len(),
         1,
@@ -735,9 +741,14 @@ async fn restored_files_do_not_revert_entry() {
     );
 
     fs::write(&file, old).unwrap();
-    let restored = uelzen.authoring.publish(noted(&became)).await.unwrap().data;
+    let restored = uelzen
+        .authoring
+        .publish(with_base(&digest))
+        .await
+        .unwrap()
+        .data;
     assert_eq!(
-        (restored.changes.len(), told(&restored)),
+        (restored.changes.len(), problem_codes(&restored)),
         (0, vec![("drafts/kuubu.toml", "draft_overtaken")])
     );
 }
@@ -766,7 +777,7 @@ async fn signs_only_confirmed_plan() {
         .await
         .unwrap_err();
     assert_eq!(
-        (refused.slug(), uelzen.seq()),
+        (refused.code(), uelzen.seq()),
         (ErrorCode::ExpectationFailed, 0)
     );
     fs::remove_file(uelzen.drafts().join("rufbus.toml")).unwrap();
@@ -788,10 +799,10 @@ async fn count_follows_adoption_lifecycle() {
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     luechow.authoring.publish(luechow.request()).await.unwrap();
     assert!(matches!(
-        uelzen.hand_to(&luechow).await,
+        uelzen.replicate_to(&luechow).await,
         StoreOutcome::Stored(_)
     ));
-    assert_eq!(luechow.finds("Bus", 1).await, ["uelzen/buergerbus"]);
+    assert_eq!(luechow.wait_for_hits("Bus", 1).await, ["uelzen/buergerbus"]);
 
     let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     assert_eq!(
@@ -806,43 +817,43 @@ async fn count_follows_adoption_lifecycle() {
     assert_eq!(
         (again.seq, again.stage.as_str()),
         (first.seq, "interest"),
-        "nothing was named, nothing was signed"
+        "a request without changes signs nothing"
     );
 
-    let lacking = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("operation".into())
+    let missing = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("operation".into())
     })
     .await
     .unwrap_err();
     assert_eq!(
-        (lacking.slug(), lacking.context()["flag"].as_str()),
+        (missing.code(), missing.context()["flag"].as_str()),
         (ErrorCode::MissingInput, "--operating-model")
     );
-    let running = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("operation".into());
-        wish.operating_model = Some("it-provider".into());
-        wish.cost_year = Some("3900.50".into());
+    let running = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("operation".into());
+        request.operating_model = Some("it-provider".into());
+        request.cost_year = Some("3900.50".into());
     });
     assert_eq!(running.await.unwrap().stage, "operation");
-    let back = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("interest".into())
+    let back = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("interest".into())
     })
     .await
     .unwrap_err();
     assert_eq!(
-        (back.slug(), back.context()["before"].as_str()),
+        (back.code(), back.context()["before"].as_str()),
         (ErrorCode::Usage, "operation")
     );
 
     assert!(matches!(
-        luechow.hand_to(&uelzen).await,
+        luechow.replicate_to(&uelzen).await,
         StoreOutcome::Stored(_)
     ));
     let view = uelzen.authoring.sources.view();
     let subject = (view.own(), "buergerbus".parse().unwrap());
     let counted = view
         .derived
-        .counted(&subject, &view.membership, clock().today());
+        .counted_adoptions(&subject, &view.membership, clock().today());
     let counted: Vec<_> = counted
         .iter()
         .map(|(known, adoption, class)| (known.slug(), adoption.stage.as_str(), *class))
@@ -856,17 +867,17 @@ async fn count_follows_adoption_lifecycle() {
         )]
     );
 
-    let ended = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("ended".into());
-        wish.ended_reason = Some("cost".into());
+    let ended = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("ended".into());
+        request.ended_reason = Some("cost".into());
     });
     assert_eq!(ended.await.unwrap().stage, "ended");
-    let anew = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("interest".into())
+    let restarted = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("interest".into())
     })
     .await
     .unwrap();
-    assert_eq!(anew.stage, "interest");
+    assert_eq!(restarted.stage, "interest");
 }
 
 #[tokio::test]
@@ -874,12 +885,12 @@ async fn rejects_unadoptable_entries() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&coesfeld).await;
+    uelzen.replicate_to(&coesfeld).await;
     let refused =
         |reference: &'static str| async { adopt(&coesfeld, reference, |_| {}).await.unwrap_err() };
-    assert_eq!(refused("uelzen/nonsense").await.exit(), 4);
-    assert_eq!(refused("uelzen/county").await.slug(), ErrorCode::Usage);
-    assert_eq!(refused("loerrach/x").await.slug(), ErrorCode::NotFound);
+    assert_eq!(refused("uelzen/nonsense").await.exit_code(), 4);
+    assert_eq!(refused("uelzen/county").await.code(), ErrorCode::Usage);
+    assert_eq!(refused("loerrach/x").await.code(), ErrorCode::NotFound);
     assert_eq!(
         refused("coesfeld/county").await.context()["detail"],
         "own_entry"
@@ -889,7 +900,7 @@ async fn rejects_unadoptable_entries() {
         ["uelzen/buergerbus"]
     );
     assert_eq!(
-        refused("uelzen/buergerbus@9").await.slug(),
+        refused("uelzen/buergerbus@9").await.code(),
         ErrorCode::NotFound
     );
     for (reason, slug) in [
@@ -902,8 +913,8 @@ async fn rejects_unadoptable_entries() {
             ..WithdrawRequest::default()
         };
         uelzen.authoring.withdraw(withdraw).await.unwrap();
-        uelzen.hand_to(&coesfeld).await;
-        assert_eq!(refused("uelzen/buergerbus").await.slug(), slug);
+        uelzen.replicate_to(&coesfeld).await;
+        assert_eq!(refused("uelzen/buergerbus").await.code(), slug);
         uelzen
             .authoring
             .publish(PublishRequest {
@@ -925,7 +936,7 @@ async fn restart_keeps_seq_and_rebuilds_index() {
     // The index is derived data, so the node rebuilds it.
     fs::remove_dir_all(folder.path().join("home/index")).unwrap();
     let uelzen = open(folder);
-    assert_eq!((uelzen.seq(), uelzen.found("Bürgerbus").len()), (1, 1));
+    assert_eq!((uelzen.seq(), uelzen.search("Bürgerbus").len()), (1, 1));
     let rank = uelzen.authoring.sources.view().rank().unwrap();
     assert_eq!(uelzen.authoring.renew(rank).await.unwrap().head.seq, 2);
     uelzen.stop().await;
@@ -939,10 +950,14 @@ async fn lagging_index_catches_up_in_background() {
     let folder = uelzen.stop().await;
     fs::remove_dir_all(folder.path().join("home/index")).unwrap();
     let uelzen = open_with(folder, |home, network, clock| {
-        storage::open_lagging(home, network, Policy::default(), clock, 0)
+        storage::open_with_lag(home, network, Policy::default(), clock, 0)
     });
-    assert_eq!(uelzen.seq(), 1, "the ground state is there at once");
-    assert_eq!(uelzen.finds("Bürgerbus", 1).await.len(), 1);
+    assert_eq!(
+        uelzen.seq(),
+        1,
+        "catalogs are available before the index catches up"
+    );
+    assert_eq!(uelzen.wait_for_hits("Bürgerbus", 1).await.len(), 1);
     uelzen.stop().await;
 }
 
@@ -952,11 +967,11 @@ async fn shutdown_flushes_index() {
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     assert!(matches!(
-        uelzen.hand_to(&luechow).await,
+        uelzen.replicate_to(&luechow).await,
         StoreOutcome::Stored(_)
     ));
     let luechow = open(luechow.stop().await);
-    assert_eq!(luechow.found("Bürgerbus"), ["uelzen/buergerbus"]);
+    assert_eq!(luechow.search("Bürgerbus"), ["uelzen/buergerbus"]);
 }
 
 #[tokio::test]
@@ -966,12 +981,15 @@ async fn own_entry_indexed_despite_backlog() {
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     luechow.write("rufbus", &SERVICE.replace("Bürgerbus", "Rufbus"));
     assert!(matches!(
-        uelzen.hand_to(&luechow).await,
+        uelzen.replicate_to(&luechow).await,
         StoreOutcome::Stored(_)
     ));
     luechow.authoring.publish(luechow.request()).await.unwrap();
-    assert_eq!(luechow.found("Rufbus"), ["luechow-dannenberg/rufbus"]);
-    assert_eq!(luechow.finds("Bürgerbus", 1).await, ["uelzen/buergerbus"]);
+    assert_eq!(luechow.search("Rufbus"), ["luechow-dannenberg/rufbus"]);
+    assert_eq!(
+        luechow.wait_for_hits("Bürgerbus", 1).await,
+        ["uelzen/buergerbus"]
+    );
 }
 
 #[tokio::test]
@@ -981,15 +999,15 @@ async fn stores_concurrent_catalogs_independently() {
         county.authoring.publish(county.request()).await.unwrap();
     }
     let (first, second, again) = tokio::join!(
-        uelzen.hand_to(&luechow),
-        coesfeld.hand_to(&luechow),
-        uelzen.hand_to(&luechow)
+        uelzen.replicate_to(&luechow),
+        coesfeld.replicate_to(&luechow),
+        uelzen.replicate_to(&luechow)
     );
     for outcome in [first, second, again] {
         assert!(matches!(outcome, StoreOutcome::Stored(_)), "{outcome:?}");
     }
-    assert_eq!(luechow.store_view.reader.figures().unwrap().catalogs, 2);
-    assert_eq!(luechow.store_view.reader.figures().unwrap().leaves, 4);
+    assert_eq!(luechow.store_view.reader.stats().unwrap().catalogs, 2);
+    assert_eq!(luechow.store_view.reader.stats().unwrap().leaves, 4);
 }
 
 #[tokio::test]
@@ -1013,13 +1031,13 @@ async fn rejects_catalog_not_matching_head() {
     let serving = uelzen
         .store_view
         .reader
-        .delta(&view.own(), Since::Nothing)
+        .delta(&view.own(), Since::Start)
         .unwrap()
         .unwrap();
     let head = serving.head().clone();
     let delta = Delta {
         head,
-        since: Since::Nothing,
+        since: Since::Start,
         leaves: Vec::new(),
         entries: Vec::new(),
     };
@@ -1034,45 +1052,47 @@ async fn rejects_catalog_not_matching_head() {
 }
 
 /// Uelzen publishes its bus service, and Lüchow-Dannenberg has a copy.
-async fn with_bus() -> [Place; 2] {
+async fn with_bus() -> [TestNode; 2] {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     luechow.authoring.publish(luechow.request()).await.unwrap();
     assert!(matches!(
-        uelzen.hand_to(&luechow).await,
+        uelzen.replicate_to(&luechow).await,
         StoreOutcome::Stored(_)
     ));
     [uelzen, luechow]
 }
 
-/// Returns the entry that `place` has published under `slug`.
-fn own(place: &Place, slug: &str) -> kreisnetz_entries::entry::Entry {
-    changes::published(
-        &place.store_view.reader,
-        &place.authoring.sources.view(),
+/// Returns the entry that `node` has published under `slug`.
+fn own_entry(node: &TestNode, slug: &str) -> kreisnetz_entries::entry::Entry {
+    changes::published_entry(
+        &node.store_view.reader,
+        &node.authoring.sources.view(),
         &slug.parse().unwrap(),
     )
     .unwrap()
     .unwrap()
 }
 
-async fn recall(place: &Place, slug: &str) {
+async fn recall(node: &TestNode, slug: &str) {
     let withdraw = WithdrawRequest {
         slug: slug.into(),
         reason: "recall".into(),
         ..WithdrawRequest::default()
     };
-    place.authoring.withdraw(withdraw).await.unwrap();
+    node.authoring.withdraw(withdraw).await.unwrap();
 }
 
 #[tokio::test]
 async fn adopt_supports_dry_run_and_undo() {
     let [_, luechow] = with_bus().await;
     let before = luechow.seq();
-    let plan = adopt(&luechow, "uelzen/buergerbus", |wish| wish.dry_run = true)
-        .await
-        .unwrap();
+    let plan = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.dry_run = true
+    })
+    .await
+    .unwrap();
     assert_eq!(
         (plan.head, plan.seq, luechow.seq()),
         (None, before + 1, before)
@@ -1082,9 +1102,9 @@ async fn adopt_supports_dry_run_and_undo() {
         Some("kreisnetz withdraw nachnutzung-buergerbus --reason mistake")
     );
     let to = |stage: &'static str| {
-        adopt(&luechow, "uelzen/buergerbus", move |wish| {
-            wish.stage = Some(stage.into());
-            wish.operating_model = Some("joint".into());
+        adopt(&luechow, "uelzen/buergerbus", move |request| {
+            request.stage = Some(stage.into());
+            request.operating_model = Some("joint".into());
         })
     };
     to("rollout").await.unwrap();
@@ -1093,7 +1113,7 @@ async fn adopt_supports_dry_run_and_undo() {
     assert_eq!(
         back.undo.as_deref(),
         Some("kreisnetz adopt uelzen/buergerbus --stage operation"),
-        "where a stage may be gone back to"
+        "undo is offered for a reversible stage change"
     );
 }
 
@@ -1101,10 +1121,10 @@ async fn adopt_supports_dry_run_and_undo() {
 async fn undo_never_withdraws_an_existing_adoption() {
     let [_, luechow] = with_bus().await;
     let undo = async |stage: &str, cost: &str| {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |wish| {
-            wish.stage = Some(stage.into());
-            wish.operating_model = Some("joint".into());
-            wish.cost_year = Some(cost.into());
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.stage = Some(stage.into());
+            request.operating_model = Some("joint".into());
+            request.cost_year = Some(cost.into());
         });
         adopted.await.unwrap().undo
     };
@@ -1118,8 +1138,8 @@ async fn undo_never_withdraws_an_existing_adoption() {
 async fn note_must_not_name_a_person() {
     let [_, luechow] = with_bus().await;
     for note in ["Fragen an Frau Schulze", "Telefon 0581 82-2500"] {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |wish| {
-            wish.note = Some(note.into());
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.note = Some(note.into());
         });
         assert_eq!(
             adopted.await.unwrap_err().context()["detail"],
@@ -1132,16 +1152,16 @@ async fn note_must_not_name_a_person() {
 async fn confirmation_survives_a_node_entry_update() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    let entry = changes::published(
+    let entry = changes::published_entry(
         &uelzen.store_view.reader,
         &uelzen.authoring.sources.view(),
         &"node".parse().unwrap(),
     );
-    let (node, seen) = watch::channel(ThisNode::named_by(&entry.unwrap().unwrap()).unwrap());
+    let (node, seen) = watch::channel(LocalNode::from_entry(&entry.unwrap().unwrap()).unwrap());
     let authoring = uelzen.authoring.clone().with_node(Some(seen));
-    let moves_to = async |port: u16| {
+    let move_to_port = async |port: u16| {
         node.send_modify(|node| node.addresses = vec![format!("/ip4/192.0.2.1/tcp/{port}")]);
-        authoring.correct_node_entry().await.unwrap().unwrap();
+        authoring.update_node_entry().await.unwrap().unwrap();
     };
     let publish = async |dry_run, shown| {
         let request = PublishRequest {
@@ -1149,7 +1169,10 @@ async fn confirmation_survives_a_node_entry_update() {
             shown,
             ..uelzen.request()
         };
-        authoring.publish(request).await.map(|answer| answer.data)
+        authoring
+            .publish(request)
+            .await
+            .map(|response| response.data)
     };
 
     // The offer refers to the service, and that reference contains the next head's sequence number.
@@ -1158,7 +1181,7 @@ async fn confirmation_survives_a_node_entry_update() {
     node.send_modify(|node| node.addresses = vec!["/ip4/192.0.2.1/tcp/4000".to_owned()]);
     let plan = publish(true, None).await.unwrap();
     assert_eq!(plan.changes.len(), 3);
-    moves_to(4001).await;
+    move_to_port(4001).await;
     assert_eq!(
         publish(false, Some(plan.shown))
             .await
@@ -1175,7 +1198,7 @@ async fn confirmation_survives_a_node_entry_update() {
         &format!("export_url = \"https://uelzen.example/\"\n{draft}"),
     );
     let refused = publish(false, Some(plan.shown)).await.unwrap_err();
-    assert_eq!(refused.slug(), ErrorCode::ExpectationFailed);
+    assert_eq!(refused.code(), ErrorCode::ExpectationFailed);
 
     let withdraw = async |dry_run, shown| {
         let request = WithdrawRequest {
@@ -1185,15 +1208,18 @@ async fn confirmation_survives_a_node_entry_update() {
             shown,
             ..WithdrawRequest::default()
         };
-        authoring.withdraw(request).await.map(|answer| answer.data)
+        authoring
+            .withdraw(request)
+            .await
+            .map(|response| response.data)
     };
     let outdated = withdraw(true, None).await.unwrap();
     uelzen.write("hospitation", &OFFER.replace("Zwei", "Drei"));
     publish(false, None).await.unwrap();
     let refused = withdraw(false, Some(outdated.shown)).await.unwrap_err();
-    assert_eq!(refused.slug(), ErrorCode::ExpectationFailed);
+    assert_eq!(refused.code(), ErrorCode::ExpectationFailed);
     let plan = withdraw(true, None).await.unwrap();
-    moves_to(4002).await;
+    move_to_port(4002).await;
     withdraw(false, Some(plan.shown)).await.unwrap();
 }
 
@@ -1221,14 +1247,14 @@ async fn adopt_shows_requirements_in_requested_language() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("leitfaden", &guide("2.2.0"));
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     for (lang, needs) in [
         (Some("en"), "Two vehicles"),
         (Some("de"), "Zwei Fahrzeuge"),
         (None, "Zwei Fahrzeuge"),
     ] {
-        let plan = adopt(&luechow, "uelzen/leitfaden", |wish| {
-            (wish.dry_run, wish.lang) = (true, lang.map(str::to_owned))
+        let plan = adopt(&luechow, "uelzen/leitfaden", |request| {
+            (request.dry_run, request.lang) = (true, lang.map(str::to_owned))
         });
         assert_eq!(plan.await.unwrap().needs, Some(needs.into()), "{lang:?}");
     }
@@ -1239,38 +1265,38 @@ async fn adopt_records_dates_and_rejects_invalid_transitions() {
     let [_, luechow] = with_bus().await;
     for stage in ["interest", "alignment", "agreed", "rollout", "operation"] {
         let before = luechow.seq();
-        let done = adopt(&luechow, "uelzen/buergerbus", |wish| {
-            wish.stage = Some(stage.into());
-            wish.operating_model = Some("joint".into());
+        let done = adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.stage = Some(stage.into());
+            request.operating_model = Some("joint".into());
         });
         assert_eq!(
             (done.await.unwrap().stage.as_str(), luechow.seq()),
             (stage, before + 1)
         );
-        let entry = own(&luechow, "nachnutzung-buergerbus");
+        let entry = own_entry(&luechow, "nachnutzung-buergerbus");
         let view = entry.adoption().unwrap();
         assert_eq!(view.dates().last(), Some((stage, clock().today())));
         assert_eq!(view.confirmed_on().is_some(), stage == "operation");
     }
     for stage in ["interest", "alignment", "agreed"] {
-        let back = adopt(&luechow, "uelzen/buergerbus", |wish| {
-            wish.stage = Some(stage.into())
+        let back = adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.stage = Some(stage.into())
         })
         .await
         .unwrap_err();
         assert_eq!(
-            (back.slug(), back.context()["allowed"].as_str()),
+            (back.code(), back.context()["allowed"].as_str()),
             (ErrorCode::Usage, "rollout, ended"),
             "{stage}"
         );
     }
-    let without = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("ended".into())
+    let without = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("ended".into())
     })
     .await
     .unwrap_err();
     assert_eq!(
-        (without.slug(), without.context()["flag"].as_str()),
+        (without.code(), without.context()["flag"].as_str()),
         (ErrorCode::MissingInput, "--ended-reason")
     );
 }
@@ -1278,21 +1304,21 @@ async fn adopt_records_dates_and_rejects_invalid_transitions() {
 #[tokio::test]
 async fn repeated_adopt_changes_only_given_fields() {
     let [_, luechow] = with_bus().await;
-    let first = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.stage = Some("operation".into());
-        wish.operating_model = Some("it-provider".into());
-        wish.note = Some("mit dem Fahrgastbeirat".into());
-        wish.cost_once = Some("4000".into());
-        wish.cost_year = Some("3900".into());
-        wish.effort_days = Some(15);
+    let first = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.stage = Some("operation".into());
+        request.operating_model = Some("it-provider".into());
+        request.note = Some("mit dem Fahrgastbeirat".into());
+        request.cost_once = Some("4000".into());
+        request.cost_year = Some("3900".into());
+        request.effort_days = Some(15);
     });
     first.await.unwrap();
-    adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.cost_year = Some("4100".into())
+    adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.cost_year = Some("4100".into())
     })
     .await
     .unwrap();
-    let entry = own(&luechow, "nachnutzung-buergerbus");
+    let entry = own_entry(&luechow, "nachnutzung-buergerbus");
     let view = entry.adoption().unwrap();
     assert_eq!(
         (view.stage(), view.operating_model(), view.effort_days()),
@@ -1325,14 +1351,14 @@ async fn adopted_version_pinned_until_update() {
         &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
     );
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     let digest = first.digest.parse().unwrap();
     assert!(
         luechow.store_view.reader.entry(&digest).unwrap().is_some(),
-        "its bytes stay though its publisher replaced them"
+        "the adopted version stays pinned after an upstream change"
     );
-    let again = adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.note = Some("Wir warten ab.".into())
+    let again = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.note = Some("Wir warten ab.".into())
     })
     .await
     .unwrap();
@@ -1341,13 +1367,15 @@ async fn adopted_version_pinned_until_update() {
     // adoption but before pinning that version.
     let luechow = open(luechow.stop().await);
     assert!(luechow.store_view.reader.entry(&digest).unwrap().is_some());
-    let updated = adopt(&luechow, "uelzen/buergerbus", |wish| wish.update = true)
-        .await
-        .unwrap();
+    let updated = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.update = true
+    })
+    .await
+    .unwrap();
     assert_ne!(updated.digest, first.digest);
     assert!(
         luechow.store_view.reader.entry(&digest).unwrap().is_none(),
-        "nothing names the old version any more"
+        "the unreferenced old version is dropped"
     );
 }
 
@@ -1357,7 +1385,7 @@ async fn adopts_older_version_by_name() {
     let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
     offer("2.2.0");
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     let older = adopt(&luechow, "uelzen/leitfaden@2.1.0", |_| {})
         .await
         .unwrap();
@@ -1366,29 +1394,31 @@ async fn adopts_older_version_by_name() {
         (Some("2.1.0".into()), Some("2.2.0".into()))
     );
     assert_eq!(
-        own(&luechow, "nachnutzung-leitfaden")
+        own_entry(&luechow, "nachnutzung-leitfaden")
             .adoption()
             .unwrap()
             .version(),
         Some("2.1.0")
     );
-    let confirmed = adopt(&luechow, "uelzen/leitfaden", |wish| {
-        wish.note = Some("läuft".into())
+    let confirmed = adopt(&luechow, "uelzen/leitfaden", |request| {
+        request.note = Some("läuft".into())
     })
     .await
     .unwrap();
     assert_eq!(
         confirmed.version,
         Some("2.1.0".into()),
-        "what nobody names stays"
+        "the version is unchanged unless requested"
     );
 
     offer("2.3.0");
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
-    let updated = adopt(&luechow, "uelzen/leitfaden", |wish| wish.update = true)
-        .await
-        .unwrap();
+    uelzen.replicate_to(&luechow).await;
+    let updated = adopt(&luechow, "uelzen/leitfaden", |request| {
+        request.update = true
+    })
+    .await
+    .unwrap();
     assert_eq!(
         (updated.version, updated.offered),
         (Some("2.3.0".into()), None)
@@ -1397,9 +1427,9 @@ async fn adopts_older_version_by_name() {
         .await
         .unwrap_err();
     assert_eq!(
-        wrong.slug(),
+        wrong.code(),
         ErrorCode::NotFound,
-        "a number is that of a head, which does not have it"
+        "a numeric pin is a sequence number, and this one is out of range"
     );
 }
 
@@ -1412,27 +1442,27 @@ async fn single_amount_cannot_replace_itemised_costs() {
         &format!("{}\n{items}\n", ADOPTION.trim_end()),
     );
     luechow.authoring.publish(luechow.request()).await.unwrap();
-    let stated = |wish: &mut AdoptRequest| wish.cost_year = Some("50".into());
+    let stated = |request: &mut AdoptRequest| request.cost_year = Some("50".into());
     assert_eq!(
         adopt(&luechow, "uelzen/buergerbus", stated)
             .await
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::Usage
     );
-    adopt(&luechow, "uelzen/buergerbus", |wish| {
-        wish.cost_once = Some("10".into())
+    adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.cost_once = Some("10".into())
     })
     .await
     .unwrap();
     assert_eq!(
-        own(&luechow, "nachnutzung-buergerbus")
+        own_entry(&luechow, "nachnutzung-buergerbus")
             .adoption()
             .unwrap()
             .costs()
             .len(),
         2,
-        "another basis is beside it"
+        "a cost with another basis is added"
     );
 }
 
@@ -1441,44 +1471,48 @@ async fn recall_blocks_adoption_unless_overridden() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     recall(&uelzen, "buergerbus").await;
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     let found = |found: Vec<String>| found.contains(&"uelzen/buergerbus".to_owned());
     assert!(
-        found(luechow.finds("Bürgerbus", 2).await),
-        "its adopter still finds it, marked"
+        found(luechow.wait_for_hits("Bürgerbus", 2).await),
+        "an adopter can still find a recalled entry"
     );
     let to = |stage: &'static str, despite: bool| {
-        adopt(&luechow, "uelzen/buergerbus", move |wish| {
-            wish.stage = Some(stage.into());
-            wish.operating_model = Some("joint".into());
-            wish.ended_reason = (stage == "ended").then(|| "technology".into());
-            wish.despite_recall = despite;
+        adopt(&luechow, "uelzen/buergerbus", move |request| {
+            request.stage = Some(stage.into());
+            request.operating_model = Some("joint".into());
+            request.ended_reason = (stage == "ended").then(|| "technology".into());
+            request.despite_recall = despite;
         })
     };
     let refused = to("rollout", false).await.unwrap_err();
-    assert_eq!((refused.slug(), refused.exit()), (ErrorCode::Recalled, 5));
+    assert_eq!(
+        (refused.code(), refused.exit_code()),
+        (ErrorCode::Recalled, 5)
+    );
     assert_eq!(to("rollout", true).await.unwrap().stage, "rollout");
     assert_eq!(
         to("ended", false).await.unwrap().stage,
         "ended",
-        "ending it needs no leave"
+        "ending needs no override"
     );
-    assert!(!found(luechow.finds("Bürgerbus", 1).await));
+    assert!(!found(luechow.wait_for_hits("Bürgerbus", 1).await));
 
     // A new adopter can only adopt a version that other adopters have signed.
     let [coesfeld, _] = network(["coesfeld", "loerrach"]);
     assert_eq!(
-        adopt(&coesfeld, "loerrach/county", |wish| wish.despite_recall =
+        adopt(&coesfeld, "loerrach/county", |request| request
+            .despite_recall =
             true)
         .await
         .unwrap_err()
-        .slug(),
+        .code(),
         ErrorCode::NotFound
     );
     assert_eq!(
-        to("interest", false).await.unwrap_err().slug(),
+        to("interest", false).await.unwrap_err().code(),
         ErrorCode::Recalled,
-        "taking it up again is a new adoption"
+        "restarting counts as a new adoption"
     );
 }
 
@@ -1498,7 +1532,7 @@ async fn republishes_draft_about_superseded_version() {
         &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
     );
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.hand_to(&luechow).await;
+    uelzen.replicate_to(&luechow).await;
     let again = luechow
         .authoring
         .publish(luechow.request())

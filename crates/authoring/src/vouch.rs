@@ -8,8 +8,8 @@ use std::sync::{Arc, Mutex};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Operation, VouchData, VouchGiven, VouchRequest, choice};
-use kreisnetz_catalog::admission::{Counting, MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
+use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest, choice};
+use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX, VouchStatus};
 use kreisnetz_catalog::{Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -19,14 +19,14 @@ use kreisnetz_entries::vocabulary::VOUCH_METHOD;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
-use super::changes::{ChangeSet, published};
+use super::changes::{ChangeSet, published_entry};
 use super::plan::{Plan, vouches_after};
 use super::{Announce, Authoring, PlanSources, View};
-use kreisnetz_query::{naming_failure, vouch_notes};
+use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
 /// Default method by which the check digits were compared.
-const METHOD: &str = "phone";
+const DEFAULT_METHOD: &str = "phone";
 /// Number of hex digits of a partner's ID used in the slug of a vouch.
 const SLUG_ID_DIGITS: usize = 16;
 
@@ -37,45 +37,45 @@ impl<N: Announce> Authoring<N> {
     ///
     /// `usage` if the vouch would not count, `not_found` if the identity is unknown to this node,
     /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
-    pub async fn vouch(&self, request: VouchRequest) -> Result<Answer<VouchData>, Failure> {
-        let (county, methods) = (request.county, methods(&request.method)?);
+    pub async fn vouch(&self, request: VouchRequest) -> Result<ApiResponse<VouchData>, Failure> {
+        let (county, methods) = (request.county, parse_methods(&request.method)?);
         let planned = Arc::new(Mutex::new(None));
         let slot = Arc::clone(&planned);
-        let make = move |sources: &PlanSources, next: Position| {
-            let (plan, given) = plan(sources, &county, &methods, next)?;
+        let make_plan = move |sources: &PlanSources, next: Position| {
+            let (plan, issued) = plan(sources, &county, &methods, next)?;
             if let Ok(mut slot) = slot.lock() {
-                *slot = Some(given);
+                *slot = Some(issued);
             }
             Ok(plan)
         };
         let (plan, signed) = self
-            .carry_out(request.expect, request.dry_run, make)
+            .plan_and_sign(request.expect, request.dry_run, make_plan)
             .await?;
-        let mut given = (planned.lock().ok().and_then(|mut given| given.take()))
-            .ok_or_else(|| Failure::internal("nothing was planned"))?;
+        let mut issued = (planned.lock().ok().and_then(|mut issued| issued.take()))
+            .ok_or_else(|| Failure::internal("vouch plan is missing"))?;
         if let Some(signed) = signed {
-            given.seq_after = signed.head.seq;
+            issued.seq_after = signed.head.seq;
         }
         let view = &plan.view;
-        Ok(self.sources.answer(VouchData {
+        Ok(self.sources.respond(VouchData {
             dry_run: request.dry_run,
             own: view.own_publisher()?,
             own_check_digits: view.own().check_digits().to_string(),
-            given: Some(given),
-            items: vouch_notes(&self.sources.store_view.derived(), &view.membership),
+            given: Some(issued),
+            items: vouch_items(&self.sources.store_view.derived(), &view.membership),
         }))
     }
 }
 
-fn methods(given: &[String]) -> Result<Vec<String>, Failure> {
-    let mut methods = BTreeSet::new();
-    for method in given {
-        methods.insert(choice::term("--method", method, &VOUCH_METHOD)?);
+fn parse_methods(inputs: &[String]) -> Result<Vec<String>, Failure> {
+    let mut parsed = BTreeSet::new();
+    for method in inputs {
+        parsed.insert(choice::term("--method", method, &VOUCH_METHOD)?);
     }
-    if methods.is_empty() {
-        methods.insert(METHOD);
+    if parsed.is_empty() {
+        parsed.insert(DEFAULT_METHOD);
     }
-    Ok(methods.into_iter().map(str::to_owned).collect())
+    Ok(parsed.into_iter().map(str::to_owned).collect())
 }
 
 fn plan(
@@ -83,34 +83,34 @@ fn plan(
     county: &str,
     methods: &[String],
     next: Position,
-) -> Result<(Plan, VouchGiven), Failure> {
+) -> Result<(Plan, IssuedVouch), Failure> {
     let view = sources.view();
     let own = view
         .derived
         .publisher(&view.own())
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
     let known = resolve(&view, county)?;
-    permit(&view, own, known)?;
+    check_eligible(&view, own, known)?;
     let id = known.identity.publisher();
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
     let slug = slug_for(&view, &vouch)?;
     let reference = format!("{}/{slug}", own.slug());
-    let before = published(&sources.store_view.reader, &view, &slug)?;
-    let earlier = before.as_ref().and_then(Vouch::of);
+    let before = published_entry(&sources.store_view.reader, &view, &slug)?;
+    let earlier = before.as_ref().and_then(Vouch::from_entry);
     if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {
         let failure = Failure::new(ErrorCode::Exists).detail("entry");
         return Err(failure.with("ref", reference));
     }
-    let entry = compose(&slug, &vouch, methods, sources.clock.today())?;
+    let entry = build_entry(&slug, &vouch, methods, sources.clock.today())?;
     let mut change_set = ChangeSet::default();
     if before.as_ref().map(Entry::body) != Some(entry.body()) {
         change_set.put(&own.slug(), &entry, before.as_ref(), None);
     }
     require_capacity(&view, &vouch, &change_set.changes)?;
-    let plan = Plan::of(sources, view.clone(), next, change_set)?;
+    let plan = Plan::new(sources, view.clone(), next, change_set)?;
     let replaces = (earlier.map(|earlier| earlier.publisher())).filter(|earlier| *earlier != id);
     let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
-    let given = VouchGiven {
+    let issued = IssuedVouch {
         publisher: view.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
         op: earlier.map_or(Operation::Add, |_| Operation::Change),
@@ -133,18 +133,18 @@ fn plan(
             (_, old) => old.map(|old| format!("kreisnetz vouch {old}")),
         },
     };
-    Ok((plan, given))
+    Ok((plan, issued))
 }
 
 /// Returns the slug, or the id if another identity has the same slug.
 fn unique_name(view: &View, known: &KnownPublisher) -> String {
     let slug = known.stable_slug();
-    let bearers = view
+    let namesakes = view
         .derived
         .publishers
         .values()
         .filter(|it| it.stable_slug() == slug);
-    if bearers.count() == 1 {
+    if namesakes.count() == 1 {
         slug
     } else {
         known.identity.publisher().to_string()
@@ -156,7 +156,7 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
 fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
-        if failure.slug() != ErrorCode::NotFound {
+        if failure.code() != ErrorCode::NotFound {
             return failure;
         }
         let failure = failure.detail("identity").hint("identity");
@@ -169,13 +169,17 @@ fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failu
             && !view.membership.is_blocked(other)
     });
     if !is_exact && rivals.clone().count() > 1 {
-        let error = NamingError::among(rivals.map(|(_, rival)| rival));
+        let error = NamingError::ambiguous(rivals.map(|(_, rival)| rival));
         return Err(naming_failure(county, error).hint("identities"));
     }
     Ok(known)
 }
 
-fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(), Failure> {
+fn check_eligible(
+    view: &View,
+    own: &KnownPublisher,
+    known: &KnownPublisher,
+) -> Result<(), Failure> {
     let id = known.identity.publisher();
     let refused = |detail: &str| {
         let failure = Failure::new(ErrorCode::Usage).detail(detail);
@@ -194,7 +198,7 @@ fn permit(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> Result<(
         return refused("vouch_municipality");
     }
     if view.membership.is_blocked(&id) {
-        return Err(view.membership.refusal(&id, &known.slug()));
+        return Err(view.membership.admission_failure(&id, &known.slug()));
     }
     Ok(())
 }
@@ -208,8 +212,8 @@ fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
 /// none.
 fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let own = view.own();
-    let mut given = view.derived.vouches.of(&own);
-    match given.find(|(_, given)| has_same_subject(given, vouch)) {
+    let mut existing = view.derived.vouches.by_author(&own);
+    match existing.find(|(_, existing)| has_same_subject(existing, vouch)) {
         Some((slug, _)) => Ok(slug.clone()),
         None => (format!("vouch-{}", subject(vouch)).parse()).map_err(Failure::internal),
     }
@@ -224,7 +228,12 @@ fn subject(vouch: &Vouch) -> String {
     )
 }
 
-fn compose(slug: &Slug, vouch: &Vouch, methods: &[String], today: Date) -> Result<Entry, Failure> {
+fn build_entry(
+    slug: &Slug,
+    vouch: &Vouch,
+    methods: &[String],
+    today: Date,
+) -> Result<Entry, Failure> {
     let class = match vouch.class() {
         Class::County => "county",
         Class::Municipality => "municipality",
@@ -261,8 +270,8 @@ fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<()
     let mut register = view.membership.current_register(&view.derived);
     let mut over_limit = |changes| {
         register.set_vouches(own, vouches_after(view, changes));
-        let judged = register.vouches(&own).into_iter();
-        let over = judged.filter(|(_, counting)| *counting == Counting::OverLimit);
+        let evaluated = register.vouch_statuses(&own).into_iter();
+        let over = evaluated.filter(|(_, counting)| *counting == VouchStatus::OverLimit);
         over.map(|(vouch, _)| vouch).collect::<Vec<_>>()
     };
     let (before, after) = (over_limit(&[]), over_limit(changes));

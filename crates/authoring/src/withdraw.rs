@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, PublishData, Warning, WithdrawRequest, choice};
+use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
-use super::changes::{ChangeSet, published};
+use super::changes::{ChangeSet, published_entry};
 use super::drafts::mirror::is_same_source;
 use super::drafts::withdrawn;
 use super::plan::Plan;
-use super::publish::require_shown;
+use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, blocking};
 use kreisnetz_home::WITHDRAWN_FOLDER;
 use kreisnetz_home::store::read_failure;
@@ -33,8 +33,11 @@ impl<N: Announce> Authoring<N> {
     /// `not_found`; `withdrawn` if the entry is already withdrawn, unless the new reason is a
     /// different, permanent one; `usage` for an unknown reason; and the errors of
     /// [`publish`](Self::publish).
-    pub async fn withdraw(&self, request: WithdrawRequest) -> Result<Answer<PublishData>, Failure> {
-        let wrong = || {
+    pub async fn withdraw(
+        &self,
+        request: WithdrawRequest,
+    ) -> Result<ApiResponse<PublishData>, Failure> {
+        let invalid_slug = || {
             Failure::new(ErrorCode::Usage)
                 .detail("slug")
                 .with("value", &request.slug)
@@ -48,26 +51,26 @@ impl<N: Announce> Authoring<N> {
             .map_or(request.slug.as_str(), |(_, slug)| slug);
         let target = match request.source.clone() {
             Some(source) if slug.is_empty() => Target::Mirror(source),
-            Some(_) => return Err(wrong()),
-            None => Target::Entry(slug.parse().map_err(|_| wrong())?),
+            Some(_) => return Err(invalid_slug()),
+            None => Target::Entry(slug.parse().map_err(|_| invalid_slug())?),
         };
         let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
         let shown = request.shown.clone();
-        let make = move |sources: &PlanSources, next: Position| {
+        let make_plan = move |sources: &PlanSources, next: Position| {
             let plan = match &target {
                 Target::Entry(slug) => plan(sources, slug, reason, next),
                 Target::Mirror(source) => plan_mirror(sources, source, reason, next),
             }?;
-            require_shown(shown.as_deref(), || plan.shown.clone())?;
+            require_confirmed(shown.as_deref(), || plan.digest.clone())?;
             Ok(plan)
         };
         let continued = if is_erasure(reason) {
-            self.remaining_originals(slug)?
+            self.originals_warning(slug)?
         } else {
-            self.continued_entry(slug)
+            self.predecessor_warning(slug)
         };
         let (plan, signed) = self
-            .carry_out(request.expect, request.dry_run, make)
+            .plan_and_sign(request.expect, request.dry_run, make_plan)
             .await?;
         let mut warnings = Vec::new();
         if is_erasure(reason) {
@@ -77,26 +80,26 @@ impl<N: Announce> Authoring<N> {
                 warnings.extend(self.set_drafts_aside(slugs).await?);
             }
         }
-        let mut answer = self.report(plan, signed, request.dry_run, Some(0)).await?;
-        answer
+        let mut response = self.report(plan, signed, request.dry_run, Some(0)).await?;
+        response
             .warnings
             .extend(warnings.into_iter().chain(continued));
         if request.source.is_some() || is_erasure(reason) {
-            answer.data.undo = None;
+            response.data.undo = None;
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Warns about live entries that the erasure does not affect: the predecessor's original, and
     /// entries with the same slug published by other members with our AGS.
-    fn remaining_originals(&self, slug: &str) -> Result<Option<Warning>, Failure> {
+    fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);
         };
         let continued = view
             .derived
             .succession
-            .continued_by(&(view.own(), slug.clone()));
+            .continuation_target(&(view.own(), slug.clone()));
         let continued = continued.map(|named| (named.publisher(), named.slug()));
         let disputed = view.membership.admission.disputes(&view.own());
         let mut names = Vec::new();
@@ -112,10 +115,10 @@ impl<N: Announce> Authoring<N> {
     }
 
     /// Warns if withdrawing this entry makes the predecessor's original visible again.
-    fn continued_entry(&self, slug: &str) -> Option<Warning> {
+    fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);
-        let named = view.derived.succession.continued_by(&own)?;
+        let named = view.derived.succession.continuation_target(&own)?;
         let old = view.derived.publisher(&named.publisher())?;
         let name = format!("{}/{}", old.slug(), named.slug());
         (view.derived.resolve(named) == own)
@@ -136,9 +139,9 @@ impl<N: Announce> Authoring<N> {
                 }
             });
             Ok(match moved {
-                Ok(place) => place.map(|place| warning("draft_set_aside", &place)),
+                Ok(dir) => dir.map(|dir| warning("draft_set_aside", &dir)),
                 Err(failure) => {
-                    tracing::warn!(event = "draft_not_set_aside", %failure, "the draft of a withdrawn entry could not be moved");
+                    tracing::warn!(event = "draft_not_set_aside", %failure, "failed to move draft of withdrawn entry");
                     Some(warning("draft_not_set_aside", &drafts))
                 }
             })
@@ -158,7 +161,7 @@ fn plan_mirror(
     let county = view.own_publisher()?.slug;
     let mut change_set = ChangeSet::default();
     for leaf in reader.leaves(&view.own()).map_err(read_failure)? {
-        let entry = published(reader, &view, leaf.slug())?;
+        let entry = published_entry(reader, &view, leaf.slug())?;
         let mirrored_from = entry.as_ref().and_then(|entry| entry.mirror()?.source());
         if mirrored_from.is_some_and(|from| is_same_source(from, source)) {
             change_set.withdraw(&county, &leaf, entry.as_ref(), reason);
@@ -170,7 +173,7 @@ fn plan_mirror(
             .hint("mirror")
             .with("source", source));
     }
-    Plan::of(sources, view, next, change_set)
+    Plan::new(sources, view, next, change_set)
 }
 
 fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Result<Plan, Failure> {
@@ -193,22 +196,22 @@ fn plan(sources: &PlanSources, slug: &Slug, reason: &str, next: Position) -> Res
     })?;
     // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
     // block a recall by withdrawing the entry first.
-    let wanted = Leaf::withdrawn(
+    let tombstone = Leaf::withdrawn(
         slug.clone(),
         leaf.kind().to_owned(),
         next.seq,
         reason.into(),
     );
     if let Content::Withdrawn { reason } = leaf.content()
-        && (!wanted.is_permanent() || wanted.content() == leaf.content())
+        && (!tombstone.is_permanent() || tombstone.content() == leaf.content())
     {
         return Err(Failure::new(ErrorCode::Withdrawn)
             .detail("reason")
             .with("ref", &reference)
             .with("reason", reason));
     }
-    let before = published(&sources.store_view.reader, &view, slug)?;
+    let before = published_entry(&sources.store_view.reader, &view, slug)?;
     let mut change_set = ChangeSet::default();
     change_set.withdraw(&publisher.slug, &leaf, before.as_ref(), reason);
-    Plan::of(sources, view, next, change_set)
+    Plan::new(sources, view, next, change_set)
 }

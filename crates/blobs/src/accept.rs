@@ -8,7 +8,7 @@ use kreisnetz_identity::Digest;
 
 /// Manifest digest and totals from the signed entry.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Promised {
+pub struct ManifestSummary {
     /// SHA-256 of the manifest.
     pub digest: Digest,
     /// Total size of the files.
@@ -19,29 +19,29 @@ pub struct Promised {
 
 /// Error validating a received manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum ManifestRefused {
+pub enum InvalidManifest {
     /// The manifest does not match the signed digest. Blame the sender, not the publisher.
-    #[error("the list of files is not the one that was signed")]
+    #[error("manifest does not match the signed digest")]
     Digest,
     /// The manifest is malformed.
     #[error(transparent)]
     Document(#[from] ManifestDecodeError),
     /// The total size differs from the signed entry.
-    #[error("the files have {listed} bytes, the entry says {signed}")]
+    #[error("manifest lists {listed} bytes, but the entry declares {signed}")]
     Bytes { listed: u64, signed: u64 },
     /// The number of files differs from the signed entry.
-    #[error("there are {listed} files, the entry says {signed}")]
+    #[error("manifest lists {listed} files, but the entry declares {signed}")]
     Files { listed: u64, signed: u64 },
     /// A size is inconsistent with its hash: one hash is listed with two sizes, or the size is zero
     /// for non-empty content.
-    #[error("{path}: its size cannot be true")]
+    #[error("{path}: size is inconsistent with the hash")]
     Size {
         /// Path of the file in the manifest.
         path: String,
     },
 }
 
-impl ManifestRefused {
+impl InvalidManifest {
     /// Returns the error code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
@@ -53,7 +53,7 @@ impl ManifestRefused {
             Self::Size { .. } => "file_size",
             Self::Document(D::Encoding(_)) => "manifest_encoding",
             Self::Document(D::Version(_)) => "manifest_version",
-            Self::Document(D::Order) => "manifest_order",
+            Self::Document(D::Unsorted) => "manifest_order",
             Self::Document(D::Path(error)) => match error {
                 SafePathError::EmptyPart => "path_empty_part",
                 SafePathError::Dots => "path_dots",
@@ -65,7 +65,7 @@ impl ManifestRefused {
             Self::Document(D::Files(error)) => match error {
                 ManifestError::Empty => "files_none",
                 ManifestError::TooMany(_) => "files_too_many",
-                ManifestError::Twice(_) => "path_twice",
+                ManifestError::PathCollision(_) => "path_twice",
                 ManifestError::FileTooLarge { .. } => "file_too_large",
                 ManifestError::TooLarge(_) => "files_too_large",
                 ManifestError::DocumentTooLarge(_) => "manifest_too_large",
@@ -79,30 +79,33 @@ impl ManifestRefused {
 /// # Errors
 ///
 /// Returns the first check that fails.
-pub fn accept_manifest(document: &[u8], promised: &Promised) -> Result<Manifest, ManifestRefused> {
-    if Digest::of(document) != promised.digest {
-        return Err(ManifestRefused::Digest);
+pub fn accept_manifest(
+    document: &[u8],
+    expected: &ManifestSummary,
+) -> Result<Manifest, InvalidManifest> {
+    if Digest::of(document) != expected.digest {
+        return Err(InvalidManifest::Digest);
     }
     let manifest = Manifest::decode(document)?;
     let listed = manifest.files().len() as u64;
-    if listed != promised.files {
-        return Err(ManifestRefused::Files {
+    if listed != expected.files {
+        return Err(InvalidManifest::Files {
             listed,
-            signed: promised.files,
+            signed: expected.files,
         });
     }
-    if manifest.bytes() != promised.bytes {
-        return Err(ManifestRefused::Bytes {
+    if manifest.bytes() != expected.bytes {
+        return Err(InvalidManifest::Bytes {
             listed: manifest.bytes(),
-            signed: promised.bytes,
+            signed: expected.bytes,
         });
     }
-    let nothing = *blake3::hash(&[]).as_bytes();
-    let mut sizes = BTreeMap::from([(nothing, 0)]);
+    let empty_hash = *blake3::hash(&[]).as_bytes();
+    let mut sizes = BTreeMap::from([(empty_hash, 0)]);
     for file in manifest.files() {
         let size = *sizes.entry(*file.blake3()).or_insert(file.size());
-        if size != file.size() || (size == 0) != (*file.blake3() == nothing) {
-            return Err(ManifestRefused::Size {
+        if size != file.size() || (size == 0) != (*file.blake3() == empty_hash) {
+            return Err(InvalidManifest::Size {
                 path: file.path().to_string(),
             });
         }

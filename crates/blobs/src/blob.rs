@@ -12,7 +12,7 @@ const GROUP_CHUNKS_LOG: u8 = 4;
 pub(crate) const GROUP_CHUNKS: u64 = 1 << GROUP_CHUNKS_LOG;
 const _: () = assert!(
     GROUP_CHUNKS * 1024 == GROUP_BYTES,
-    "the tree is cut where the groups are"
+    "tree block size must equal the group size"
 );
 
 /// Content address of a file. Files with equal content are the same blob.
@@ -52,7 +52,7 @@ impl Blob {
         if groups.is_empty() {
             return 0;
         }
-        let ranges = chunks(groups);
+        let ranges = chunk_ranges(groups);
         let items = ResponseIterRef::new(
             self.tree(),
             bao_tree::io::sync::truncate_ranges(&ranges, self.size),
@@ -70,8 +70,8 @@ impl Blob {
 
     /// Whether `slice` is a valid encoding of `groups` of this file.
     #[must_use]
-    pub fn verifies(&self, groups: &Groups, slice: &[u8]) -> bool {
-        let ranges = chunks(groups);
+    pub fn is_valid_slice(&self, groups: &Groups, slice: &[u8]) -> bool {
+        let ranges = chunk_ranges(groups);
         !groups.is_empty()
             && DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges)
                 .all(|item| item.is_ok())
@@ -86,7 +86,7 @@ impl Blob {
     }
 
     /// Whether `groups` is within the bounds of the file.
-    pub(crate) fn has(&self, groups: &Groups) -> bool {
+    pub(crate) fn contains(&self, groups: &Groups) -> bool {
         groups.end() <= group_count(self.size)
     }
 
@@ -104,7 +104,7 @@ impl From<&ManifestFile> for Blob {
 }
 
 /// Converts groups to bao-tree chunk ranges.
-pub(crate) fn chunks(groups: &Groups) -> ChunkRanges {
+pub(crate) fn chunk_ranges(groups: &Groups) -> ChunkRanges {
     let mut chunks = ChunkRanges::empty();
     for range in groups.ranges() {
         chunks |= ChunkRanges::from(

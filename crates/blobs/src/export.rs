@@ -20,37 +20,37 @@ use sha2::{Digest, Sha256};
 use crate::hash;
 
 /// Name of the checksum file, which is in `sha256sum` format.
-pub const SUMS: &str = "SHA256SUMS";
+pub const CHECKSUM_FILE: &str = "SHA256SUMS";
 /// Fallback name, used if the asset itself contains a `SHA256SUMS`.
-const OTHER_SUMS: &str = "SHA256SUMS.kreisnetz";
-/// Name of the temporary file.
-const UNFINISHED: &str = ".kreisnetz-unfinished";
+const FALLBACK_CHECKSUM_FILE: &str = "SHA256SUMS.kreisnetz";
+
+const TEMP_FILE: &str = ".kreisnetz-unfinished";
 /// Maximum size of a checksum file: 10,000 lines of 64 digits, two spaces and a path.
-const SUMS_BYTES_MAX: u64 = 10_000 * (64 + 2 + 800 + 1);
+const CHECKSUM_FILE_BYTES_MAX: u64 = 10_000 * (64 + 2 + 800 + 1);
 const BUFFER_BYTES: usize = 256 * 1024;
 
 /// Error exporting a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
     /// The target exists, and was either not written by an earlier export or modified since.
-    #[error("{path}: is there already, and is not from here")]
+    #[error("{path}: already exists and does not match an earlier export")]
     Exists {
         /// Path of the file in the asset.
         path: String,
     },
     /// The path is a symlink, a device, or a file in place of a folder.
-    #[error("{path}: is a link or something else that is not followed")]
-    NotPlain {
+    #[error("{path}: refusing to write through a symlink or special file")]
+    UnsafePath {
         /// Path of the file in the asset.
         path: String,
     },
     /// The content read from the source does not match the digest.
-    #[error("{path}: its content does not match its digest")]
+    #[error("{path}: checksum mismatch")]
     Mismatch {
         /// Path of the file in the asset.
         path: String,
     },
-    #[error("there is no room on the disk")]
+    #[error("no space left on disk")]
     DiskFull,
     #[error("{path}: {source}")]
     Io {
@@ -67,7 +67,7 @@ pub struct Export<'m> {
     folder: PathBuf,
     root: OwnedFd,
     /// SHA-256 of each previously exported file, by path.
-    earlier: BTreeMap<String, [u8; 32]>,
+    previous_checksums: BTreeMap<String, [u8; 32]>,
 }
 
 impl<'m> Export<'m> {
@@ -76,19 +76,19 @@ impl<'m> Export<'m> {
     /// # Errors
     ///
     /// Fails if the folder cannot be opened or an existing checksum file cannot be read.
-    pub fn into_folder(folder: &Path, manifest: &'m Manifest) -> Result<Self, ExportError> {
-        let shown = folder.display().to_string();
-        std::fs::create_dir_all(folder).map_err(|error| ExportError::at(&shown, error))?;
+    pub fn open(folder: &Path, manifest: &'m Manifest) -> Result<Self, ExportError> {
+        let display_path = folder.display().to_string();
+        std::fs::create_dir_all(folder).map_err(|error| ExportError::at(&display_path, error))?;
         let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
         let root = rustix::fs::open(folder, flags, Mode::empty())
-            .map_err(|error| ExportError::at(&shown, error))?;
+            .map_err(|error| ExportError::at(&display_path, error))?;
         let mut export = Self {
             manifest,
             folder: folder.to_owned(),
             root,
-            earlier: BTreeMap::new(),
+            previous_checksums: BTreeMap::new(),
         };
-        export.earlier = export.read_sums()?;
+        export.previous_checksums = export.read_checksums()?;
         Ok(export)
     }
 
@@ -113,21 +113,20 @@ impl<'m> Export<'m> {
     /// Fails on a digest mismatch, an unsafe path or an I/O error.
     pub fn write(&self, file: &ManifestFile, source: impl Read) -> Result<(), ExportError> {
         let path = file.path().as_str();
-        let (folder, name) = self.folder_of(file.path())?;
-        let target = self.unfinished(path)?;
-        let copied =
-            copy(source, target, file.size()).map_err(|error| ExportError::at(path, error));
+        let (folder, name) = self.create_parent(file.path())?;
+        let target = self.create_temp_file(path)?;
+        let copied = copy_and_hash(source, target, file.size())
+            .map_err(|error| ExportError::at(path, error));
         match copied {
             Ok(digest) if digest == *file.sha256() => {}
-            wrong => {
-                let _ = unlinkat(&self.root, UNFINISHED, AtFlags::empty());
-                return Err(wrong.err().unwrap_or_else(|| ExportError::Mismatch {
+            result => {
+                let _ = unlinkat(&self.root, TEMP_FILE, AtFlags::empty());
+                return Err(result.err().unwrap_or_else(|| ExportError::Mismatch {
                     path: path.to_owned(),
                 }));
             }
         }
-        renameat(&self.root, UNFINISHED, &folder, name)
-            .map_err(|error| ExportError::at(path, error))
+        renameat(&self.root, TEMP_FILE, &folder, name).map_err(|error| ExportError::at(path, error))
     }
 
     /// Writes the checksum file and syncs the export to disk.
@@ -136,9 +135,9 @@ impl<'m> Export<'m> {
     ///
     /// Fails if writing or syncing fails.
     pub fn finish(self) -> Result<(), ExportError> {
-        let name = sums_name(self.manifest);
+        let name = checksum_file_name(self.manifest);
         let fail = |error: io::Error| ExportError::at(name, error);
-        let mut target = io::BufWriter::new(self.unfinished(name)?);
+        let mut target = io::BufWriter::new(self.create_temp_file(name)?);
         for file in self.manifest.files() {
             writeln!(target, "{}  {}", hex::encode(file.sha256()), file.path()).map_err(fail)?;
         }
@@ -146,7 +145,7 @@ impl<'m> Export<'m> {
             .into_inner()
             .map_err(|error| fail(error.into_error()))?;
         target.sync_all().map_err(fail)?;
-        renameat(&self.root, UNFINISHED, &self.root, name).map_err(|error| fail(error.into()))?;
+        renameat(&self.root, TEMP_FILE, &self.root, name).map_err(|error| fail(error.into()))?;
         // A single `syncfs` covers all files and folders.
         syncfs(&self.root)
             .or_else(|_| fsync(&self.root))
@@ -161,14 +160,14 @@ impl<'m> Export<'m> {
 
     fn is_missing(&self, file: &ManifestFile) -> Result<Option<()>, ExportError> {
         let path = file.path().as_str();
-        let Some((folder, name)) = self.existing_folder_of(file.path())? else {
+        let Some((folder, name)) = self.open_parent(file.path())? else {
             return Ok(Some(()));
         };
         match statat(&folder, name, AtFlags::SYMLINK_NOFOLLOW) {
             Err(Errno::NOENT) => return Ok(Some(())),
             Err(error) => return Err(ExportError::at(path, error)),
             Ok(found) if FileType::from_raw_mode(found.st_mode) != FileType::RegularFile => {
-                return Err(ExportError::NotPlain {
+                return Err(ExportError::UnsafePath {
                     path: path.to_owned(),
                 });
             }
@@ -187,7 +186,7 @@ impl<'m> Export<'m> {
         if digest == *file.sha256() {
             return Ok(None);
         }
-        if self.earlier.get(path) == Some(&digest) {
+        if self.previous_checksums.get(path) == Some(&digest) {
             Ok(Some(()))
         } else {
             Err(ExportError::Exists {
@@ -197,7 +196,7 @@ impl<'m> Export<'m> {
     }
 
     /// Opens the parent folder of a file, creating missing folders.
-    fn folder_of<'p>(&self, path: &'p SafePath) -> Result<(OwnedFd, &'p str), ExportError> {
+    fn create_parent<'p>(&self, path: &'p SafePath) -> Result<(OwnedFd, &'p str), ExportError> {
         let mut current = self
             .root
             .try_clone()
@@ -208,13 +207,13 @@ impl<'m> Export<'m> {
                 Ok(()) | Err(Errno::EXIST) => {}
                 Err(error) => return Err(ExportError::at(path.as_str(), error)),
             }
-            current =
-                descend(&current, part).map_err(|error| ExportError::at(path.as_str(), error))?;
+            current = open_subfolder(&current, part)
+                .map_err(|error| ExportError::at(path.as_str(), error))?;
         }
         Ok((current, name))
     }
 
-    fn existing_folder_of<'p>(
+    fn open_parent<'p>(
         &self,
         path: &'p SafePath,
     ) -> Result<Option<(OwnedFd, &'p str)>, ExportError> {
@@ -224,7 +223,7 @@ impl<'m> Export<'m> {
             .map_err(|error| ExportError::at(path.as_str(), error))?;
         let (parts, name) = split(path);
         for part in parts {
-            match descend(&current, part) {
+            match open_subfolder(&current, part) {
                 Ok(folder) => current = folder,
                 Err(Errno::NOENT) => return Ok(None),
                 Err(error) => return Err(ExportError::at(path.as_str(), error)),
@@ -234,18 +233,18 @@ impl<'m> Export<'m> {
     }
 
     /// Creates the temporary file, discarding any leftover from an earlier run.
-    fn unfinished(&self, path: &str) -> Result<File, ExportError> {
-        let _ = unlinkat(&self.root, UNFINISHED, AtFlags::empty());
+    fn create_temp_file(&self, path: &str) -> Result<File, ExportError> {
+        let _ = unlinkat(&self.root, TEMP_FILE, AtFlags::empty());
         let flags =
             OFlags::WRONLY | OFlags::CREATE | OFlags::EXCL | OFlags::NOFOLLOW | OFlags::CLOEXEC;
-        let file = openat(&self.root, UNFINISHED, flags, Mode::from_raw_mode(0o644));
+        let file = openat(&self.root, TEMP_FILE, flags, Mode::from_raw_mode(0o644));
         file.map(File::from)
             .map_err(|error| ExportError::at(path, error))
     }
 
     /// Reads the checksum file of an earlier export, ignoring malformed lines.
-    fn read_sums(&self) -> Result<BTreeMap<String, [u8; 32]>, ExportError> {
-        let name = sums_name(self.manifest);
+    fn read_checksums(&self) -> Result<BTreeMap<String, [u8; 32]>, ExportError> {
+        let name = checksum_file_name(self.manifest);
         let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
         let file = match openat(&self.root, name, flags, Mode::empty()) {
             Ok(file) => File::from(file),
@@ -253,7 +252,7 @@ impl<'m> Export<'m> {
             Err(error) => return Err(ExportError::at(name, error)),
         };
         let mut text = String::new();
-        file.take(SUMS_BYTES_MAX)
+        file.take(CHECKSUM_FILE_BYTES_MAX)
             .read_to_string(&mut text)
             .map_err(|error| ExportError::at(name, error))?;
         let line = |line: &str| {
@@ -271,9 +270,9 @@ impl ExportError {
         let (path, source) = (path.to_owned(), error.into());
         match source.kind() {
             io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => Self::DiskFull,
-            io::ErrorKind::NotADirectory | io::ErrorKind::IsADirectory => Self::NotPlain { path },
+            io::ErrorKind::NotADirectory | io::ErrorKind::IsADirectory => Self::UnsafePath { path },
             _ if source.raw_os_error() == Some(Errno::LOOP.raw_os_error()) => {
-                Self::NotPlain { path }
+                Self::UnsafePath { path }
             }
             _ => Self::Io { path, source },
         }
@@ -281,14 +280,18 @@ impl ExportError {
 }
 
 /// Picks a name for the checksum file that does not collide with the asset's files.
-fn sums_name(manifest: &Manifest) -> &'static str {
+fn checksum_file_name(manifest: &Manifest) -> &'static str {
     let is_taken = manifest.files().iter().any(|file| {
         file.path()
             .parts()
             .next()
-            .is_some_and(|part| part.eq_ignore_ascii_case(SUMS))
+            .is_some_and(|part| part.eq_ignore_ascii_case(CHECKSUM_FILE))
     });
-    if is_taken { OTHER_SUMS } else { SUMS }
+    if is_taken {
+        FALLBACK_CHECKSUM_FILE
+    } else {
+        CHECKSUM_FILE
+    }
 }
 
 fn split(path: &SafePath) -> (Vec<&str>, &str) {
@@ -297,7 +300,7 @@ fn split(path: &SafePath) -> (Vec<&str>, &str) {
     (parts, name)
 }
 
-fn descend(folder: &OwnedFd, part: &str) -> Result<OwnedFd, Errno> {
+fn open_subfolder(folder: &OwnedFd, part: &str) -> Result<OwnedFd, Errno> {
     openat(
         folder,
         part,
@@ -307,7 +310,7 @@ fn descend(folder: &OwnedFd, part: &str) -> Result<OwnedFd, Errno> {
 }
 
 /// Copies up to `size + 1` bytes and returns their SHA-256.
-fn copy(source: impl Read, mut target: File, size: u64) -> io::Result<[u8; 32]> {
+fn copy_and_hash(source: impl Read, mut target: File, size: u64) -> io::Result<[u8; 32]> {
     let mut source = source.take(size.saturating_add(1));
     let mut buffer = vec![0; BUFFER_BYTES];
     let mut sha256 = Sha256::new();

@@ -7,14 +7,18 @@ use sha2::{Digest, Sha256};
 const BUFFER_BYTES: usize = 256 * 1024;
 
 /// Size and digests of a file.
-pub(crate) struct Hashed {
+pub(crate) struct FileDigests {
     pub(crate) bytes: u64,
     pub(crate) sha256: [u8; 32],
     pub(crate) blake3: [u8; 32],
 }
 
-/// Hashes up to `limit + 1` bytes, calling `step` with the length of each read.
-pub(crate) fn hash(source: impl Read, limit: u64, mut step: impl FnMut(u64)) -> io::Result<Hashed> {
+/// Hashes up to `limit + 1` bytes, calling `on_progress` with the length of each read.
+pub(crate) fn hash(
+    source: impl Read,
+    limit: u64,
+    mut on_progress: impl FnMut(u64),
+) -> io::Result<FileDigests> {
     let (mut sha256, mut blake3) = (Sha256::new(), blake3::Hasher::new());
     let mut source = source.take(limit.saturating_add(1));
     let mut buffer = vec![0; BUFFER_BYTES];
@@ -29,9 +33,9 @@ pub(crate) fn hash(source: impl Read, limit: u64, mut step: impl FnMut(u64)) -> 
         sha256.update(&buffer[..read]);
         blake3.update(&buffer[..read]);
         bytes += read as u64;
-        step(read as u64);
+        on_progress(read as u64);
     }
-    Ok(Hashed {
+    Ok(FileDigests {
         bytes,
         sha256: sha256.finalize().into(),
         blake3: blake3.finalize().into(),
@@ -45,13 +49,13 @@ mod tests {
 
     #[test]
     fn matches_published_vectors() {
-        let hashed = hash(&b"abc"[..], 3, |_| {}).unwrap();
+        let digests = hash(&b"abc"[..], 3, |_| {}).unwrap();
         assert_eq!(
-            hex::encode(hashed.sha256),
+            hex::encode(digests.sha256),
             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
         );
         assert_eq!(
-            hex::encode(hashed.blake3),
+            hex::encode(digests.blake3),
             "6437b3ac38465133ffb63b75273a8db548c558465d79db03fd359c6cd5bd9d85"
         );
     }
@@ -59,7 +63,7 @@ mod tests {
     #[test]
     fn stops_one_byte_past_limit() {
         let mut steps = 0;
-        let hashed = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
-        assert_eq!((hashed.bytes, steps), (1_000_001, 1_000_001));
+        let digests = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
+        assert_eq!((digests.bytes, steps), (1_000_001, 1_000_001));
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`scan()`] computes both for
 //! the files of a draft. [`BlobStore`] stores complete and partial files. Partial files are filled
-//! in 16 KiB groups, each verified before it is written ([`Partial::take`]). [`accept_manifest`]
+//! in 16 KiB groups, each verified before it is written ([`PartialFile::receive`]). [`accept_manifest`]
 //! validates a manifest from a peer, and [`Export`] writes an asset to a folder. Files are never
 //! unpacked or executed.
 //!
@@ -23,17 +23,16 @@
 //!
 //! let to = BlobStore::open(coesfeld.path(), Limits::default())?;
 //! let slice = from.slice(&blob, &blob.groups())?;
-//! assert!(blob.verifies(&blob.groups(), &slice) && !blob.verifies(&blob.groups(), b"Fusswege"));
-//! to.partial(&blob)?.take(&blob.groups(), &slice[..], |_| {})?;
+//! assert!(blob.is_valid_slice(&blob.groups(), &slice));
+//! to.partial(&blob)?.receive(&blob.groups(), &slice[..], |_| {})?;
 //! to.finish(&[blob])?;
-//! assert!(to.is_whole(&blob));
+//! assert!(to.is_complete(&blob));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 mod accept;
 mod blob;
 mod export;
-mod failure;
 mod hash;
 mod limits;
 mod list;
@@ -41,18 +40,19 @@ mod outboard;
 mod partial;
 mod safe_open;
 mod scan;
+mod scan_error;
 mod store;
 mod write_error;
 
-pub use accept::{ManifestRefused, Promised, accept_manifest};
+pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
 pub use blob::Blob;
-pub use export::{Export, ExportError, SUMS};
-pub use failure::ScanError;
+pub use export::{CHECKSUM_FILE, Export, ExportError};
 pub use limits::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
-pub use partial::{Partial, TakeError};
-pub use scan::{Progress, ScannedFile, open_beneath, scan, scan_without};
+pub use partial::{PartialFile, ReceiveError};
+pub use scan::{Progress, ScannedFile, open_beneath, scan, scan_excluding};
+pub use scan_error::ScanError;
 pub use store::{
-    BlobStore, Collected, ImportError, KeepError, Kept, Limits, ReadError, Reason, Reserve,
-    SliceError, read_manifest, read_whole,
+    BlobStore, GcStats, ImportError, Limits, ReadError, Reserve, RetainError, RetainedAsset,
+    RetentionReason, SliceError, read_complete, read_manifest,
 };
 pub use write_error::WriteError;

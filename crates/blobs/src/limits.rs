@@ -10,5 +10,5 @@ pub const FILES_MAX: usize = 10_000;
 pub const DEPTH_MAX: usize = 16;
 const _: () = assert!(
     FILE_BYTES_MAX <= ASSET_BYTES_MAX,
-    "a file of the largest size fits an asset"
+    "file size limit must not exceed the asset size limit"
 );

@@ -5,7 +5,7 @@ use std::os::fd::OwnedFd;
 
 use rustix::fs::Dir;
 
-use crate::safe_open::{self, Kind};
+use crate::safe_open::{self, FileKind};
 use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 
 /// Sizes of the files found, sorted bytewise by path.
@@ -13,20 +13,20 @@ use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 pub(crate) struct Listing {
     files: BTreeMap<String, u64>,
     bytes: u64,
-    left_out: Vec<String>,
+    skipped: Vec<String>,
 }
 
 impl Listing {
     /// Adds a file, or a folder recursively, ignoring duplicates. Inside folders, skips symlinks,
-    /// cache directories and names that match `leaves_out`.
+    /// cache directories and names that match `is_excluded`.
     pub(crate) fn add(
         &mut self,
         root: &OwnedFd,
         path: &str,
-        leaves_out: &dyn Fn(&str) -> bool,
+        is_excluded: &dyn Fn(&str) -> bool,
     ) -> Result<(), ScanError> {
         let (folder, name) = safe_open::parent(root, path)?;
-        self.visit(&folder, &name, path, leaves_out)
+        self.visit(&folder, &name, path, is_excluded)
     }
 
     /// Returns the total size.
@@ -36,7 +36,7 @@ impl Listing {
 
     /// Returns the file sizes by path, and the skipped paths.
     pub(crate) fn into_parts(self) -> (BTreeMap<String, u64>, Vec<String>) {
-        (self.files, self.left_out)
+        (self.files, self.skipped)
     }
 
     fn visit(
@@ -44,13 +44,13 @@ impl Listing {
         folder: &OwnedFd,
         name: &str,
         path: &str,
-        leaves_out: &dyn Fn(&str) -> bool,
+        is_excluded: &dyn Fn(&str) -> bool,
     ) -> Result<(), ScanError> {
-        safe_open::parts(path)?;
+        safe_open::components(path)?;
         match safe_open::kind(folder, name, path)? {
-            Kind::File { size } => self.add_file(path, size),
-            Kind::Folder => {
-                self.add_folder(&safe_open::folder(folder, name, path)?, path, leaves_out)
+            FileKind::File { size } => self.add_file(path, size),
+            FileKind::Folder => {
+                self.add_folder(&safe_open::folder(folder, name, path)?, path, is_excluded)
             }
         }
     }
@@ -60,7 +60,7 @@ impl Listing {
         &mut self,
         folder: &OwnedFd,
         path: &str,
-        leaves_out: &dyn Fn(&str) -> bool,
+        is_excluded: &dyn Fn(&str) -> bool,
     ) -> Result<(), ScanError> {
         for entry in Dir::read_from(folder).map_err(|error| ScanError::at(path, error))? {
             let entry = entry.map_err(|error| ScanError::at(path, error))?;
@@ -69,22 +69,22 @@ impl Listing {
                 continue;
             }
             let Ok(name) = name.to_str() else {
-                return Err(ScanError::NotText {
+                return Err(ScanError::NotUtf8 {
                     path: format!("{path}/{}", name.to_string_lossy()),
                 });
             };
-            let composed = safe_open::composed(name);
-            let below = format!("{path}/{composed}");
-            if composed != name && safe_open::kind(folder, &composed, &below).is_ok() {
-                return Err(ScanError::SameName { path: below });
+            let normalised = safe_open::normalise(name);
+            let child_path = format!("{path}/{normalised}");
+            if normalised != name && safe_open::kind(folder, &normalised, &child_path).is_ok() {
+                return Err(ScanError::NameCollision { path: child_path });
             }
-            if leaves_out(name)
-                || safe_open::is_link(folder, name)
-                || safe_open::is_cache(folder, name)
+            if is_excluded(name)
+                || safe_open::is_symlink(folder, name)
+                || safe_open::is_cache_dir(folder, name)
             {
-                self.left_out.push(below);
+                self.skipped.push(child_path);
             } else {
-                self.visit(folder, name, &below, leaves_out)?;
+                self.visit(folder, name, &child_path, is_excluded)?;
             }
         }
         Ok(())
@@ -103,7 +103,7 @@ impl Listing {
             return Err(ScanError::AssetTooLarge { path, size: bytes });
         }
         if self.files.len() == FILES_MAX {
-            return Err(ScanError::TooMany { path });
+            return Err(ScanError::TooManyFiles { path });
         }
         self.bytes = bytes;
         self.files.insert(path, size);

@@ -14,13 +14,13 @@ use crate::Blob;
 const PAIR_BYTES: usize = 64;
 
 /// The outboard of one file. A file with a single group has no outboard file.
-pub(crate) struct Hashes<'f> {
+pub(crate) struct OutboardFile<'f> {
     root: Hash,
     tree: BaoTree,
     file: Option<&'f File>,
 }
 
-impl<'f> Hashes<'f> {
+impl<'f> OutboardFile<'f> {
     pub(crate) fn new(blob: &Blob, file: Option<&'f File>) -> Self {
         Self {
             root: blob.hash(),
@@ -30,11 +30,11 @@ impl<'f> Hashes<'f> {
     }
 
     /// Returns the size of the outboard file.
-    pub(crate) fn bytes(blob: &Blob) -> u64 {
+    pub(crate) fn size(blob: &Blob) -> u64 {
         blob.tree().outboard_size()
     }
 
-    fn place(&self, node: TreeNode) -> Option<(&'f File, u64)> {
+    fn locate(&self, node: TreeNode) -> Option<(&'f File, u64)> {
         Some((
             self.file?,
             self.tree.pre_order_offset(node)? * PAIR_BYTES as u64,
@@ -42,7 +42,7 @@ impl<'f> Hashes<'f> {
     }
 }
 
-impl Outboard for Hashes<'_> {
+impl Outboard for OutboardFile<'_> {
     fn root(&self) -> Hash {
         self.root
     }
@@ -52,27 +52,27 @@ impl Outboard for Hashes<'_> {
     }
 
     fn load(&self, node: TreeNode) -> io::Result<Option<(Hash, Hash)>> {
-        let Some((file, place)) = self.place(node) else {
+        let Some((file, offset)) = self.locate(node) else {
             return Ok(None);
         };
         let (mut left, mut right) = ([0; 32], [0; 32]);
         let mut pair = [0; PAIR_BYTES];
-        file.read_exact_at(&mut pair, place)?;
+        file.read_exact_at(&mut pair, offset)?;
         left.copy_from_slice(&pair[..32]);
         right.copy_from_slice(&pair[32..]);
         Ok(Some((Hash::from_bytes(left), Hash::from_bytes(right))))
     }
 }
 
-impl OutboardMut for Hashes<'_> {
+impl OutboardMut for OutboardFile<'_> {
     fn save(&mut self, node: TreeNode, (left, right): &(Hash, Hash)) -> io::Result<()> {
-        let Some((file, place)) = self.place(node) else {
+        let Some((file, offset)) = self.locate(node) else {
             return Ok(());
         };
         let mut pair = [0; PAIR_BYTES];
         pair[..32].copy_from_slice(left.as_bytes());
         pair[32..].copy_from_slice(right.as_bytes());
-        file.write_all_at(&pair, place)
+        file.write_all_at(&pair, offset)
     }
 
     fn sync(&mut self) -> io::Result<()> {

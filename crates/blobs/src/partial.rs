@@ -12,63 +12,67 @@ use bao_tree::io::{BaoContentItem, DecodeError, EncodeError, Leaf, Parent};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
 use rustix::io::{pwritev, retry_on_intr};
 
-use crate::blob::{GROUP_CHUNKS, chunks};
-use crate::outboard::Hashes;
+use crate::blob::{GROUP_CHUNKS, chunk_ranges};
+use crate::outboard::OutboardFile;
 use crate::{Blob, WriteError};
 
 /// Maximum number of groups per write. Groups are batched because most of the file system's cost is
 /// per call.
-const RUN_GROUPS: usize = 16;
+const BATCH_GROUPS: usize = 16;
 
 /// State shared by all open handles to a partial file.
 #[derive(Debug, Default)]
-pub(crate) struct Known {
+pub(crate) struct SharedState {
     /// The stored groups. `None` until the file has been scanned.
-    held: Mutex<Option<Groups>>,
+    stored_groups: Mutex<Option<Groups>>,
 }
 
-impl Known {
+impl SharedState {
     /// Creates the state of a complete file.
-    pub(crate) fn all_of(blob: &Blob) -> Self {
+    pub(crate) fn complete(blob: &Blob) -> Self {
         Self {
-            held: Mutex::new(Some(blob.groups())),
+            stored_groups: Mutex::new(Some(blob.groups())),
         }
     }
 }
 
 /// An open partial file. Several threads may write different groups concurrently.
 #[derive(Debug)]
-pub struct Partial {
+pub struct PartialFile {
     blob: Blob,
     path: PathBuf,
     data: File,
-    hashes: Option<File>,
-    known: Arc<Known>,
+    outboard: Option<File>,
+    state: Arc<SharedState>,
 }
 
 /// Error receiving a slice. Groups verified before the error remain stored.
 #[derive(Debug, thiserror::Error)]
-pub enum TakeError {
+pub enum ReceiveError {
     /// The slice failed verification. The sender is to blame.
-    #[error("group {group} is not that of the file")]
-    WrongGroup {
+    #[error("group {group} failed verification")]
+    InvalidGroup {
         /// The first invalid group.
         group: u64,
     },
     /// The slice was truncated or could not be read.
-    #[error("the slice broke off: {0}")]
-    BrokenOff(io::Error),
+    #[error("slice truncated: {0}")]
+    Truncated(io::Error),
     /// Writing failed.
     #[error(transparent)]
     Write(#[from] WriteError),
 }
 
-impl Partial {
+impl PartialFile {
     /// Opens or creates the data and outboard files. They are sparse, so disk space is allocated on
     /// write.
-    pub(crate) fn open(folder: &Path, blob: Blob, known: Arc<Known>) -> Result<Self, WriteError> {
+    pub(crate) fn open(
+        folder: &Path,
+        blob: Blob,
+        state: Arc<SharedState>,
+    ) -> Result<Self, WriteError> {
         let path = folder.join(blob.file_name());
-        let sized = |path: &Path, bytes| {
+        let open_with_size = |path: &Path, bytes| {
             let file = OpenOptions::new()
                 .read(true)
                 .write(true)
@@ -78,19 +82,19 @@ impl Partial {
             file.and_then(|file| file.set_len(bytes).map(|()| file))
                 .map_err(|error| WriteError::at(path, error))
         };
-        let data = sized(&path, blob.size())?;
-        let hashes = match Hashes::bytes(&blob) {
+        let data = open_with_size(&path, blob.size())?;
+        let outboard = match OutboardFile::size(&blob) {
             0 => None,
-            bytes => Some(sized(&beside(&path), bytes)?),
+            bytes => Some(open_with_size(&outboard_path(&path), bytes)?),
         };
         let partial = Self {
             blob,
             path,
             data,
-            hashes,
-            known,
+            outboard,
+            state,
         };
-        partial.look_through()?;
+        partial.scan_once()?;
         Ok(partial)
     }
 
@@ -101,12 +105,12 @@ impl Partial {
 
     /// Returns the stored groups.
     #[must_use]
-    pub fn held(&self) -> Groups {
-        lock(&self.known.held).clone().unwrap_or_default()
+    pub fn stored_groups(&self) -> Groups {
+        lock(&self.state.stored_groups).clone().unwrap_or_default()
     }
 
     /// Decodes a slice produced by [`BlobStore::slice`](crate::BlobStore::slice) and writes each
-    /// group once it is verified. Calls `step` with the index of each written group.
+    /// group once it is verified. Calls `on_group` with the index of each written group.
     ///
     /// Parent hashes are written before their group. No sync is needed: after a crash, reopening
     /// the file rehashes it to find the valid groups.
@@ -114,82 +118,86 @@ impl Partial {
     /// # Errors
     ///
     /// Fails if the slice is invalid or truncated, or if writing fails.
-    pub fn take(
+    pub fn receive(
         &self,
         groups: &Groups,
         source: impl Read,
-        mut step: impl FnMut(u64),
-    ) -> Result<(), TakeError> {
+        mut on_group: impl FnMut(u64),
+    ) -> Result<(), ReceiveError> {
         if groups.is_empty() {
             return Ok(());
         }
-        let ranges = chunks(groups);
-        let mut hashes = Hashes::new(&self.blob, self.hashes.as_ref());
-        let mut run: Vec<Leaf> = Vec::new();
+        let ranges = chunk_ranges(groups);
+        let mut outboard = OutboardFile::new(&self.blob, self.outboard.as_ref());
+        let mut batch: Vec<Leaf> = Vec::new();
         for item in DecodeResponseIter::new(self.blob.hash(), self.blob.tree(), source, &ranges) {
             if item.is_err() {
-                self.write_run(&mut run, &mut step)?;
+                self.write_batch(&mut batch, &mut on_group)?;
             }
-            match item.map_err(refused)? {
+            match item.map_err(map_decode_error)? {
                 BaoContentItem::Parent(Parent { node, pair }) => {
-                    hashes
+                    outboard
                         .save(node, &pair)
-                        .map_err(|error| WriteError::at(&beside(&self.path), error))?;
+                        .map_err(|error| WriteError::at(&outboard_path(&self.path), error))?;
                 }
                 BaoContentItem::Leaf(leaf) => {
-                    if run
+                    if batch
                         .last()
                         .is_some_and(|last| last.offset + GROUP_BYTES != leaf.offset)
                     {
-                        self.write_run(&mut run, &mut step)?;
+                        self.write_batch(&mut batch, &mut on_group)?;
                     }
-                    run.push(leaf);
-                    if run.len() == RUN_GROUPS {
-                        self.write_run(&mut run, &mut step)?;
+                    batch.push(leaf);
+                    if batch.len() == BATCH_GROUPS {
+                        self.write_batch(&mut batch, &mut on_group)?;
                     }
                 }
             }
         }
-        Ok(self.write_run(&mut run, step)?)
+        Ok(self.write_batch(&mut batch, on_group)?)
     }
 
-    /// Writes a run of consecutive verified groups and clears `run`.
-    fn write_run(&self, run: &mut Vec<Leaf>, step: impl FnMut(u64)) -> Result<(), WriteError> {
-        let start = run.first().map_or(0, |leaf| leaf.offset);
-        let mut slices: Vec<_> = run.iter().map(|leaf| IoSlice::new(&leaf.data)).collect();
-        let (mut left, mut end) = (slices.as_mut_slice(), start);
-        while !left.is_empty() {
-            let written = retry_on_intr(|| pwritev(&self.data, left, end))
+    /// Writes a run of consecutive verified groups and clears `batch`.
+    fn write_batch(
+        &self,
+        batch: &mut Vec<Leaf>,
+        on_group: impl FnMut(u64),
+    ) -> Result<(), WriteError> {
+        let start = batch.first().map_or(0, |leaf| leaf.offset);
+        let mut slices: Vec<_> = batch.iter().map(|leaf| IoSlice::new(&leaf.data)).collect();
+        let (mut remaining, mut end) = (slices.as_mut_slice(), start);
+        while !remaining.is_empty() {
+            let written = retry_on_intr(|| pwritev(&self.data, remaining, end))
                 .map_err(|error| WriteError::at(&self.path, error))?;
-            IoSlice::advance_slices(&mut left, written);
+            IoSlice::advance_slices(&mut remaining, written);
             end += written as u64;
         }
         let groups = group_count(start)..group_count(end);
-        run.clear();
-        lock(&self.known.held)
+        batch.clear();
+        lock(&self.state.stored_groups)
             .get_or_insert_default()
             .insert(groups.clone());
-        groups.for_each(step);
+        groups.for_each(on_group);
         Ok(())
     }
 
     /// Copies the entire file from `source`. Returns whether the content matched the blob.
-    pub(crate) fn fill(&self, source: impl Read) -> Result<bool, WriteError> {
-        let mut copied = Copying {
+    pub(crate) fn copy_from(&self, source: impl Read) -> Result<bool, WriteError> {
+        let mut tee = TeeReader {
             source,
             target: &self.data,
-            place: 0,
-            failed: None,
+            offset: 0,
+            write_error: None,
         };
         let tree = self.blob.tree();
-        let mut held = lock(&self.known.held);
-        *held = Some(Groups::none());
+        let mut stored_groups = lock(&self.state.stored_groups);
+        *stored_groups = Some(Groups::none());
         let root = bao_tree::io::sync::outboard(
-            &mut copied,
+            &mut tee,
             tree,
-            Hashes::new(&self.blob, self.hashes.as_ref()),
+            OutboardFile::new(&self.blob, self.outboard.as_ref()),
         );
-        if let Some(error) = copied.failed {
+        if let Some(error) = tee.write_error {
             return Err(WriteError::at(&self.path, error));
         }
         let root = match root {
@@ -197,24 +205,24 @@ impl Partial {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(false),
             Err(error) => return Err(WriteError::at(&self.path, error)),
         };
-        let is_at_its_end = copied
+        let is_eof = tee
             .source
             .read(&mut [0])
             .map_err(|error| WriteError::at(&self.path, error))?
             == 0;
-        let is_this = is_at_its_end && root == self.blob.hash();
-        if is_this {
-            *held = Some(self.blob.groups());
+        let is_match = is_eof && root == self.blob.hash();
+        if is_match {
+            *stored_groups = Some(self.blob.groups());
         }
-        Ok(is_this)
+        Ok(is_match)
     }
 
     /// Syncs the data and outboard files to disk.
     pub(crate) fn sync(&self) -> Result<(), WriteError> {
-        if let Some(hashes) = &self.hashes {
-            hashes
+        if let Some(outboard) = &self.outboard {
+            outboard
                 .sync_data()
-                .map_err(|error| WriteError::at(&beside(&self.path), error))?;
+                .map_err(|error| WriteError::at(&outboard_path(&self.path), error))?;
         }
         self.data
             .sync_data()
@@ -222,15 +230,15 @@ impl Partial {
     }
 
     pub(crate) const fn files(&self) -> (&File, Option<&File>) {
-        (&self.data, self.hashes.as_ref())
+        (&self.data, self.outboard.as_ref())
     }
 
     /// Scans the file for valid groups, once per process.
-    fn look_through(&self) -> Result<(), WriteError> {
-        let mut held = lock(&self.known.held);
-        if held.is_none() {
-            *held = Some(
-                valid_groups(&self.blob, &self.data, self.hashes.as_ref())
+    fn scan_once(&self) -> Result<(), WriteError> {
+        let mut stored_groups = lock(&self.state.stored_groups);
+        if stored_groups.is_none() {
+            *stored_groups = Some(
+                valid_groups(&self.blob, &self.data, self.outboard.as_ref())
                     .map_err(|error| WriteError::at(&self.path, error))?,
             );
         }
@@ -239,18 +247,24 @@ impl Partial {
 }
 
 /// Returns the groups that verify against the root.
-fn valid_groups(blob: &Blob, data: &File, hashes: Option<&File>) -> io::Result<Groups> {
+fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result<Groups> {
     let mut groups = Groups::none();
-    add_valid(blob, data, hashes, 0..group_count(blob.size()), &mut groups)?;
+    add_valid_groups(
+        blob,
+        data,
+        outboard,
+        0..group_count(blob.size()),
+        &mut groups,
+    )?;
     Ok(groups)
 }
 
 /// Adds `range` if it verifies, and bisects it otherwise. Missing data is cheap to check, because
 /// verification fails at the first hash.
-fn add_valid(
+fn add_valid_groups(
     blob: &Blob,
     data: &File,
-    hashes: Option<&File>,
+    outboard: Option<&File>,
     range: Range<u64>,
     groups: &mut Groups,
 ) -> io::Result<()> {
@@ -258,13 +272,18 @@ fn add_valid(
         return Ok(());
     }
     let part: Groups = std::iter::once(range.clone()).collect();
-    match encode_ranges_validated(data, Hashes::new(blob, hashes), &chunks(&part), io::sink()) {
+    match encode_ranges_validated(
+        data,
+        OutboardFile::new(blob, outboard),
+        &chunk_ranges(&part),
+        io::sink(),
+    ) {
         Ok(()) => groups.insert(range),
         Err(EncodeError::Io(error)) => return Err(error),
         Err(_) if range.end - range.start > 1 => {
             let middle = range.start + (range.end - range.start) / 2;
-            add_valid(blob, data, hashes, range.start..middle, groups)?;
-            add_valid(blob, data, hashes, middle..range.end, groups)?;
+            add_valid_groups(blob, data, outboard, range.start..middle, groups)?;
+            add_valid_groups(blob, data, outboard, middle..range.end, groups)?;
         }
         Err(_) => {}
     }
@@ -272,47 +291,47 @@ fn add_valid(
 }
 
 /// Returns the path of the outboard file.
-pub(crate) fn beside(path: &Path) -> PathBuf {
+pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
 
-fn refused(error: DecodeError) -> TakeError {
+fn map_decode_error(error: DecodeError) -> ReceiveError {
     match error {
-        DecodeError::LeafHashMismatch(chunk) => TakeError::WrongGroup {
+        DecodeError::LeafHashMismatch(chunk) => ReceiveError::InvalidGroup {
             group: chunk.0 / GROUP_CHUNKS,
         },
-        DecodeError::ParentHashMismatch(node) => TakeError::WrongGroup {
+        DecodeError::ParentHashMismatch(node) => ReceiveError::InvalidGroup {
             group: node.chunk_range().start.0 / GROUP_CHUNKS,
         },
         DecodeError::LeafNotFound(_) | DecodeError::ParentNotFound(_) => {
-            TakeError::BrokenOff(io::ErrorKind::UnexpectedEof.into())
+            ReceiveError::Truncated(io::ErrorKind::UnexpectedEof.into())
         }
-        DecodeError::Io(error) => TakeError::BrokenOff(error),
+        DecodeError::Io(error) => ReceiveError::Truncated(error),
     }
 }
 
-fn lock(held: &Mutex<Option<Groups>>) -> MutexGuard<'_, Option<Groups>> {
+fn lock(stored_groups: &Mutex<Option<Groups>>) -> MutexGuard<'_, Option<Groups>> {
     // Updates are single steps, so the set is consistent even after a panic.
-    held.lock().unwrap_or_else(PoisonError::into_inner)
+    stored_groups.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A reader that copies everything it reads to `target`.
-struct Copying<'f, R> {
+struct TeeReader<'f, R> {
     source: R,
     target: &'f File,
-    place: u64,
+    offset: u64,
     /// The write error, kept separately so that it is not mistaken for a read error.
-    failed: Option<io::Error>,
+    write_error: Option<io::Error>,
 }
 
-impl<R: Read> Read for Copying<'_, R> {
+impl<R: Read> Read for TeeReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.source.read(buffer)?;
-        if let Err(error) = self.target.write_all_at(&buffer[..read], self.place) {
-            self.failed = Some(error);
+        if let Err(error) = self.target.write_all_at(&buffer[..read], self.offset) {
+            self.write_error = Some(error);
             return Err(io::ErrorKind::Other.into());
         }
-        self.place += read as u64;
+        self.offset += read as u64;
         Ok(read)
     }
 }

@@ -11,7 +11,7 @@ use unicode_normalization::UnicodeNormalization;
 use crate::{DEPTH_MAX, ScanError};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Kind {
+pub(crate) enum FileKind {
     Folder,
     File { size: u64 },
 }
@@ -23,13 +23,13 @@ pub(crate) fn root(path: &Path) -> Result<OwnedFd, ScanError> {
 }
 
 /// Splits a path into components, rejecting empty ones, `.` and `..`.
-pub(crate) fn parts(path: &str) -> Result<Vec<&str>, ScanError> {
+pub(crate) fn components(path: &str) -> Result<Vec<&str>, ScanError> {
     let parts: Vec<&str> = path.split('/').collect();
     if parts
         .iter()
         .any(|part| matches!(*part, "" | "." | "..") || part.contains('\0'))
     {
-        return Err(ScanError::Outside {
+        return Err(ScanError::OutsideRoot {
             path: path.to_owned(),
         });
     }
@@ -43,39 +43,39 @@ pub(crate) fn parts(path: &str) -> Result<Vec<&str>, ScanError> {
 }
 
 /// Returns the type of a directory entry. `path` is only used in errors.
-pub(crate) fn kind(folder: &OwnedFd, name: &str, path: &str) -> Result<Kind, ScanError> {
+pub(crate) fn kind(folder: &OwnedFd, name: &str, path: &str) -> Result<FileKind, ScanError> {
     let stat = statat(folder, name, AtFlags::SYMLINK_NOFOLLOW)
         .map_err(|error| ScanError::at(path, error))?;
     let path = path.to_owned();
     match FileType::from_raw_mode(stat.st_mode) {
-        FileType::Directory => Ok(Kind::Folder),
-        FileType::RegularFile => Ok(Kind::File {
+        FileType::Directory => Ok(FileKind::Folder),
+        FileType::RegularFile => Ok(FileKind::File {
             size: u64::try_from(stat.st_size).unwrap_or(u64::MAX),
         }),
-        FileType::Symlink => Err(ScanError::Link { path }),
-        _ => Err(ScanError::Special { path }),
+        FileType::Symlink => Err(ScanError::Symlink { path }),
+        _ => Err(ScanError::SpecialFile { path }),
     }
 }
 
 /// Normalises a name to NFC, as used in manifests.
-pub(crate) fn composed(name: &str) -> String {
+pub(crate) fn normalise(name: &str) -> String {
     name.nfc().collect()
 }
 
 /// Returns the on-disk spelling of a name. Files from macOS may have decomposed names (`ü` as `u`
 /// plus a combining mark).
-pub(crate) fn on_disk(folder: &OwnedFd, name: &str) -> String {
-    let is_there = !matches!(
+pub(crate) fn on_disk_name(folder: &OwnedFd, name: &str) -> String {
+    let exists = !matches!(
         statat(folder, name, AtFlags::SYMLINK_NOFOLLOW),
         Err(Errno::NOENT)
     );
-    if is_there || name.is_ascii() {
+    if exists || name.is_ascii() {
         return name.to_owned();
     }
-    let wanted = composed(name);
+    let wanted = normalise(name);
     let same = |entry: rustix::io::Result<rustix::fs::DirEntry>| {
         let name = entry.ok()?.file_name().to_str().ok()?.to_owned();
-        (composed(&name) == wanted).then_some(name)
+        (normalise(&name) == wanted).then_some(name)
     };
     // If the folder cannot be listed, return the name unchanged. Opening the file will report the
     // error.
@@ -85,13 +85,13 @@ pub(crate) fn on_disk(folder: &OwnedFd, name: &str) -> String {
         .unwrap_or_else(|| name.to_owned())
 }
 
-pub(crate) fn is_link(folder: &OwnedFd, name: &str) -> bool {
+pub(crate) fn is_symlink(folder: &OwnedFd, name: &str) -> bool {
     statat(folder, name, AtFlags::SYMLINK_NOFOLLOW)
         .is_ok_and(|stat| FileType::from_raw_mode(stat.st_mode) == FileType::Symlink)
 }
 
 /// Whether `name` is a cache directory according to the Cache Directory Tagging Specification 0.6.
-pub(crate) fn is_cache(folder: &OwnedFd, name: &str) -> bool {
+pub(crate) fn is_cache_dir(folder: &OwnedFd, name: &str) -> bool {
     statat(
         folder,
         format!("{name}/CACHEDIR.TAG"),
@@ -108,19 +108,19 @@ pub(crate) fn folder(parent: &OwnedFd, name: &str, path: &str) -> Result<OwnedFd
 
 /// Opens the parent folder of `path` and returns it with the on-disk name of the last component.
 pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), ScanError> {
-    let mut parts = parts(path)?;
+    let mut parts = components(path)?;
     let name = parts.pop().unwrap_or_default().to_owned();
     let mut current = root
         .try_clone()
         .map_err(|error| ScanError::at(path, error))?;
     for part in parts {
-        let part = on_disk(&current, part);
+        let part = on_disk_name(&current, part);
         // Check the type first for a better error: opening a symlink only reports "not a
         // directory".
         kind(&current, &part, path)?;
         current = folder(&current, &part, path)?;
     }
-    let name = on_disk(&current, &name);
+    let name = on_disk_name(&current, &name);
     Ok((current, name))
 }
 
@@ -133,7 +133,7 @@ pub(crate) fn file(root: &OwnedFd, path: &str) -> Result<(File, u64), ScanError>
         .map_err(|error| ScanError::at(path, error))?;
     let stat = fstat(&file).map_err(|error| ScanError::at(path, error))?;
     if FileType::from_raw_mode(stat.st_mode) != FileType::RegularFile {
-        return Err(ScanError::Special {
+        return Err(ScanError::SpecialFile {
             path: path.to_owned(),
         });
     }

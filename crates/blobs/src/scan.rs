@@ -26,7 +26,7 @@ pub struct Progress {
 
 /// Hashes the files of a draft and returns them sorted bytewise by path.
 ///
-/// Each element of `named` is a `/`-separated path relative to `root`. Folders are scanned
+/// Each element of `paths` is a `/`-separated path relative to `root`. Folders are scanned
 /// recursively, including hidden files. Duplicates and empty folders are ignored. Symlinks under
 /// `root` are never followed; symlinks and cache directories inside a folder are skipped.
 /// `progress` is called on the calling thread at least every 256 KiB.
@@ -36,66 +36,67 @@ pub struct Progress {
 /// Returns the first [`ScanError`]. Limits are checked before any file is read.
 pub fn scan(
     root: &Path,
-    named: &[&str],
+    paths: &[&str],
     progress: impl FnMut(Progress),
 ) -> Result<Vec<ScannedFile>, ScanError> {
-    scan_without(root, named, |_| false, progress).map(|(files, _)| files)
+    scan_excluding(root, paths, |_| false, progress).map(|(files, _)| files)
 }
 
-/// Like [`scan`], but inside folders skips names that match `leaves_out`. Also returns the skipped
+/// Like [`scan`], but inside folders skips names that match `is_excluded`. Also returns the skipped
 /// paths.
 ///
 /// # Errors
 ///
 /// See [`scan`].
-pub fn scan_without(
+pub fn scan_excluding(
     root: &Path,
-    named: &[&str],
-    leaves_out: impl Fn(&str) -> bool,
+    paths: &[&str],
+    is_excluded: impl Fn(&str) -> bool,
     mut progress: impl FnMut(Progress),
 ) -> Result<(Vec<ScannedFile>, Vec<String>), ScanError> {
     let root = safe_open::root(root)?;
     let mut listing = Listing::default();
-    for path in named {
-        listing.add(&root, path, &leaves_out)?;
+    for path in paths {
+        listing.add(&root, path, &is_excluded)?;
     }
     let mut state = Progress {
         done: 0,
         total: listing.bytes(),
     };
-    let (files, mut left_out) = listing.into_parts();
-    left_out.sort();
-    let read = files
+    let (files, mut skipped) = listing.into_parts();
+    skipped.sort();
+    let scanned = files
         .into_iter()
         .map(|(path, size)| {
-            read(&root, path, size, |bytes| {
+            scan_file(&root, path, size, |bytes| {
                 state.done += bytes;
                 progress(state);
             })
         })
         .collect::<Result<_, _>>()?;
-    Ok((read, left_out))
+    Ok((scanned, skipped))
 }
 
-fn read(
+fn scan_file(
     root: &OwnedFd,
     path: String,
-    listed: u64,
-    step: impl FnMut(u64),
+    listed_size: u64,
+    on_progress: impl FnMut(u64),
 ) -> Result<ScannedFile, ScanError> {
     let (file, size) = safe_open::file(root, &path)?;
-    if size != listed {
+    if size != listed_size {
         return Err(ScanError::Changed { path });
     }
-    let hashed = hash::hash(file, size, step).map_err(|error| ScanError::at(&path, error))?;
-    if hashed.bytes != size {
+    let digests =
+        hash::hash(file, size, on_progress).map_err(|error| ScanError::at(&path, error))?;
+    if digests.bytes != size {
         return Err(ScanError::Changed { path });
     }
     Ok(ScannedFile {
         path,
         size,
-        sha256: hashed.sha256,
-        blake3: hashed.blake3,
+        sha256: digests.sha256,
+        blake3: digests.blake3,
     })
 }
 

@@ -12,8 +12,8 @@ mod retention;
 mod retirement;
 
 pub use checksum::ReadError;
-pub use record::{Kept, Reason, read_manifest};
-pub use retention::{Collected, KeepError, Limits, Reserve};
+pub use record::{RetainedAsset, RetentionReason, read_manifest};
+pub use retention::{GcStats, Limits, Reserve, RetainError};
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -27,37 +27,37 @@ use kreisnetz_catalog::groups::Groups;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_identity::Digest;
 
-use crate::blob::chunks;
-use crate::outboard::Hashes;
-use crate::partial::{Known, beside};
-use crate::{Blob, Partial, WriteError};
+use crate::blob::chunk_ranges;
+use crate::outboard::OutboardFile;
+use crate::partial::{SharedState, outboard_path};
+use crate::{Blob, PartialFile, WriteError};
 
 /// Maximum number of files to sync individually. Larger batches use `syncfs`.
-const SYNCED_ONE_BY_ONE: usize = 8;
+const INDIVIDUAL_SYNCS_MAX: usize = 8;
 
 /// Stores the files of assets. The caller must ensure that only one process uses the folder.
 #[derive(Debug)]
 pub struct BlobStore {
     folder: PathBuf,
     limits: Limits,
-    kept: Mutex<BTreeMap<Digest, Kept>>,
+    retained: Mutex<BTreeMap<Digest, RetainedAsset>>,
     /// State of the partial files opened since startup.
-    known: Mutex<BTreeMap<Blob, Arc<Known>>>,
+    partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
     /// Held during renames, so that a file is not opened while it is being moved.
-    moving: Mutex<()>,
+    rename_lock: Mutex<()>,
 }
 
 /// Error reading a slice.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
     /// Some of the requested groups are not stored.
-    #[error("not held")]
-    NotHeld,
+    #[error("requested groups are not stored")]
+    NotStored,
     /// The file is corrupt on disk. It becomes a partial file and keeps its valid groups.
-    #[error("the file was damaged on the disk")]
-    Damaged,
-    #[error("reading a file: {0}")]
+    #[error("file is corrupt on disk")]
+    Corrupt,
+    #[error("failed to read file: {0}")]
     Io(#[from] io::Error),
 }
 
@@ -65,7 +65,7 @@ pub enum SliceError {
 #[derive(Debug, thiserror::Error)]
 pub enum ImportError {
     /// The source has changed since it was hashed.
-    #[error("the file changed while it was read")]
+    #[error("file changed while being read")]
     Changed,
     #[error(transparent)]
     Write(#[from] WriteError),
@@ -76,7 +76,7 @@ pub enum ImportError {
 /// # Errors
 ///
 /// I/O errors. A file that does not match both of its digests counts as absent.
-pub fn read_whole(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
+pub fn read_complete(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
     match fs::read(folder.join("files").join(Blob::from(file).file_name())) {
         Ok(bytes) => Ok(Some(bytes).filter(|bytes| {
             blake3::hash(bytes).as_bytes() == file.blake3()
@@ -98,22 +98,22 @@ impl BlobStore {
             let path = folder.join(part);
             fs::create_dir_all(&path).map_err(|error| WriteError::at(&path, error))?;
         }
-        let kept = record::read_all(&folder.join("kept"))?;
+        let retained = record::read_all(&folder.join("kept"))?;
         Ok(Self {
             folder: folder.to_owned(),
             limits,
-            kept: Mutex::new(kept),
-            known: Mutex::default(),
+            retained: Mutex::new(retained),
+            partials: Mutex::default(),
             checksums: checksum::Cache::default(),
-            moving: Mutex::default(),
+            rename_lock: Mutex::default(),
         })
     }
 
     /// Whether the file is complete and synced to disk.
     #[must_use]
-    pub fn is_whole(&self, blob: &Blob) -> bool {
-        fs::metadata(self.whole(blob))
-            .is_ok_and(|found| found.is_file() && found.len() == blob.size())
+    pub fn is_complete(&self, blob: &Blob) -> bool {
+        fs::metadata(self.complete_path(blob))
+            .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
     /// Returns the stored groups of a file. A partial file is rehashed on first access after
@@ -122,14 +122,14 @@ impl BlobStore {
     /// # Errors
     ///
     /// Fails if the partial file cannot be opened or read.
-    pub fn held(&self, blob: &Blob) -> Result<Groups, WriteError> {
-        if self.is_whole(blob) {
+    pub fn stored_groups(&self, blob: &Blob) -> Result<Groups, WriteError> {
+        if self.is_complete(blob) {
             return Ok(blob.groups());
         }
-        if !self.growing(blob).exists() {
+        if !self.partial_path(blob).exists() {
             Ok(Groups::none())
         } else {
-            Ok(self.partial(blob)?.held())
+            Ok(self.partial(blob)?.stored_groups())
         }
     }
 
@@ -139,22 +139,26 @@ impl BlobStore {
     /// # Errors
     ///
     /// Fails if the file cannot be created or opened.
-    pub fn partial(&self, blob: &Blob) -> Result<Partial, WriteError> {
-        let _still = lock(&self.moving);
-        if self.is_whole(blob) {
-            return Partial::open(
+    pub fn partial(&self, blob: &Blob) -> Result<PartialFile, WriteError> {
+        let _guard = lock(&self.rename_lock);
+        if self.is_complete(blob) {
+            return PartialFile::open(
                 &self.folder.join("files"),
                 *blob,
-                Arc::new(Known::all_of(blob)),
+                Arc::new(SharedState::complete(blob)),
             );
         }
-        let known = Arc::clone(lock(&self.known).entry(*blob).or_default());
+        let state = Arc::clone(lock(&self.partials).entry(*blob).or_default());
         // A crash between the two renames in `finish` leaves the outboard at its final path.
-        let (early, place) = (beside(&self.whole(blob)), beside(&self.growing(blob)));
-        if early.exists() && !place.exists() {
-            fs::rename(&early, &place).map_err(|error| WriteError::at(&place, error))?;
+        let (final_outboard, partial_outboard) = (
+            outboard_path(&self.complete_path(blob)),
+            outboard_path(&self.partial_path(blob)),
+        );
+        if final_outboard.exists() && !partial_outboard.exists() {
+            fs::rename(&final_outboard, &partial_outboard)
+                .map_err(|error| WriteError::at(&partial_outboard, error))?;
         }
-        Partial::open(&self.folder.join("partial"), *blob, known)
+        PartialFile::open(&self.folder.join("partial"), *blob, state)
     }
 
     /// Syncs a partial file to disk. Complete files are already synced.
@@ -163,7 +167,7 @@ impl BlobStore {
     ///
     /// Fails on I/O errors.
     pub fn flush(&self, blob: &Blob) -> Result<(), WriteError> {
-        if self.is_whole(blob) {
+        if self.is_complete(blob) {
             Ok(())
         } else {
             self.partial(blob)?.sync()
@@ -178,27 +182,27 @@ impl BlobStore {
     /// Fails on I/O errors.
     pub fn finish(&self, blobs: &[Blob]) -> Result<(), WriteError> {
         let mut finished = Vec::new();
-        for blob in blobs.iter().filter(|blob| !self.is_whole(blob)) {
+        for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {
             let partial = self.partial(blob)?;
-            if partial.held() == blob.groups() {
-                if blobs.len() <= SYNCED_ONE_BY_ONE {
+            if partial.stored_groups() == blob.groups() {
+                if blobs.len() <= INDIVIDUAL_SYNCS_MAX {
                     partial.sync()?;
                 }
                 finished.push(*blob);
             }
         }
-        if blobs.len() > SYNCED_ONE_BY_ONE && !finished.is_empty() {
+        if blobs.len() > INDIVIDUAL_SYNCS_MAX && !finished.is_empty() {
             self.sync_all()?;
         }
-        let _still = lock(&self.moving);
+        let _guard = lock(&self.rename_lock);
         // Another thread may have finished the same file in the meantime.
-        for blob in finished.iter().filter(|blob| !self.is_whole(blob)) {
-            let (from, to) = (self.growing(blob), self.whole(blob));
-            if Hashes::bytes(blob) > 0 {
-                rename(&beside(&from), &beside(&to))?;
+        for blob in finished.iter().filter(|blob| !self.is_complete(blob)) {
+            let (from, to) = (self.partial_path(blob), self.complete_path(blob));
+            if OutboardFile::size(blob) > 0 {
+                rename(&outboard_path(&from), &outboard_path(&to))?;
             }
             rename(&from, &to)?;
-            lock(&self.known).remove(blob);
+            lock(&self.partials).remove(blob);
         }
         if finished.is_empty() {
             Ok(())
@@ -214,27 +218,27 @@ impl BlobStore {
     ///
     /// Fails if a group is missing or corrupt, or on I/O errors.
     pub fn slice(&self, blob: &Blob, groups: &Groups) -> Result<Vec<u8>, SliceError> {
-        if !blob.has(groups) {
-            return Err(SliceError::NotHeld);
+        if !blob.contains(groups) {
+            return Err(SliceError::NotStored);
         }
-        if let Some((data, hashes)) = self.open_whole(blob)? {
-            return match encode(blob, groups, &data, hashes.as_ref()) {
-                Err(SliceError::Damaged) => {
+        if let Some((data, outboard)) = self.open_complete(blob)? {
+            return match encode(blob, groups, &data, outboard.as_ref()) {
+                Err(SliceError::Corrupt) => {
                     self.demote(blob)?;
-                    Err(SliceError::Damaged)
+                    Err(SliceError::Corrupt)
                 }
                 encoded => encoded,
             };
         }
-        if !self.growing(blob).exists() {
-            return Err(SliceError::NotHeld);
+        if !self.partial_path(blob).exists() {
+            return Err(SliceError::NotStored);
         }
         let partial = self.partial(blob).map_err(io::Error::other)?;
-        if !groups.difference(&partial.held()).is_empty() {
-            return Err(SliceError::NotHeld);
+        if !groups.difference(&partial.stored_groups()).is_empty() {
+            return Err(SliceError::NotStored);
         }
-        let (data, hashes) = partial.files();
-        encode(blob, groups, data, hashes)
+        let (data, outboard) = partial.files();
+        encode(blob, groups, data, outboard)
     }
 
     /// Copies a file into the store unless it is already there. Call [`finish`](Self::finish) to
@@ -244,15 +248,15 @@ impl BlobStore {
     ///
     /// Fails if the source does not match `blob`, or on I/O errors.
     pub fn import(&self, blob: &Blob, source: impl Read) -> Result<(), ImportError> {
-        if self.is_whole(blob) {
+        if self.is_complete(blob) {
             return Ok(());
         }
-        let filled = self.partial(blob)?.fill(source);
-        if !matches!(filled, Ok(true)) {
+        let copied = self.partial(blob)?.copy_from(source);
+        if !matches!(copied, Ok(true)) {
             // Delete the partial copy, because the disk may be full. The source still exists.
-            self.forget(blob);
+            self.remove(blob);
         }
-        if filled? {
+        if copied? {
             Ok(())
         } else {
             Err(ImportError::Changed)
@@ -268,50 +272,50 @@ impl BlobStore {
     }
 
     /// Deletes a complete or partial file, if it exists.
-    pub(crate) fn forget(&self, blob: &Blob) {
-        lock(&self.known).remove(blob);
-        for path in [self.whole(blob), self.growing(blob)] {
+    pub(crate) fn remove(&self, blob: &Blob) {
+        lock(&self.partials).remove(blob);
+        for path in [self.complete_path(blob), self.partial_path(blob)] {
             let _ = fs::remove_file(&path);
-            let _ = fs::remove_file(beside(&path));
+            let _ = fs::remove_file(outboard_path(&path));
         }
     }
 
     /// Turns a corrupt file back into a partial one, so that it is rehashed and can be repaired by
     /// a fetch.
     fn demote(&self, blob: &Blob) -> io::Result<()> {
-        let _still = lock(&self.moving);
-        let (from, to) = (self.whole(blob), self.growing(blob));
+        let _guard = lock(&self.rename_lock);
+        let (from, to) = (self.complete_path(blob), self.partial_path(blob));
         if !from.exists() {
             return Ok(());
         }
-        lock(&self.known).remove(blob);
-        if Hashes::bytes(blob) > 0 {
-            fs::rename(beside(&from), beside(&to))?;
+        lock(&self.partials).remove(blob);
+        if OutboardFile::size(blob) > 0 {
+            fs::rename(outboard_path(&from), outboard_path(&to))?;
         }
         fs::rename(from, to)
     }
 
-    fn open_whole(&self, blob: &Blob) -> io::Result<Option<(File, Option<File>)>> {
-        let path = self.whole(blob);
+    fn open_complete(&self, blob: &Blob) -> io::Result<Option<(File, Option<File>)>> {
+        let path = self.complete_path(blob);
         let data = match File::open(&path) {
             Ok(data) if data.metadata()?.len() == blob.size() => data,
             Ok(_) => return Ok(None),
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(error),
         };
-        let hashes = if Hashes::bytes(blob) > 0 {
-            Some(File::open(beside(&path))?)
+        let outboard = if OutboardFile::size(blob) > 0 {
+            Some(File::open(outboard_path(&path))?)
         } else {
             None
         };
-        Ok(Some((data, hashes)))
+        Ok(Some((data, outboard)))
     }
 
-    fn whole(&self, blob: &Blob) -> PathBuf {
+    fn complete_path(&self, blob: &Blob) -> PathBuf {
         self.folder.join("files").join(blob.file_name())
     }
 
-    fn growing(&self, blob: &Blob) -> PathBuf {
+    fn partial_path(&self, blob: &Blob) -> PathBuf {
         self.folder.join("partial").join(blob.file_name())
     }
 }
@@ -320,13 +324,13 @@ fn encode(
     blob: &Blob,
     groups: &Groups,
     data: &File,
-    hashes: Option<&File>,
+    outboard: Option<&File>,
 ) -> Result<Vec<u8>, SliceError> {
     let mut encoded = Vec::with_capacity(usize::try_from(blob.slice_bytes(groups)).unwrap_or(0));
     match encode_ranges_validated(
         data,
-        Hashes::new(blob, hashes),
-        &chunks(groups),
+        OutboardFile::new(blob, outboard),
+        &chunk_ranges(groups),
         &mut encoded,
     ) {
         Ok(()) => Ok(encoded),
@@ -334,7 +338,7 @@ fn encode(
             EncodeError::ParentHashMismatch(_)
             | EncodeError::LeafHashMismatch(_)
             | EncodeError::SizeMismatch,
-        ) => Err(SliceError::Damaged),
+        ) => Err(SliceError::Corrupt),
         Err(EncodeError::Io(error)) => Err(SliceError::Io(error)),
         Err(error) => Err(SliceError::Io(io::Error::other(error))),
     }

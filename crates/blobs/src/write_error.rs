@@ -7,7 +7,7 @@ use std::path::Path;
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     /// The disk is full, or free space would drop below the configured reserve.
-    #[error("there is no room on the disk")]
+    #[error("no space left on disk")]
     DiskFull,
     #[error("{path}: {source}")]
     Io { path: String, source: io::Error },

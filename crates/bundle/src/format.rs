@@ -32,8 +32,8 @@ pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;
 /// Maximum size of an imported bundle, enough for about a million entries.
 pub const BUNDLE_BYTES_MAX: u64 = 8 * 1024 * 1024 * 1024;
 
-/// Whether `beginning` is the start of a bundle of any version.
+/// Whether `prefix` is the start of a bundle of any version.
 #[must_use]
-pub fn is_bundle(beginning: &[u8]) -> bool {
-    beginning.starts_with(MAGIC)
+pub fn is_bundle(prefix: &[u8]) -> bool {
+    prefix.starts_with(MAGIC)
 }

@@ -12,13 +12,13 @@ const LENGTH_BYTES: usize = 4;
 
 /// Running byte count and SHA-256.
 #[derive(Clone, Default)]
-pub(crate) struct Tally {
+pub(crate) struct RunningDigest {
     hasher: Sha256,
     bytes: u64,
 }
 
-impl Tally {
-    pub(crate) fn add(&mut self, bytes: &[u8]) {
+impl RunningDigest {
+    pub(crate) fn update(&mut self, bytes: &[u8]) {
         self.hasher.update(bytes);
         self.bytes += bytes.len() as u64;
     }
@@ -33,35 +33,35 @@ impl Tally {
 }
 
 /// Result of reading a frame.
-pub(crate) enum Next {
+pub(crate) enum Frame {
     /// A record, not yet added to the tally.
     Record(Vec<u8>),
     /// End of file, possibly in the middle of a record.
-    Ended,
+    Eof,
     /// Invalid length prefix. The next record boundary is unknown.
-    Lost,
+    InvalidLength,
 }
 
 /// Reads the next record. Fails only on I/O errors.
-pub(crate) fn read(source: &mut impl Read) -> io::Result<Next> {
+pub(crate) fn read(source: &mut impl Read) -> io::Result<Frame> {
     let mut length = [0; LENGTH_BYTES];
-    if !fill(source, &mut length)? {
-        return Ok(Next::Ended);
+    if !try_read_exact(source, &mut length)? {
+        return Ok(Frame::Eof);
     }
     let length = u32::from_be_bytes(length) as usize;
     if length > RECORD_BYTES_MAX {
-        return Ok(Next::Lost);
+        return Ok(Frame::InvalidLength);
     }
     let mut record = vec![0; length];
-    Ok(if fill(source, &mut record)? {
-        Next::Record(record)
+    Ok(if try_read_exact(source, &mut record)? {
+        Frame::Record(record)
     } else {
-        Next::Ended
+        Frame::Eof
     })
 }
 
 /// Fills `buffer`. Returns `false` on end of file.
-pub(crate) fn fill(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
+pub(crate) fn try_read_exact(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool> {
     match source.read_exact(buffer) {
         Ok(()) => Ok(true),
         Err(error) if error.kind() == ErrorKind::UnexpectedEof => Ok(false),
@@ -70,19 +70,23 @@ pub(crate) fn fill(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<bool
 }
 
 /// Adds a record and its length prefix to the tally.
-pub(crate) fn count(tally: &mut Tally, record: &[u8]) {
-    tally.add(&(record.len() as u32).to_be_bytes());
-    tally.add(record);
+pub(crate) fn hash_record(checksum: &mut RunningDigest, record: &[u8]) {
+    checksum.update(&(record.len() as u32).to_be_bytes());
+    checksum.update(record);
 }
 
 /// Writes a length-prefixed record and adds it to the tally.
-pub(crate) fn write(target: &mut impl Write, tally: &mut Tally, record: &[u8]) -> io::Result<()> {
+pub(crate) fn write(
+    target: &mut impl Write,
+    checksum: &mut RunningDigest,
+    record: &[u8],
+) -> io::Result<()> {
     debug_assert!(
         record.len() <= RECORD_BYTES_MAX,
-        "records are cut to size before"
+        "record exceeds the size limit"
     );
     target.write_all(&(record.len() as u32).to_be_bytes())?;
     target.write_all(record)?;
-    count(tally, record);
+    hash_record(checksum, record);
     Ok(())
 }

@@ -16,7 +16,7 @@ mod refusal;
 mod verify;
 mod write;
 
-pub use read::{Body, Ending, OpenError, Opening, Part, ReadError, Reader};
-pub use refusal::{REFUSAL_CODES, Refusal, Refused};
+pub use read::{Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader};
+pub use refusal::{REFUSAL_CODES, Refusal, RefusedCatalog};
 pub use verify::{Bundle, BundleReport, CatalogReport, FindError, VerifyError};
 pub use write::{Totals, WriteError, Writer};

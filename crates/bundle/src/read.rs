@@ -11,9 +11,9 @@ use kreisnetz_protocol::limits::PUBLISHERS_MAX;
 use kreisnetz_protocol::{Progress, Pull, Response};
 
 use crate::format::{MAGIC, VERSION};
-use crate::frames::{self, Next, Tally};
+use crate::frames::{self, Frame, RunningDigest};
 use crate::record::{self, Trailer, kind};
-use crate::{Refusal, Refused};
+use crate::{Refusal, RefusedCatalog};
 
 /// Maximum number of parts, including refused ones: one per possible publisher, plus the trailer.
 const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
@@ -21,38 +21,38 @@ const PARTS_MAX: usize = PUBLISHERS_MAX + 1;
 /// Streaming bundle reader.
 pub struct Reader<R> {
     source: R,
-    tally: Tally,
+    checksum: RunningDigest,
     network: NetworkId,
-    last: Option<PublisherId>,
+    last_publisher: Option<PublisherId>,
     parts: usize,
     catalogs: u64,
     entries: u64,
-    place: Place,
+    state: State,
     /// One record of lookahead.
-    ahead: Option<Vec<u8>>,
+    lookahead: Option<Vec<u8>>,
     charter: Vec<u8>,
 }
 
 #[derive(Clone, Copy, Eq, PartialEq)]
-enum Place {
-    Between,
-    Inside,
-    Ended(Ending),
+enum State {
+    BetweenCatalogs,
+    InCatalog,
+    Ended(Integrity),
 }
 
 /// The next part of a bundle.
 #[derive(Debug)]
 pub enum Part {
     /// The start of a catalog. The caller may read or skip its body.
-    Catalog(Opening),
+    Catalog(CatalogHeader),
     /// A catalog with an unreadable inception or head.
-    Refused(Refused),
-    End(Ending),
+    Refused(RefusedCatalog),
+    End(Integrity),
 }
 
 /// The unverified start of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Opening {
+pub struct CatalogHeader {
     /// Digest of the inception.
     pub publisher: PublisherId,
     /// The signed inception.
@@ -65,18 +65,18 @@ pub struct Opening {
 #[derive(Debug)]
 pub enum Body {
     /// Complete, but not yet verified against the head.
-    Whole(Box<Delta>),
+    Complete(Box<Delta>),
     /// Truncated or malformed.
     Refused(Refusal),
 }
 
 /// Integrity of a bundle, according to its trailer.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Ending {
+pub enum Integrity {
     /// The trailer matches the content.
-    Whole,
+    Intact,
     /// The trailer is missing: the file is truncated or still being copied.
-    CutOff,
+    Truncated,
     /// The content differs from what was written.
     Altered,
 }
@@ -84,7 +84,7 @@ pub enum Ending {
 /// Error opening a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    #[error("the file is no bundle")]
+    #[error("file is not a bundle")]
     NotABundle,
     /// The bundle uses a later format version.
     #[error("the bundle needs a newer kreisnetz")]
@@ -96,7 +96,7 @@ pub enum OpenError {
 
 /// A local I/O error, which does not imply that the bundle is invalid.
 #[derive(Debug, thiserror::Error)]
-#[error("reading the bundle: {0}")]
+#[error("failed to read bundle: {0}")]
 pub struct ReadError(#[from] pub io::Error);
 
 impl<R: Read> Reader<R> {
@@ -106,30 +106,30 @@ impl<R: Read> Reader<R> {
     ///
     /// Fails if the source is not a bundle, has a later version or cannot be read.
     pub fn open(mut source: R) -> Result<Self, OpenError> {
-        let mut beginning = [0; MAGIC.len() + VERSION.len()];
-        if !frames::fill(&mut source, &mut beginning)? || !beginning.starts_with(MAGIC) {
+        let mut prefix = [0; MAGIC.len() + VERSION.len()];
+        if !frames::try_read_exact(&mut source, &mut prefix)? || !prefix.starts_with(MAGIC) {
             return Err(OpenError::NotABundle);
         }
-        if !beginning.ends_with(VERSION) {
+        if !prefix.ends_with(VERSION) {
             return Err(OpenError::NewerVersion);
         }
-        let mut tally = Tally::default();
-        tally.add(&beginning);
-        let Next::Record(record) = frames::read(&mut source)? else {
+        let mut checksum = RunningDigest::default();
+        checksum.update(&prefix);
+        let Frame::Record(record) = frames::read(&mut source)? else {
             return Err(OpenError::NotABundle);
         };
         let network = record::parse_begin(&record).ok_or(OpenError::NotABundle)?;
-        frames::count(&mut tally, &record);
+        frames::hash_record(&mut checksum, &record);
         let mut reader = Self {
             source,
-            tally,
+            checksum,
             network,
-            last: None,
+            last_publisher: None,
             parts: 0,
             catalogs: 0,
             entries: 0,
-            place: Place::Between,
-            ahead: None,
+            state: State::BetweenCatalogs,
+            lookahead: None,
             charter: Vec::new(),
         };
         reader.read_charter().map_err(|error| error.0)?;
@@ -137,13 +137,13 @@ impl<R: Read> Reader<R> {
     }
 
     fn read_charter(&mut self) -> Result<(), ReadError> {
-        while let Some(record) = self.record()? {
-            let is_piece = record::kind_of(&record) == Some(kind::CHARTER)
+        while let Some(record) = self.next_record()? {
+            let is_chunk = record::peek_kind(&record) == Some(kind::CHARTER)
                 && self.charter.len() <= CHAIN_BYTES_MAX;
-            match is_piece.then(|| record::parse_charter(&record)).flatten() {
-                Some(piece) if !piece.is_empty() => self.charter.extend(piece),
+            match is_chunk.then(|| record::parse_charter(&record)).flatten() {
+                Some(chunk) if !chunk.is_empty() => self.charter.extend(chunk),
                 _ => {
-                    self.ahead = Some(record);
+                    self.lookahead = Some(record);
                     break;
                 }
             }
@@ -168,14 +168,14 @@ impl<R: Read> Reader<R> {
     /// Returns the number of bytes read.
     #[must_use]
     pub const fn bytes(&self) -> u64 {
-        self.tally.bytes()
+        self.checksum.bytes()
     }
 
     /// Returns the SHA-256 of the bytes read. At the end of an intact bundle, this is the file's
     /// digest.
     #[must_use]
     pub fn sha256(&self) -> Digest {
-        self.tally.digest()
+        self.checksum.digest()
     }
 
     /// Returns the next part, skipping the rest of the current catalog.
@@ -184,29 +184,29 @@ impl<R: Read> Reader<R> {
     ///
     /// Fails on I/O errors.
     pub fn next_part(&mut self) -> Result<Part, ReadError> {
-        if self.place == Place::Inside {
-            self.skip()?;
+        if self.state == State::InCatalog {
+            self.skip_catalog()?;
         }
-        let Some(record) = self.record()? else {
+        let Some(record) = self.next_record()? else {
             return Ok(self.end());
         };
         self.parts += 1;
-        match record::kind_of(&record) {
+        match record::peek_kind(&record) {
             _ if self.parts > PARTS_MAX => {
-                self.place = Place::Ended(Ending::Altered);
+                self.state = State::Ended(Integrity::Altered);
                 Ok(self.end())
             }
             Some(kind::TRAILER) => {
-                let ending = self.trailer(&record)?;
-                self.place = Place::Ended(ending);
-                Ok(Part::End(ending))
+                let integrity = self.check_trailer(&record)?;
+                self.state = State::Ended(integrity);
+                Ok(Part::End(integrity))
             }
-            Some(kind::INCEPTION) => self.opening(&record),
+            Some(kind::INCEPTION) => self.read_header(&record),
             _ => {
-                self.place = Place::Inside;
-                Ok(Part::Refused(Refused {
+                self.state = State::InCatalog;
+                Ok(Part::Refused(RefusedCatalog {
                     publisher: None,
-                    refusal: Refusal::Form,
+                    refusal: Refusal::Malformed,
                 }))
             }
         }
@@ -218,14 +218,14 @@ impl<R: Read> Reader<R> {
     /// # Errors
     ///
     /// Fails on I/O errors.
-    pub fn body(&mut self, head: Verified<Head>) -> Result<Body, ReadError> {
-        let mut pull = Pull::begin(head, Since::Nothing);
+    pub fn read_body(&mut self, head: Verified<Head>) -> Result<Body, ReadError> {
+        let mut pull = Pull::begin(head, Since::Start);
         loop {
-            let Some(record) = self.record_before(kind::INCEPTION)? else {
-                return Ok(Body::Refused(Refusal::CutOff));
+            let Some(record) = self.next_record_until(kind::INCEPTION)? else {
+                return Ok(Body::Refused(Refusal::Truncated));
             };
             let Ok(response) = Response::decode(&record) else {
-                return Ok(Body::Refused(Refusal::Form));
+                return Ok(Body::Refused(Refusal::Malformed));
             };
             if let Response::Entries(entries) = &response {
                 self.entries += entries.len() as u64;
@@ -233,68 +233,68 @@ impl<R: Read> Reader<R> {
             match pull.take(response) {
                 (Some(more), Progress::More) => pull = more,
                 (_, Progress::Complete(delta)) => {
-                    self.left();
-                    return Ok(Body::Whole(delta));
+                    self.finish_catalog();
+                    return Ok(Body::Complete(delta));
                 }
-                _ => return Ok(Body::Refused(Refusal::Form)),
+                _ => return Ok(Body::Refused(Refusal::Malformed)),
             }
         }
     }
 
     /// Reads the head that follows an inception. A repeated or unsorted publisher is refused.
-    fn opening(&mut self, first: &[u8]) -> Result<Part, ReadError> {
-        self.place = Place::Inside;
-        let refused = |publisher, refusal| Ok(Part::Refused(Refused { publisher, refusal }));
+    fn read_header(&mut self, first: &[u8]) -> Result<Part, ReadError> {
+        self.state = State::InCatalog;
+        let refused = |publisher, refusal| Ok(Part::Refused(RefusedCatalog { publisher, refusal }));
         let Ok(Response::Inception(inception)) = Response::decode(first) else {
-            return refused(None, Refusal::Form);
+            return refused(None, Refusal::Malformed);
         };
         let publisher = PublisherId::from(Digest::of(&inception));
-        let Some(record) = self.record_before(kind::INCEPTION)? else {
-            return refused(Some(publisher), Refusal::CutOff);
+        let Some(record) = self.next_record_until(kind::INCEPTION)? else {
+            return refused(Some(publisher), Refusal::Truncated);
         };
         match Response::decode(&record) {
-            Ok(Response::Head { head, since: 0 }) if self.last < Some(publisher) => {
-                self.last = Some(publisher);
-                Ok(Part::Catalog(Opening {
+            Ok(Response::Head { head, since: 0 }) if self.last_publisher < Some(publisher) => {
+                self.last_publisher = Some(publisher);
+                Ok(Part::Catalog(CatalogHeader {
                     publisher,
                     inception,
                     head,
                 }))
             }
-            _ => refused(Some(publisher), Refusal::Form),
+            _ => refused(Some(publisher), Refusal::Malformed),
         }
     }
 
     /// Skips the rest of a catalog, still counting its entries for the trailer check.
-    fn skip(&mut self) -> Result<(), ReadError> {
-        while let Some(record) = self.record_before(kind::INCEPTION)? {
-            match record::kind_of(&record) {
+    fn skip_catalog(&mut self) -> Result<(), ReadError> {
+        while let Some(record) = self.next_record_until(kind::INCEPTION)? {
+            match record::peek_kind(&record) {
                 Some(kind::END) => {
-                    self.left();
+                    self.finish_catalog();
                     return Ok(());
                 }
-                Some(kind::ENTRIES) => self.entries += record::entries_in(&record),
+                Some(kind::ENTRIES) => self.entries += record::peek_entry_count(&record),
                 _ => {}
             }
         }
         Ok(())
     }
 
-    const fn left(&mut self) {
+    const fn finish_catalog(&mut self) {
         self.catalogs += 1;
-        self.place = Place::Between;
+        self.state = State::BetweenCatalogs;
     }
 
     /// Returns the next record, or `None` at the trailer, a record of type `stop` or the end of the
     /// file.
-    fn record_before(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
-        match self.record()? {
+    fn next_record_until(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
+        match self.next_record()? {
             Some(record)
-                if record::kind_of(&record)
+                if record::peek_kind(&record)
                     .is_some_and(|kind| kind == stop || kind == kind::TRAILER) =>
             {
-                self.ahead = Some(record);
-                self.place = Place::Between;
+                self.lookahead = Some(record);
+                self.state = State::BetweenCatalogs;
                 Ok(None)
             }
             record => Ok(record),
@@ -302,52 +302,52 @@ impl<R: Read> Reader<R> {
     }
 
     /// Returns the next record of a known type. The trailer is not added to the tally.
-    fn record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
-        if matches!(self.place, Place::Ended(_)) {
+    fn next_record(&mut self) -> Result<Option<Vec<u8>>, ReadError> {
+        if matches!(self.state, State::Ended(_)) {
             return Ok(None);
         }
-        if let Some(record) = self.ahead.take() {
+        if let Some(record) = self.lookahead.take() {
             return Ok(Some(record));
         }
-        let ending = loop {
+        let integrity = loop {
             let record = match frames::read(&mut self.source)? {
-                Next::Record(record) => record,
-                Next::Ended => break Ending::CutOff,
-                Next::Lost => break Ending::Altered,
+                Frame::Record(record) => record,
+                Frame::Eof => break Integrity::Truncated,
+                Frame::InvalidLength => break Integrity::Altered,
             };
-            if record::kind_of(&record) == Some(kind::TRAILER) {
+            if record::peek_kind(&record) == Some(kind::TRAILER) {
                 return Ok(Some(record));
             }
-            frames::count(&mut self.tally, &record);
-            if record::kind_of(&record) == Some(kind::CHARTER) || !Response::is_unknown(&record) {
+            frames::hash_record(&mut self.checksum, &record);
+            if record::peek_kind(&record) == Some(kind::CHARTER) || !Response::is_unknown(&record) {
                 return Ok(Some(record));
             }
         };
-        self.place = Place::Ended(ending);
+        self.state = State::Ended(integrity);
         Ok(None)
     }
 
-    fn trailer(&mut self, record: &[u8]) -> Result<Ending, ReadError> {
+    fn check_trailer(&mut self, record: &[u8]) -> Result<Integrity, ReadError> {
         let expected = Trailer {
             catalogs: self.catalogs,
             entries: self.entries,
-            bytes: self.tally.bytes(),
-            sha256: self.tally.digest(),
+            bytes: self.checksum.bytes(),
+            sha256: self.checksum.digest(),
         };
-        let is_last = !frames::fill(&mut self.source, &mut [0])?;
-        let fits = Trailer::parse(record) == Some(expected);
-        frames::count(&mut self.tally, record);
-        Ok(if is_last && fits {
-            Ending::Whole
+        let is_last = !frames::try_read_exact(&mut self.source, &mut [0])?;
+        let is_match = Trailer::parse(record) == Some(expected);
+        frames::hash_record(&mut self.checksum, record);
+        Ok(if is_last && is_match {
+            Integrity::Intact
         } else {
-            Ending::Altered
+            Integrity::Altered
         })
     }
 
     const fn end(&self) -> Part {
-        match self.place {
-            Place::Ended(ending) => Part::End(ending),
-            Place::Between | Place::Inside => Part::End(Ending::CutOff),
+        match self.state {
+            State::Ended(integrity) => Part::End(integrity),
+            State::BetweenCatalogs | State::InCatalog => Part::End(Integrity::Truncated),
         }
     }
 }

@@ -25,15 +25,15 @@ pub(crate) struct Trailer {
 }
 
 /// Returns the type of a record from its first bytes.
-pub(crate) fn kind_of(record: &[u8]) -> Option<u64> {
+pub(crate) fn peek_kind(record: &[u8]) -> Option<u64> {
     kreisnetz_canonical::leading_number(record)
 }
 
 /// Reads the number of entries from the array header. 32-bit counts are capped at the record's
 /// length.
-pub(crate) fn entries_in(record: &[u8]) -> u64 {
+pub(crate) fn peek_entry_count(record: &[u8]) -> u64 {
     match record.get(2..).unwrap_or_default() {
-        [few @ 0x80..=0x97, ..] => u64::from(few - 0x80),
+        [header @ 0x80..=0x97, ..] => u64::from(header - 0x80),
         [0x98, count, ..] => u64::from(*count),
         [0x99, high, low, ..] => u64::from(u16::from_be_bytes([*high, *low])),
         [0x9a, a, b, c, d, ..] => {
@@ -43,7 +43,7 @@ pub(crate) fn entries_in(record: &[u8]) -> u64 {
     }
 }
 
-pub(crate) fn begin(network: NetworkId) -> Vec<u8> {
+pub(crate) fn encode_begin(network: NetworkId) -> Vec<u8> {
     kreisnetz_canonical::encode(&(kind::BEGIN, network))
 }
 
@@ -55,15 +55,15 @@ pub(crate) fn parse_begin(record: &[u8]) -> Option<NetworkId> {
 }
 
 /// Splits a charter file into records.
-pub(crate) fn charter(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
+pub(crate) fn encode_charter(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
     file.chunks(RECORD_BYTES_MAX / 2)
-        .map(|piece| kreisnetz_canonical::encode(&(kind::CHARTER, Bytes::new(piece))))
+        .map(|chunk| kreisnetz_canonical::encode(&(kind::CHARTER, Bytes::new(chunk))))
 }
 
 pub(crate) fn parse_charter(record: &[u8]) -> Option<Vec<u8>> {
-    let (_, piece): (u64, ByteBuf) =
+    let (_, chunk): (u64, ByteBuf) =
         kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
-    Some(piece.into_vec())
+    Some(chunk.into_vec())
 }
 
 impl Trailer {
@@ -99,22 +99,22 @@ mod tests {
         for count in [0, 1, 23, 24, 255, 256, 70_000] {
             let record = Response::Entries(vec![Vec::new(); count]).encode();
             assert_eq!(
-                (kind_of(&record), entries_in(&record)),
+                (peek_kind(&record), peek_entry_count(&record)),
                 (Some(kind::ENTRIES), count as u64)
             );
         }
-        assert_eq!(entries_in(&[0x82, 5]), 0);
+        assert_eq!(peek_entry_count(&[0x82, 5]), 0);
     }
 
     #[test]
     fn reads_type_from_prefix() {
         assert_eq!(
-            kind_of(&Response::Inception(vec![1]).encode()),
+            peek_kind(&Response::Inception(vec![1]).encode()),
             Some(kind::INCEPTION)
         );
-        assert_eq!(kind_of(&Response::End.encode()), Some(kind::END));
+        assert_eq!(peek_kind(&Response::End.encode()), Some(kind::END));
         assert_eq!(
-            kind_of(&begin(NetworkId::from_bytes([7; 32]))),
+            peek_kind(&encode_begin(NetworkId::from_bytes([7; 32]))),
             Some(kind::BEGIN)
         );
         let trailer = Trailer {
@@ -123,10 +123,10 @@ mod tests {
             bytes: 3,
             sha256: Digest::of(b""),
         };
-        assert_eq!(kind_of(&trailer.encode()), Some(kind::TRAILER));
+        assert_eq!(peek_kind(&trailer.encode()), Some(kind::TRAILER));
         assert_eq!(Trailer::parse(&trailer.encode()), Some(trailer));
-        for nonsense in [&b""[..], &[0x82], &[0x80, 1], &[0x82, 0x18, 5], &[0xff]] {
-            assert_eq!(kind_of(nonsense), None, "{nonsense:?}");
+        for invalid in [&b""[..], &[0x82], &[0x80, 1], &[0x82, 0x18, 5], &[0xff]] {
+            assert_eq!(peek_kind(invalid), None, "{invalid:?}");
         }
     }
 }

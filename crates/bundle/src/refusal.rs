@@ -1,6 +1,6 @@
 //! Reasons for refusing one catalog of a bundle.
 
-use kreisnetz_catalog::BadCatalog;
+use kreisnetz_catalog::CatalogError;
 use kreisnetz_identity::PublisherId;
 
 /// Reason for refusing a catalog. Other catalogs in the bundle are unaffected.
@@ -8,33 +8,33 @@ use kreisnetz_identity::PublisherId;
 pub enum Refusal {
     /// The records or the head are malformed or out of order.
     #[error("the catalog is malformed")]
-    Form,
+    Malformed,
     /// The inception or the head has a later version.
     #[error("the catalog needs a newer kreisnetz")]
     UnknownVersion,
     /// The inception or the head belongs to a different network than the bundle.
     #[error("the catalog belongs to another network")]
-    Network,
+    WrongNetwork,
     /// The publisher is not a member. Only an importing node checks this.
     #[error("the publisher is not a member")]
-    Unadmitted,
+    NotAdmitted,
     /// The inception does not verify.
     #[error("the identity is invalid")]
-    Identity,
+    InvalidIdentity,
     /// The publisher did not sign the head or its delegation.
     #[error("the publisher did not sign the head")]
-    Signature,
+    InvalidSignature,
     /// The leaves and entries do not match the head.
     #[error(transparent)]
-    Catalog(#[from] BadCatalog),
+    Catalog(#[from] CatalogError),
     /// The catalog is incomplete.
-    #[error("the catalog is cut off")]
-    CutOff,
+    #[error("the catalog is truncated")]
+    Truncated,
 }
 
 /// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Refused {
+pub struct RefusedCatalog {
     /// The claimed publisher, if it can be read.
     pub publisher: Option<PublisherId>,
     pub refusal: Refusal,
@@ -57,14 +57,14 @@ impl Refusal {
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
-            Self::Form => "encoding_invalid",
+            Self::Malformed => "encoding_invalid",
             Self::UnknownVersion => "unknown_version",
-            Self::Network => "network_mismatch",
-            Self::Unadmitted => "not_admitted",
-            Self::Identity => "bad_identity",
-            Self::Signature => "signature_invalid",
+            Self::WrongNetwork => "network_mismatch",
+            Self::NotAdmitted => "not_admitted",
+            Self::InvalidIdentity => "bad_identity",
+            Self::InvalidSignature => "signature_invalid",
             Self::Catalog(_) => "hash_mismatch",
-            Self::CutOff => "cut_off",
+            Self::Truncated => "cut_off",
         }
     }
 }

@@ -3,11 +3,13 @@
 use std::io::Read;
 
 use kreisnetz_catalog::{
-    Head, HeadError, HeadRefused, LeafTree, VerifiedUpdate, parse_head, verify_head,
+    Head, HeadError, HeadVerifyError, LeafTree, VerifiedUpdate, parse_head, verify_head,
 };
 use kreisnetz_identity::{Digest, Identity, IdentityError, NetworkId, PublisherId, Verified};
 
-use crate::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal, Refused};
+use crate::{
+    Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader, Refusal, RefusedCatalog,
+};
 
 /// Namespace for operations on entire bundles.
 pub enum Bundle {}
@@ -19,8 +21,8 @@ pub struct BundleReport {
     /// Valid catalogs, sorted by publisher.
     pub catalogs: Vec<CatalogReport>,
     /// Invalid catalogs.
-    pub refused: Vec<Refused>,
-    pub ending: Ending,
+    pub refused: Vec<RefusedCatalog>,
+    pub integrity: Integrity,
     /// Bytes read.
     pub bytes: u64,
     /// SHA-256 of the bytes read. Matches `sha256sum` for an intact bundle.
@@ -42,8 +44,8 @@ pub enum VerifyError {
     #[error(transparent)]
     Open(#[from] OpenError),
     /// The bundle belongs to a different network than expected.
-    #[error("the bundle is of the network {found}")]
-    OtherNetwork { found: NetworkId },
+    #[error("the bundle belongs to network {found}")]
+    WrongNetwork { found: NetworkId },
     #[error(transparent)]
     Read(#[from] ReadError),
 }
@@ -55,7 +57,7 @@ pub enum FindError {
     #[error(transparent)]
     Refused(#[from] Refusal),
     /// The catalog was not found, but the bundle is truncated or altered.
-    #[error("the bundle is cut off or altered")]
+    #[error("the bundle is truncated or altered")]
     Damaged,
     #[error(transparent)]
     Read(#[from] ReadError),
@@ -64,8 +66,8 @@ pub enum FindError {
 impl BundleReport {
     /// Whether the bundle is intact and all of its catalogs are valid.
     #[must_use]
-    pub fn holds(&self) -> bool {
-        self.ending == Ending::Whole && self.refused.is_empty()
+    pub fn is_valid(&self) -> bool {
+        self.integrity == Integrity::Intact && self.refused.is_empty()
     }
 
     /// Returns the number of live entries in the valid catalogs.
@@ -83,12 +85,12 @@ impl Bundle {
     ///
     /// # Errors
     ///
-    /// Fails if the bundle cannot be read or does not match `known_network`.
+    /// Fails if the bundle cannot be read or does not match `expected_network`.
     pub fn verify(
         source: impl Read,
-        known_network: Option<NetworkId>,
+        expected_network: Option<NetworkId>,
     ) -> Result<BundleReport, VerifyError> {
-        Self::verify_with(source, known_network, |_| {})
+        Self::verify_with_progress(source, expected_network, |_| {})
     }
 
     /// Like [`verify`](Self::verify), but calls `progress` with the running count after each
@@ -96,33 +98,33 @@ impl Bundle {
     ///
     /// # Errors
     ///
-    /// Fails if the bundle cannot be read or does not match `known_network`.
-    pub fn verify_with(
+    /// Fails if the bundle cannot be read or does not match `expected_network`.
+    pub fn verify_with_progress(
         source: impl Read,
-        known_network: Option<NetworkId>,
+        expected_network: Option<NetworkId>,
         mut progress: impl FnMut(usize),
     ) -> Result<BundleReport, VerifyError> {
         let mut reader = Reader::open(source)?;
         let network = reader.network();
-        if known_network.is_some_and(|known| known != network) {
-            return Err(VerifyError::OtherNetwork { found: network });
+        if expected_network.is_some_and(|known| known != network) {
+            return Err(VerifyError::WrongNetwork { found: network });
         }
         let (mut catalogs, mut refused) = (Vec::new(), Vec::new());
-        let ending = loop {
+        let integrity = loop {
             match reader.next_part()? {
-                Part::Catalog(opening) => match reader.verify_catalog(&opening)? {
+                Part::Catalog(header) => match reader.verify_catalog(&header)? {
                     Ok((identity, update)) => catalogs.push(CatalogReport {
                         identity,
                         head: update.head().clone(),
                         entries: update.entries().len() as u64,
                     }),
-                    Err(refusal) => refused.push(Refused {
-                        publisher: Some(opening.publisher),
+                    Err(refusal) => refused.push(RefusedCatalog {
+                        publisher: Some(header.publisher),
                         refusal,
                     }),
                 },
-                Part::Refused(more) => refused.push(more),
-                Part::End(ending) => break ending,
+                Part::Refused(catalog) => refused.push(catalog),
+                Part::End(integrity) => break integrity,
             }
             progress(catalogs.len() + refused.len());
         };
@@ -130,7 +132,7 @@ impl Bundle {
             network,
             catalogs,
             refused,
-            ending,
+            integrity,
             bytes: reader.bytes(),
             sha256: reader.sha256(),
         })
@@ -150,33 +152,35 @@ impl<R: Read> Reader<R> {
     ) -> Result<Option<(Identity, VerifiedUpdate)>, FindError> {
         loop {
             match self.next_part()? {
-                Part::Catalog(opening) if opening.publisher == *publisher => {
-                    return Ok(Some(self.verify_catalog(&opening)??));
+                Part::Catalog(header) if header.publisher == *publisher => {
+                    return Ok(Some(self.verify_catalog(&header)??));
                 }
                 Part::Refused(refused) if refused.publisher == Some(*publisher) => {
                     return Err(refused.refusal.into());
                 }
                 Part::Catalog(_) | Part::Refused(_) => {}
-                Part::End(Ending::Whole) => return Ok(None),
-                Part::End(Ending::CutOff | Ending::Altered) => return Err(FindError::Damaged),
+                Part::End(Integrity::Intact) => return Ok(None),
+                Part::End(Integrity::Truncated | Integrity::Altered) => {
+                    return Err(FindError::Damaged);
+                }
             }
         }
     }
 
     fn verify_catalog(
         &mut self,
-        opening: &Opening,
+        header: &CatalogHeader,
     ) -> Result<Result<(Identity, VerifiedUpdate), Refusal>, ReadError> {
-        let (identity, head) = match opening.verify(self.network()) {
+        let (identity, head) = match header.verify(self.network()) {
             Ok(verified) => verified,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        Ok(match self.body(head)? {
-            Body::Whole(delta) => {
-                let absent = delta.absent();
-                match delta.verify_without(&LeafTree::default(), &absent, |_| None) {
+        Ok(match self.read_body(head)? {
+            Body::Complete(delta) => {
+                let absent = delta.absent_slugs();
+                match delta.verify_excluding(&LeafTree::default(), &absent, |_| None) {
                     Ok(update) => Ok((identity, update)),
-                    Err(bad) => Err(bad.into()),
+                    Err(error) => Err(error.into()),
                 }
             }
             Body::Refused(refusal) => Err(refusal),
@@ -184,7 +188,7 @@ impl<R: Read> Reader<R> {
     }
 }
 
-impl Opening {
+impl CatalogHeader {
     /// Verifies the inception and the head's signature.
     ///
     /// # Errors
@@ -193,18 +197,20 @@ impl Opening {
     pub fn verify(&self, network: NetworkId) -> Result<(Identity, Verified<Head>), Refusal> {
         let identity = Identity::verify(&self.inception, network).map_err(|error| match error {
             IdentityError::UnknownVersion(_) => Refusal::UnknownVersion,
-            IdentityError::Network => Refusal::Network,
-            IdentityError::Cose(_) | IdentityError::Bounds(_) | IdentityError::Signatures => {
-                Refusal::Identity
+            IdentityError::WrongNetwork => Refusal::WrongNetwork,
+            IdentityError::Cose(_) | IdentityError::InvalidField(_) | IdentityError::Signatures => {
+                Refusal::InvalidIdentity
             }
         })?;
         let head = parse_head(&self.head).map_err(|error| match error {
             HeadError::UnknownVersion(_) => Refusal::UnknownVersion,
-            HeadError::Cose(_) | HeadError::Bounds(_) => Refusal::Form,
+            HeadError::Cose(_) | HeadError::InvalidField(_) => Refusal::Malformed,
         })?;
         let head = verify_head(head, &identity).map_err(|error| match error {
-            HeadRefused::Network => Refusal::Network,
-            HeadRefused::Delegation(_) | HeadRefused::Signature => Refusal::Signature,
+            HeadVerifyError::WrongNetwork => Refusal::WrongNetwork,
+            HeadVerifyError::Delegation(_) | HeadVerifyError::Signature => {
+                Refusal::InvalidSignature
+            }
         })?;
         Ok((identity, head))
     }

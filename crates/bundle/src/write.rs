@@ -7,14 +7,14 @@ use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Verified};
 use kreisnetz_protocol::{DeltaFrames, Response};
 
 use crate::format::{MAGIC, VERSION};
-use crate::frames::{self, Tally};
+use crate::frames::{self, RunningDigest};
 use crate::record::{self, Trailer};
 
 /// Streaming bundle writer.
 pub struct Writer<W> {
     target: W,
-    tally: Tally,
-    last: Option<PublisherId>,
+    checksum: RunningDigest,
+    last_publisher: Option<PublisherId>,
     catalogs: u64,
     entries: u64,
 }
@@ -35,13 +35,13 @@ pub struct Totals {
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError<E> {
     /// Writing failed, or the receiver was closed.
-    #[error("writing the bundle: {0}")]
-    Target(#[from] io::Error),
+    #[error("failed to write bundle: {0}")]
+    Io(#[from] io::Error),
     /// An entry could not be read. The bundle is unusable.
-    #[error("reading an entry for the bundle: {0}")]
+    #[error("failed to read an entry for the bundle: {0}")]
     Entry(E),
     /// A catalog was repeated or out of order.
-    #[error("the catalogs of a bundle are sorted by publisher")]
+    #[error("catalogs must be sorted by publisher")]
     Order,
 }
 
@@ -51,17 +51,17 @@ impl<W: Write> Writer<W> {
     /// # Errors
     ///
     /// Fails on I/O errors.
-    pub fn begin(mut target: W, network: NetworkId) -> io::Result<Self> {
-        let mut tally = Tally::default();
+    pub fn new(mut target: W, network: NetworkId) -> io::Result<Self> {
+        let mut checksum = RunningDigest::default();
         for part in [MAGIC, VERSION] {
             target.write_all(part)?;
-            tally.add(part);
+            checksum.update(part);
         }
-        frames::write(&mut target, &mut tally, &record::begin(network))?;
+        frames::write(&mut target, &mut checksum, &record::encode_begin(network))?;
         Ok(Self {
             target,
-            tally,
-            last: None,
+            checksum,
+            last_publisher: None,
             catalogs: 0,
             entries: 0,
         })
@@ -72,8 +72,8 @@ impl<W: Write> Writer<W> {
     /// # Errors
     ///
     /// Fails on I/O errors.
-    pub fn charter(&mut self, chain: &Chain) -> io::Result<()> {
-        record::charter(&chain.encode()).try_for_each(|record| self.record(&record))
+    pub fn write_charter(&mut self, chain: &Chain) -> io::Result<()> {
+        record::encode_charter(&chain.encode()).try_for_each(|record| self.write_record(&record))
     }
 
     /// Writes a catalog's inception, head and leaves, then streams its entries.
@@ -82,30 +82,33 @@ impl<W: Write> Writer<W> {
     ///
     /// Fails if the catalog is out of order, an entry cannot be read or writing fails. The bundle
     /// must then be discarded.
-    pub fn catalog<E>(
+    pub fn write_catalog<E>(
         &mut self,
         identity: &Identity,
         head: &Verified<Head>,
         leaves: &[Leaf],
         entries: impl IntoIterator<Item = Result<Vec<u8>, E>>,
     ) -> Result<(), WriteError<E>> {
-        if self.last.is_some_and(|last| last >= identity.publisher()) {
+        if self
+            .last_publisher
+            .is_some_and(|last_publisher| last_publisher >= identity.publisher())
+        {
             return Err(WriteError::Order);
         }
-        self.last = Some(identity.publisher());
-        self.record(&Response::Inception(identity.bytes().to_vec()).encode())?;
-        for record in DeltaFrames::opening(head.bytes(), Since::Nothing, leaves) {
-            self.record(&record)?;
+        self.last_publisher = Some(identity.publisher());
+        self.write_record(&Response::Inception(identity.bytes().to_vec()).encode())?;
+        for record in DeltaFrames::opening(head.bytes(), Since::Start, leaves) {
+            self.write_record(&record)?;
         }
         let mut body = DeltaFrames::entries();
         for entry in entries {
             self.entries += 1;
             if let Some(record) = body.push(entry.map_err(WriteError::Entry)?) {
-                self.record(&record)?;
+                self.write_record(&record)?;
             }
         }
         for record in body.finish() {
-            self.record(&record)?;
+            self.write_record(&record)?;
         }
         self.catalogs += 1;
         Ok(())
@@ -121,20 +124,20 @@ impl<W: Write> Writer<W> {
         let trailer = Trailer {
             catalogs,
             entries,
-            bytes: self.tally.bytes(),
-            sha256: self.tally.digest(),
+            bytes: self.checksum.bytes(),
+            sha256: self.checksum.digest(),
         };
-        self.record(&trailer.encode())?;
+        self.write_record(&trailer.encode())?;
         self.target.flush()?;
         Ok(Totals {
             catalogs,
             entries,
-            bytes: self.tally.bytes(),
-            sha256: self.tally.digest(),
+            bytes: self.checksum.bytes(),
+            sha256: self.checksum.digest(),
         })
     }
 
-    fn record(&mut self, record: &[u8]) -> io::Result<()> {
-        frames::write(&mut self.target, &mut self.tally, record)
+    fn write_record(&mut self, record: &[u8]) -> io::Result<()> {
+        frames::write(&mut self.target, &mut self.checksum, record)
     }
 }

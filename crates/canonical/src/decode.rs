@@ -11,16 +11,16 @@ use crate::form::{self, DEPTH_MAX, FormError};
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum DecodeError {
     /// The input exceeds the size limit and was not parsed.
-    #[error("{actual} bytes, at most {limit} are allowed")]
+    #[error("input too large ({actual} bytes, limit {limit})")]
     TooLarge { limit: usize, actual: usize },
     /// The input is not deterministically encoded (RFC 8949 §4.2.1).
     #[error(transparent)]
     Form(#[from] FormError),
     /// The input is well-formed CBOR, but has a missing, unknown or wrongly typed field.
-    #[error("not of the expected type: {0}")]
+    #[error("unexpected type: {0}")]
     Type(String),
     /// Re-encoding the value gives different bytes.
-    #[error("the value has another encoding than the bytes given")]
+    #[error("re-encoding the value gives different bytes")]
     Reencoding,
 }
 
@@ -45,7 +45,7 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     form::check(bytes)?;
     let value: T = ciborium::de::from_reader_with_recursion_limit(bytes, DEPTH_MAX + 1)
         .map_err(|error| DecodeError::Type(error.to_string()))?;
-    let mut expected = Expected(Some(bytes));
+    let mut expected = ComparingWriter(Some(bytes));
     ciborium::into_writer(&value, &mut expected)
         .map_err(|error| DecodeError::Type(error.to_string()))?;
     match expected.0 {
@@ -55,9 +55,9 @@ pub fn decode<T: Serialize + DeserializeOwned>(
 }
 
 /// A writer that compares its input with the remaining expected bytes. `None` after a mismatch.
-struct Expected<'a>(Option<&'a [u8]>);
+struct ComparingWriter<'a>(Option<&'a [u8]>);
 
-impl io::Write for Expected<'_> {
+impl io::Write for ComparingWriter<'_> {
     #[inline]
     fn write(&mut self, written: &[u8]) -> io::Result<usize> {
         self.0 = self.0.and_then(|rest| rest.strip_prefix(written));
@@ -105,7 +105,7 @@ pub fn fields<'a, const N: usize>(
             actual: bytes.len(),
         });
     }
-    form::values(bytes, keys)?.ok_or_else(|| DecodeError::Type("not a map".to_owned()))
+    form::find_values(bytes, keys)?.ok_or_else(|| DecodeError::Type("not a map".to_owned()))
 }
 
 /// Decodes a text string without copying. Returns `None` for any other item.
@@ -134,8 +134,8 @@ mod tests {
 
     #[test]
     fn rejects_duplicate_keys() {
-        let twice = [0xa2, 0x61, 0x61, 0x01, 0x61, 0x61, 0x02];
-        assert!(decode::<BTreeMap<String, u8>>(&twice, 64).is_err());
+        let duplicated = [0xa2, 0x61, 0x61, 0x01, 0x61, 0x61, 0x02];
+        assert!(decode::<BTreeMap<String, u8>>(&duplicated, 64).is_err());
     }
 
     #[test]
@@ -172,7 +172,7 @@ mod tests {
         ));
         assert_eq!(
             fields(&[&bytes[..], &[0]].concat(), 64, ["kind"]),
-            Err(DecodeError::Form(FormError::Trailing))
+            Err(DecodeError::Form(FormError::TrailingBytes))
         );
         // {"a": 1, "a": 2}, then {"a": 24} with an overlong integer
         assert_eq!(

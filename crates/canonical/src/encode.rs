@@ -18,10 +18,10 @@ pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
     // Large enough for leaves and frontier items, which are encoded by the thousand.
     let mut bytes = Vec::with_capacity(128);
     if let Err(error) = ciborium::into_writer(value, &mut bytes) {
-        panic!("a plain value serialises into memory: {error}");
+        panic!("failed to serialise value: {error}");
     }
     if let Err(error) = crate::check(&bytes) {
-        panic!("the type is not declared in its deterministic order: {error}");
+        panic!("type has no deterministic encoding: {error}");
     }
     bytes
 }

@@ -35,10 +35,10 @@ pub fn decode_extensible<T: DeserializeOwned>(
 /// Returns the first element of an array if it is an unsigned integer. Nothing after it is read.
 #[must_use]
 pub fn leading_number(bytes: &[u8]) -> Option<u64> {
-    let (Header::Array(Some(1..)), elements) = form::header(bytes).ok()? else {
+    let (Header::Array(Some(1..)), elements) = form::read_header(bytes).ok()? else {
         return None;
     };
-    match form::header(elements).ok()? {
+    match form::read_header(elements).ok()? {
         (Header::Positive(number), _) => Some(number),
         _ => None,
     }
@@ -47,7 +47,7 @@ pub fn leading_number(bytes: &[u8]) -> Option<u64> {
 /// Splits a leading tag from the item that it encloses.
 #[must_use]
 pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
-    match form::header(bytes).ok()? {
+    match form::read_header(bytes).ok()? {
         (Header::Tag(tag), item) => Some((tag, item)),
         _ => None,
     }
@@ -87,7 +87,7 @@ struct Reader<'de>(&'de [u8]);
 
 impl<'de> Reader<'de> {
     fn header(&mut self) -> Result<Header, Error> {
-        let (header, rest) = form::header(self.0).map_err(Error::custom)?;
+        let (header, rest) = form::read_header(self.0).map_err(Error::custom)?;
         self.0 = rest;
         Ok(header)
     }
@@ -100,7 +100,7 @@ impl<'de> Reader<'de> {
 
     fn skip(&mut self, items: usize) -> Result<(), Error> {
         for _ in 0..items {
-            self.0 = form::item(self.0, DEPTH_MAX).map_err(Error::custom)?;
+            self.0 = form::check_item(self.0, DEPTH_MAX).map_err(Error::custom)?;
         }
         Ok(())
     }
@@ -112,18 +112,18 @@ impl<'de> Reader<'de> {
         }
     }
 
-    fn next_is(&self, wanted: impl FnOnce(Header) -> bool) -> bool {
-        form::header(self.0).is_ok_and(|(header, _)| wanted(header))
+    fn next_is(&self, predicate: impl FnOnce(Header) -> bool) -> bool {
+        form::read_header(self.0).is_ok_and(|(header, _)| predicate(header))
     }
 
-    /// Visits the next item if its header satisfies `wanted`. Serde's visitors alone would coerce
+    /// Visits the next item if its header satisfies `predicate`. Serde's visitors alone would coerce
     /// between text, bytes and arrays.
     fn expect<V: Visitor<'de>>(
         &mut self,
         visitor: V,
-        wanted: impl FnOnce(Header) -> bool,
+        predicate: impl FnOnce(Header) -> bool,
     ) -> Result<V::Value, Error> {
-        if self.next_is(wanted) {
+        if self.next_is(predicate) {
             de::Deserializer::deserialize_any(self, visitor)
         } else {
             Err(Error::invalid_type(de::Unexpected::Other("item"), &visitor))
@@ -145,15 +145,21 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
             Header::Bytes(Some(length)) => visitor.visit_borrowed_bytes(self.take(length)?),
             Header::Text(Some(length)) => visitor
                 .visit_borrowed_str(str::from_utf8(self.take(length)?).map_err(Error::custom)?),
-            Header::Array(Some(left)) => {
-                let mut items = Items { reader: self, left };
+            Header::Array(Some(remaining)) => {
+                let mut items = Items {
+                    reader: self,
+                    remaining,
+                };
                 let value = visitor.visit_seq(&mut items)?;
-                items.reader.skip(items.left).map(|()| value)
+                items.reader.skip(items.remaining).map(|()| value)
             }
-            Header::Map(Some(left)) => {
-                let mut pairs = Items { reader: self, left };
+            Header::Map(Some(remaining)) => {
+                let mut pairs = Items {
+                    reader: self,
+                    remaining,
+                };
                 let value = visitor.visit_map(&mut pairs)?;
-                pairs.reader.skip(2 * pairs.left).map(|()| value)
+                pairs.reader.skip(2 * pairs.remaining).map(|()| value)
             }
             Header::Tag(_) => self.skip(1).and_then(|()| visitor.visit_unit()),
             _ => Err(Error::custom("not deterministic CBOR")),
@@ -232,7 +238,7 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
 /// The remaining elements of an array, or pairs of a map.
 struct Items<'a, 'de> {
     reader: &'a mut Reader<'de>,
-    left: usize,
+    remaining: usize,
 }
 
 impl<'de> de::SeqAccess<'de> for Items<'_, 'de> {
@@ -242,15 +248,15 @@ impl<'de> de::SeqAccess<'de> for Items<'_, 'de> {
         &mut self,
         seed: T,
     ) -> Result<Option<T::Value>, Error> {
-        if self.left == 0 {
+        if self.remaining == 0 {
             return Ok(None);
         }
-        self.left -= 1;
+        self.remaining -= 1;
         seed.deserialize(&mut *self.reader).map(Some)
     }
 
     fn size_hint(&self) -> Option<usize> {
-        Some(self.left)
+        Some(self.remaining)
     }
 }
 

@@ -18,20 +18,20 @@ pub enum FormError {
     #[error("indefinite length")]
     Indefinite,
     /// A float, `null`, `undefined` or an unassigned simple value.
-    #[error("a value that never occurs here")]
-    Value,
+    #[error("floats, null and undefined are not allowed")]
+    ForbiddenValue,
     /// Map keys are unsorted or duplicated.
     #[error("map keys out of order or repeated")]
     KeyOrder,
     /// Nesting exceeds [`DEPTH_MAX`].
     #[error("nested deeper than {DEPTH_MAX}")]
-    Depth,
+    TooDeep,
     /// A text string is not valid UTF-8.
-    #[error("text that is not UTF-8")]
+    #[error("invalid UTF-8 in text string")]
     Utf8,
     /// Extra bytes follow the item.
-    #[error("bytes behind the end")]
-    Trailing,
+    #[error("trailing bytes")]
+    TrailingBytes,
 }
 
 /// Checks that `bytes` is exactly one CBOR item in core deterministic encoding (RFC 8949 §4.2.1).
@@ -43,21 +43,21 @@ pub enum FormError {
 ///
 /// Returns the first violation.
 pub fn check(bytes: &[u8]) -> Result<(), FormError> {
-    let rest = item(bytes, DEPTH_MAX)?;
+    let rest = check_item(bytes, DEPTH_MAX)?;
     if rest.is_empty() {
         Ok(())
     } else {
-        Err(FormError::Trailing)
+        Err(FormError::TrailingBytes)
     }
 }
 
 /// Checks one item and returns the remaining input.
-pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
-    let (header, rest) = header(bytes)?;
+pub(crate) fn check_item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
+    let (header, rest) = read_header(bytes)?;
     match header {
         Header::Positive(_) | Header::Negative(_) => Ok(rest),
         Header::Simple(simple::TRUE | simple::FALSE) => Ok(rest),
-        Header::Simple(_) | Header::Float(_) => Err(FormError::Value),
+        Header::Simple(_) | Header::Float(_) => Err(FormError::ForbiddenValue),
         Header::Break => Err(FormError::Malformed),
         Header::Bytes(Some(length)) => Ok(split(rest, length)?.1),
         Header::Text(Some(length)) => {
@@ -67,9 +67,9 @@ pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
             }
             Ok(rest)
         }
-        Header::Tag(_) => item(rest, deeper(depth)?),
-        Header::Array(Some(length)) => array(rest, length, deeper(depth)?),
-        Header::Map(Some(length)) => map(rest, length, deeper(depth)?, |_, _| {}),
+        Header::Tag(_) => check_item(rest, descend(depth)?),
+        Header::Array(Some(length)) => check_array(rest, length, descend(depth)?),
+        Header::Map(Some(length)) => check_map(rest, length, descend(depth)?, |_, _| {}),
         Header::Bytes(None) | Header::Text(None) | Header::Array(None) | Header::Map(None) => {
             Err(FormError::Indefinite)
         }
@@ -78,7 +78,7 @@ pub(crate) fn item(bytes: &[u8], depth: usize) -> Result<&[u8], FormError> {
 
 /// Reads one header and checks that it uses the shortest encoding.
 #[inline]
-pub(crate) fn header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
+pub(crate) fn read_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     common_header(bytes).map_or_else(|| any_header(bytes), Ok)
 }
 
@@ -111,14 +111,14 @@ fn any_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     let used = decoder.offset();
     let shortest = match header {
         Header::Positive(number) | Header::Negative(number) | Header::Tag(number) => {
-            length_of(number)
+            shortest_header_len(number)
         }
         Header::Bytes(Some(length))
         | Header::Text(Some(length))
         | Header::Array(Some(length))
-        | Header::Map(Some(length)) => length_of(length as u64),
-        Header::Simple(value) => length_of(value.into()),
-        Header::Float(_) => return Err(FormError::Value),
+        | Header::Map(Some(length)) => shortest_header_len(length as u64),
+        Header::Simple(value) => shortest_header_len(value.into()),
+        Header::Float(_) => return Err(FormError::ForbiddenValue),
         Header::Bytes(None)
         | Header::Text(None)
         | Header::Array(None)
@@ -133,7 +133,7 @@ fn any_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
 }
 
 /// Returns the length of the shortest header for `argument` (RFC 8949 §3 and §4.2.1).
-const fn length_of(argument: u64) -> usize {
+const fn shortest_header_len(argument: u64) -> usize {
     match argument {
         0..=23 => 1,
         24..=0xff => 2,
@@ -144,31 +144,31 @@ const fn length_of(argument: u64) -> usize {
 }
 
 /// Checks a map like [`check`] and returns the encoded values for `keys`.
-pub(crate) fn values<'a, const N: usize>(
+pub(crate) fn find_values<'a, const N: usize>(
     bytes: &'a [u8],
     keys: [&str; N],
 ) -> Result<Option<[Option<&'a [u8]>; N]>, FormError> {
-    let (Header::Map(Some(length)), rest) = header(bytes)? else {
+    let (Header::Map(Some(length)), rest) = read_header(bytes)? else {
         return check(bytes).map(|()| None);
     };
     let mut found = [None; N];
-    let rest = map(rest, length, deeper(DEPTH_MAX)?, |key, value| {
-        if let Ok((Header::Text(_), key)) = header(key)
-            && let Some(at) = keys.iter().position(|wanted| wanted.as_bytes() == key)
+    let rest = check_map(rest, length, descend(DEPTH_MAX)?, |key, value| {
+        if let Ok((Header::Text(_), key)) = read_header(key)
+            && let Some(index) = keys.iter().position(|wanted| wanted.as_bytes() == key)
         {
-            found[at] = Some(value);
+            found[index] = Some(value);
         }
     })?;
     if rest.is_empty() {
         Ok(Some(found))
     } else {
-        Err(FormError::Trailing)
+        Err(FormError::TrailingBytes)
     }
 }
 
 /// Decodes `bytes` as exactly one text string.
 pub(crate) fn text(bytes: &[u8]) -> Option<&str> {
-    match header(bytes).ok()? {
+    match read_header(bytes).ok()? {
         (Header::Text(Some(length)), text) if text.len() == length => {
             std::str::from_utf8(text).ok()
         }
@@ -176,36 +176,36 @@ pub(crate) fn text(bytes: &[u8]) -> Option<&str> {
     }
 }
 
-fn array(mut rest: &[u8], length: usize, depth: usize) -> Result<&[u8], FormError> {
+fn check_array(mut rest: &[u8], length: usize, depth: usize) -> Result<&[u8], FormError> {
     for _ in 0..length {
-        rest = item(rest, depth)?;
+        rest = check_item(rest, depth)?;
     }
     Ok(rest)
 }
 
-/// Checks the pairs of a map, calls `each` on them and returns the remaining input.
-fn map<'a>(
+/// Checks the pairs of a map, calls `visit` on them and returns the remaining input.
+fn check_map<'a>(
     mut rest: &'a [u8],
     length: usize,
     depth: usize,
-    mut each: impl FnMut(&'a [u8], &'a [u8]),
+    mut visit: impl FnMut(&'a [u8], &'a [u8]),
 ) -> Result<&'a [u8], FormError> {
-    let mut before: Option<&[u8]> = None;
+    let mut previous_key: Option<&[u8]> = None;
     for _ in 0..length {
-        let (key, behind) = split(rest, rest.len() - item(rest, depth)?.len())?;
-        if before.is_some_and(|before| before >= key) {
+        let (key, tail) = split(rest, rest.len() - check_item(rest, depth)?.len())?;
+        if previous_key.is_some_and(|previous_key| previous_key >= key) {
             return Err(FormError::KeyOrder);
         }
-        before = Some(key);
-        let (value, behind) = split(behind, behind.len() - item(behind, depth)?.len())?;
-        each(key, value);
-        rest = behind;
+        previous_key = Some(key);
+        let (value, tail) = split(tail, tail.len() - check_item(tail, depth)?.len())?;
+        visit(key, value);
+        rest = tail;
     }
     Ok(rest)
 }
 
-fn deeper(depth: usize) -> Result<usize, FormError> {
-    depth.checked_sub(1).ok_or(FormError::Depth)
+fn descend(depth: usize) -> Result<usize, FormError> {
+    depth.checked_sub(1).ok_or(FormError::TooDeep)
 }
 
 pub(crate) fn split(bytes: &[u8], at: usize) -> Result<(&[u8], &[u8]), FormError> {
@@ -247,8 +247,8 @@ mod tests {
             ("a2616201616101", FormError::KeyOrder),
             ("a2616101616102", FormError::KeyOrder),
             ("9f01ff", FormError::Indefinite),
-            ("f93c00", FormError::Value),
-            ("a161610100", FormError::Trailing),
+            ("f93c00", FormError::ForbiddenValue),
+            ("a161610100", FormError::TrailingBytes),
         ];
         for (text, expected) in cases {
             let bytes = hex::decode(text.replace(' ', "")).unwrap();
@@ -275,11 +275,11 @@ mod tests {
     fn enforces_depth_limit() {
         let nested = |levels: usize| [vec![0x81; levels], vec![0x00]].concat();
         assert_eq!(check(&nested(DEPTH_MAX)), Ok(()));
-        assert_eq!(check(&nested(DEPTH_MAX + 1)), Err(FormError::Depth));
+        assert_eq!(check(&nested(DEPTH_MAX + 1)), Err(FormError::TooDeep));
         assert_eq!(
             check(&nested(100_000)),
-            Err(FormError::Depth),
-            "a long nest does not exhaust the stack"
+            Err(FormError::TooDeep),
+            "deep nesting should not overflow the stack"
         );
     }
 

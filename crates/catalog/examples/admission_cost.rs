@@ -58,10 +58,10 @@ fn main() {
     for vouches in [5, VOUCHES_MAX] {
         let register = germany(vouches);
         println!(
-            "{vouches} vouches a county: {} members in {:.1?}; sole supports of the last county in {:.1?}",
+            "{vouches} vouches per county: {} members in {:.1?}; critical vouchers of the last county in {:.1?}",
             register.admit().members().count(),
             median(|| register.admit()),
-            median(|| register.sole_supports(&id(COUNTIES - 1))),
+            median(|| register.critical_vouchers(&id(COUNTIES - 1))),
         );
     }
 }

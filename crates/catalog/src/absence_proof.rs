@@ -17,29 +17,29 @@ impl Neighbours {
     /// Finds the neighbours of `slug` in a catalog's sorted leaves. Returns `None` if the slug is
     /// present.
     #[must_use]
-    pub fn of(leaves: &[Leaf], slug: &Slug) -> Option<Self> {
+    pub fn find(leaves: &[Leaf], slug: &Slug) -> Option<Self> {
         let after = leaves
             .binary_search_by(|leaf| leaf.slug().cmp(slug))
             .err()?;
         let encoded: Vec<Vec<u8>> = leaves.iter().map(Leaf::encode).collect();
-        let places = after.checked_sub(1).into_iter().chain([after]);
-        let row = |place: usize| {
+        let indices = after.checked_sub(1).into_iter().chain([after]);
+        let row = |index: usize| {
             Some((
-                ByteBuf::from(encoded.get(place)?.clone()),
-                InclusionPath::of(&encoded, place)?,
+                ByteBuf::from(encoded.get(index)?.clone()),
+                InclusionPath::for_leaf(&encoded, index)?,
             ))
         };
-        Some(Self(places.filter_map(row).collect()))
+        Some(Self(indices.filter_map(row).collect()))
     }
 
     /// Whether this proves that `slug` is absent from the catalog of `head`. The leaves must be in
     /// the catalog and adjacent, and `slug` must sort strictly between them.
     #[must_use]
-    pub fn exclude(&self, slug: &Slug, head: &Head) -> bool {
+    pub fn proves_absence(&self, slug: &Slug, head: &Head) -> bool {
         let Some(rows) = self
             .0
             .iter()
-            .map(|row| proven(row, head))
+            .map(|row| verify_leaf(row, head))
             .collect::<Option<Vec<_>>>()
         else {
             return false;
@@ -47,7 +47,7 @@ impl Neighbours {
         match rows.as_slice() {
             [] => head.count == 0 && head.root == Digest::of(&[]),
             [(only, 0)] if slug < only => true,
-            [(only, place)] => only < slug && place + 1 == head.count,
+            [(only, index)] => only < slug && index + 1 == head.count,
             [(before, left), (after, right)] => before < slug && slug < after && left + 1 == *right,
             _ => false,
         }
@@ -56,8 +56,8 @@ impl Neighbours {
 
 /// Verifies a leaf's inclusion and returns its slug and index. The head's signed `count`
 /// authenticates the index.
-fn proven((bytes, path): &(ByteBuf, InclusionPath), head: &Head) -> Option<(Slug, u64)> {
+fn verify_leaf((bytes, path): &(ByteBuf, InclusionPath), head: &Head) -> Option<(Slug, u64)> {
     let leaf: Leaf = kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).ok()?;
-    let holds = path.size() == head.count && path.leads_to(&head.root, bytes);
-    holds.then(|| (leaf.slug().clone(), path.index()))
+    let is_valid = path.size() == head.count && path.proves(&head.root, bytes);
+    is_valid.then(|| (leaf.slug().clone(), path.index()))
 }

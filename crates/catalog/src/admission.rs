@@ -14,10 +14,11 @@ mod profile;
 mod register;
 mod rule;
 
-pub use members::{Admission, Membership, Reason};
+pub use members::{Admission, Membership, MembershipReason};
 pub use policy::Policy;
 pub use profile::Profile;
-pub use register::{Counting, Register};
+pub use register::{Register, VouchStatus};
 pub use rule::{
-    LAENDER_MIN, Lack, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, QUORUM, VOUCHES_ADVISED, VOUCHES_MAX,
+    LAENDER_MIN, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, QUORUM, UnmetRequirement, VOUCHES_MAX,
+    VOUCHES_RECOMMENDED,
 };

@@ -9,7 +9,7 @@ use kreisnetz_identity::cose::{self, STATEMENT_BYTES_MAX};
 use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 use serde_bytes::{ByteBuf, Bytes};
 
-use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, parse_head, verify_head};
+use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, parse_head, verify_head};
 
 /// Maximum size of an encoded conflict, including one of a later version.
 pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
@@ -26,19 +26,19 @@ pub struct Conflict {
 pub enum ConflictError {
     /// Not a sorted pair of heads with the same position and different payloads.
     #[error("not a pair of conflicting heads")]
-    Form,
+    Malformed,
     /// A head is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
     /// The publisher did not sign a head.
     #[error(transparent)]
-    Refused(#[from] HeadRefused),
+    Refused(#[from] HeadVerifyError),
 }
 
 impl Conflict {
     /// Returns the conflict between two heads, if there is one.
     #[must_use]
-    pub fn of(a: &Verified<Head>, b: &Verified<Head>) -> Option<Self> {
+    pub fn between(a: &Verified<Head>, b: &Verified<Head>) -> Option<Self> {
         // Bytes are compared, because the heads may differ in unknown fields only.
         let payload = |head: &Verified<Head>| cose::sign1_payload(head.bytes(), HEAD_BYTES_MAX);
         let conflicts = a.publisher == b.publisher
@@ -60,18 +60,18 @@ impl Conflict {
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<Self, ConflictError> {
         let (first, second): (ByteBuf, ByteBuf) =
             kreisnetz_canonical::decode_extensible(bytes, CONFLICT_BYTES_MAX)
-                .map_err(|_| ConflictError::Form)?;
+                .map_err(|_| ConflictError::Malformed)?;
         let first = verify_head(parse_head(&first)?, identity)?;
         let second = verify_head(parse_head(&second)?, identity)?;
-        Self::of(&first, &second)
+        Self::between(&first, &second)
             .filter(|_| first.digest() < second.digest())
-            .ok_or(ConflictError::Form)
+            .ok_or(ConflictError::Malformed)
     }
 
     /// Whether this conflict supersedes `other`. Nodes keep one conflict per publisher: the highest
     /// position wins, then the lowest id.
     #[must_use]
-    pub fn replaces(&self, other: &Self) -> bool {
+    pub fn supersedes(&self, other: &Self) -> bool {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))
     }
 

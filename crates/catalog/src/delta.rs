@@ -12,10 +12,10 @@ use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Since {
     /// No base: the delta lists all leaves, and the stored leaves are ignored.
-    Nothing,
+    Start,
     /// The stored catalog, whose head has this `seq`. The delta lists only leaves with a higher
     /// `rev`.
-    Held(u64),
+    Seq(u64),
 }
 
 impl Since {
@@ -23,8 +23,8 @@ impl Since {
     #[must_use]
     pub const fn seq(self) -> u64 {
         match self {
-            Self::Nothing => 0,
-            Self::Held(seq) => seq,
+            Self::Start => 0,
+            Self::Seq(seq) => seq,
         }
     }
 }
@@ -43,29 +43,29 @@ pub struct Delta {
 
 /// Error verifying a delta against its head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum BadCatalog {
+pub enum CatalogError {
     /// The leaves are unsorted or contain a duplicate slug.
     #[error("the leaves are not sorted and unique")]
-    Order,
+    Unsorted,
     /// The catalog has too many leaves or live entries.
-    #[error("more leaves than a catalog may have")]
-    TooMany,
+    #[error("too many leaves in the catalog")]
+    TooManyLeaves,
     /// A leaf is newer than the head, or not newer than the base.
-    #[error("the entry {0} has a `rev` that does not fit")]
-    Rev(Slug),
+    #[error("entry {0} has a `rev` out of range")]
+    InvalidRev(Slug),
     /// The leaves do not match the head's root, count or size. Retry once with the full leaf list.
-    #[error("the leaves do not give the root of the head")]
-    Root,
+    #[error("the leaves do not match the head's Merkle root")]
+    RootMismatch,
     /// The delta contains an entry that none of its leaves references.
-    #[error("bytes of an entry that the catalog does not list")]
-    Unlisted,
+    #[error("received an entry that the catalog does not list")]
+    UnlistedEntry,
     /// A listed entry was neither sent nor is it stored. This is not misbehaviour, since the
     /// sender's charter may block the entry.
-    #[error("the bytes of the entry {0} are missing")]
-    Missing(Slug),
+    #[error("content of entry {0} is missing")]
+    MissingEntry(Slug),
     /// An entry is malformed, or its slug or kind differs from its leaf.
-    #[error("the bytes of the entry {0} are not those of its leaf")]
-    Entry(Slug),
+    #[error("entry {0} does not match its leaf")]
+    InvalidEntry(Slug),
 }
 
 /// A catalog verified against its head. The store accepts updates only in this form.
@@ -79,47 +79,47 @@ pub struct VerifiedUpdate {
 }
 
 impl Delta {
-    /// Applies the delta to the sorted leaves `held` and verifies the result against the head.
+    /// Applies the delta to the sorted leaves `stored` and verifies the result against the head.
     ///
-    /// `held_entry` looks up stored entries by digest. These are checked against their leaves too.
+    /// `lookup_entry` looks up stored entries by digest. These are checked against their leaves too.
     ///
     /// # Errors
     ///
-    /// If an incremental delta fails with [`BadCatalog::Root`], the caller should request the full
-    /// leaf list once. All other errors except [`BadCatalog::Missing`] are the sender's fault.
+    /// If an incremental delta fails with [`CatalogError::RootMismatch`], the caller should request the full
+    /// leaf list once. All other errors except [`CatalogError::MissingEntry`] are the sender's fault.
     pub fn verify(
         self,
-        held: &[Leaf],
-        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
-    ) -> Result<VerifiedUpdate, BadCatalog> {
-        self.verify_on(&LeafTree::new(held), held_entry)
+        stored: &[Leaf],
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, CatalogError> {
+        self.verify_with_tree(&LeafTree::new(stored), lookup_entry)
     }
 
-    /// Like [`Self::verify`], but reuses the hashes cached in `held`.
+    /// Like [`Self::verify`], but reuses the hashes cached in `stored`.
     ///
     /// # Errors
     ///
     /// See [`Self::verify`].
-    pub fn verify_on(
+    pub fn verify_with_tree(
         self,
-        held: &LeafTree,
-        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
-    ) -> Result<VerifiedUpdate, BadCatalog> {
-        self.verify_without(held, &BTreeSet::new(), held_entry)
+        stored: &LeafTree,
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, CatalogError> {
+        self.verify_excluding(stored, &BTreeSet::new(), lookup_entry)
     }
 
-    /// Like [`Self::verify_on`], but entries for `blocked` slugs are not required, and are
+    /// Like [`Self::verify_with_tree`], but entries for `blocked` slugs are not required, and are
     /// discarded if present.
     ///
     /// # Errors
     ///
     /// See [`Self::verify`].
-    pub fn verify_without(
+    pub fn verify_excluding(
         self,
-        held: &LeafTree,
+        stored: &LeafTree,
         blocked: &BTreeSet<Slug>,
-        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
-    ) -> Result<VerifiedUpdate, BadCatalog> {
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, CatalogError> {
         self.check_leaves()?;
         let Self {
             head,
@@ -127,15 +127,15 @@ impl Delta {
             leaves: listed,
             entries,
         } = self;
-        let base = if since == Since::Nothing {
+        let base = if since == Since::Start {
             &LeafTree::default()
         } else {
-            held
+            stored
         };
         let tree = base.merge(listed.iter(), head.purge_floor);
         check_summary(&head, &tree)?;
-        let entries = check_entries(&listed, entries, blocked, held_entry)?;
-        let (changed, removed) = difference(held, &tree);
+        let entries = check_entries(&listed, entries, blocked, lookup_entry)?;
+        let (changed, removed) = difference(stored, &tree);
         Ok(VerifiedUpdate {
             head,
             tree,
@@ -147,14 +147,15 @@ impl Delta {
 
     /// Returns the slugs of live leaves whose entries are not in the delta.
     #[must_use]
-    pub fn absent(&self) -> BTreeSet<Slug> {
-        let came: BTreeSet<Digest> = self.entries.iter().map(|entry| Digest::of(entry)).collect();
+    pub fn absent_slugs(&self) -> BTreeSet<Slug> {
+        let received: BTreeSet<Digest> =
+            self.entries.iter().map(|entry| Digest::of(entry)).collect();
         let is_absent = |leaf: &&Leaf| {
             leaf.entry()
-                .is_some_and(|(digest, _)| !came.contains(&digest))
+                .is_some_and(|(digest, _)| !received.contains(&digest))
         };
-        let absent = self.leaves.iter().filter(is_absent);
-        absent.map(Leaf::slug).cloned().collect()
+        let absent_slugs = self.leaves.iter().filter(is_absent);
+        absent_slugs.map(Leaf::slug).cloned().collect()
     }
 
     /// Returns the total size of the entries in the delta.
@@ -163,12 +164,12 @@ impl Delta {
         self.entries.iter().map(|entry| entry.len() as u64).sum()
     }
 
-    fn check_leaves(&self) -> Result<(), BadCatalog> {
+    fn check_leaves(&self) -> Result<(), CatalogError> {
         if self.leaves.len() > LEAVES_MAX {
-            return Err(BadCatalog::TooMany);
+            return Err(CatalogError::TooManyLeaves);
         }
         if !self.leaves.is_sorted_by(|a, b| a.slug() < b.slug()) {
-            return Err(BadCatalog::Order);
+            return Err(CatalogError::Unsorted);
         }
         let floor = self.since.seq();
         match self
@@ -176,7 +177,7 @@ impl Delta {
             .iter()
             .find(|leaf| leaf.rev() <= floor || leaf.rev() > self.head.seq)
         {
-            Some(leaf) => Err(BadCatalog::Rev(leaf.slug().clone())),
+            Some(leaf) => Err(CatalogError::InvalidRev(leaf.slug().clone())),
             None => Ok(()),
         }
     }
@@ -184,24 +185,24 @@ impl Delta {
 
 impl VerifiedUpdate {
     /// Creates the update for a head that was just signed locally over `tree`.
-    pub(crate) fn signed(
+    pub(crate) fn from_local(
         head: Verified<Head>,
-        held: &LeafTree,
+        stored: &LeafTree,
         tree: LeafTree,
         entries: Vec<Vec<u8>>,
         blocked: &BTreeSet<Slug>,
-        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
-    ) -> Result<Self, BadCatalog> {
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<Self, CatalogError> {
         check_summary(&head, &tree)?;
-        let (changed, removed) = difference(held, &tree);
-        let named: BTreeSet<Digest> = changed
+        let (changed, removed) = difference(stored, &tree);
+        let referenced: BTreeSet<Digest> = changed
             .iter()
             .filter_map(|leaf| Some(leaf.entry()?.0))
             .collect();
         let entries = entries
             .into_iter()
-            .filter(|entry| named.contains(&Digest::of(entry)));
-        let entries = check_entries(&changed, entries.collect(), blocked, held_entry)?;
+            .filter(|entry| referenced.contains(&Digest::of(entry)));
+        let entries = check_entries(&changed, entries.collect(), blocked, lookup_entry)?;
         Ok(Self {
             head,
             tree,
@@ -247,23 +248,23 @@ impl VerifiedUpdate {
     }
 }
 
-fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), BadCatalog> {
-    let wrong = || BadCatalog::Entry(leaf.slug().clone());
+fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogError> {
+    let invalid = || CatalogError::InvalidEntry(leaf.slug().clone());
     if bytes.len() as u64 != length {
-        return Err(wrong());
+        return Err(invalid());
     }
     // An entry must have a version, and the same kind and slug as its leaf.
     let [version, kind, slug] =
         kreisnetz_canonical::fields(bytes, ENTRY_BYTES_MAX, ["v", "kind", "slug"])
-            .map_err(|_| wrong())?;
+            .map_err(|_| invalid())?;
     let has_version = version
         .is_some_and(|version| kreisnetz_canonical::decode::<u64>(version, version.len()).is_ok());
-    let agrees = kind.and_then(text) == Some(leaf.kind())
+    let matches_leaf = kind.and_then(text) == Some(leaf.kind())
         && slug.and_then(text) == Some(leaf.slug().as_str());
-    if has_version && agrees {
+    if has_version && matches_leaf {
         Ok(())
     } else {
-        Err(wrong())
+        Err(invalid())
     }
 }
 
@@ -271,15 +272,15 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), BadCatalog>
 /// Each is hashed once and not copied.
 fn check_entries(
     listed: &[Leaf],
-    came: Vec<Vec<u8>>,
+    received: Vec<Vec<u8>>,
     blocked: &BTreeSet<Slug>,
-    held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
-) -> Result<BTreeMap<Digest, Vec<u8>>, BadCatalog> {
-    let mut came: BTreeMap<Digest, Vec<u8>> = came
+    lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+) -> Result<BTreeMap<Digest, Vec<u8>>, CatalogError> {
+    let mut received: BTreeMap<Digest, Vec<u8>> = received
         .into_iter()
         .map(|entry| (Digest::of(&entry), entry))
         .collect();
-    let mut named: Vec<Digest> = Vec::with_capacity(listed.len());
+    let mut referenced: Vec<Digest> = Vec::with_capacity(listed.len());
     let mut dropped = Vec::new();
     for leaf in listed {
         let Some((digest, length)) = leaf.entry() else {
@@ -289,61 +290,61 @@ fn check_entries(
             dropped.push(digest);
             continue;
         }
-        if let Some(bytes) = came.get(&digest) {
+        if let Some(bytes) = received.get(&digest) {
             check_entry(leaf, length, bytes)?;
         } else {
-            let bytes =
-                held_entry(&digest).ok_or_else(|| BadCatalog::Missing(leaf.slug().clone()))?;
+            let bytes = lookup_entry(&digest)
+                .ok_or_else(|| CatalogError::MissingEntry(leaf.slug().clone()))?;
             check_entry(leaf, length, &bytes)?;
         }
-        named.push(digest);
+        referenced.push(digest);
     }
-    named.sort_unstable();
-    let is_named = |digest: &Digest| named.binary_search(digest).is_ok();
+    referenced.sort_unstable();
+    let is_referenced = |digest: &Digest| referenced.binary_search(digest).is_ok();
     // A blocked leaf is not checked against its entry, so it may have the same digest as an
     // unblocked leaf. In that case, keep the entry.
-    for digest in dropped.iter().filter(|digest| !is_named(digest)) {
-        came.remove(digest);
+    for digest in dropped.iter().filter(|digest| !is_referenced(digest)) {
+        received.remove(digest);
     }
-    if came.keys().all(is_named) {
-        Ok(came)
+    if received.keys().all(is_referenced) {
+        Ok(received)
     } else {
-        Err(BadCatalog::Unlisted)
+        Err(CatalogError::UnlistedEntry)
     }
 }
 
 /// Returns the added or changed leaves and the removed slugs, both sorted.
-fn difference(held: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
+fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
     let (mut changed, mut removed) = (Vec::new(), Vec::new());
-    let leaves = tree.unshared(held);
-    let mut held = held.unshared(tree).peekable();
+    let leaves = tree.unshared(stored);
+    let mut stored = stored.unshared(tree).peekable();
     for leaf in leaves {
-        if held.next_if_eq(&leaf).is_some() {
+        if stored.next_if_eq(&leaf).is_some() {
             continue;
         }
         removed.extend(
-            std::iter::from_fn(|| held.next_if(|older| older.slug() < leaf.slug()))
+            std::iter::from_fn(|| stored.next_if(|older| older.slug() < leaf.slug()))
                 .map(Leaf::slug)
                 .cloned(),
         );
-        if held.next_if(|older| older.slug() == leaf.slug()) != Some(leaf) {
+        if stored.next_if(|older| older.slug() == leaf.slug()) != Some(leaf) {
             changed.push(leaf.clone());
         }
     }
-    removed.extend(held.map(Leaf::slug).cloned());
+    removed.extend(stored.map(Leaf::slug).cloned());
     (changed, removed)
 }
 
 /// Checks the root first, and only then the catalog's size limits. After a fork, applying an honest
 /// delta to our catalog can give an arbitrary result, for which the sender must not be blamed.
-fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), BadCatalog> {
+fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.
     if summary != (head.root, head.count, head.bytes) || tree.highest_rev() > head.seq {
-        return Err(BadCatalog::Root);
+        return Err(CatalogError::RootMismatch);
     }
-    if tree.live() > ENTRIES_MAX {
-        return Err(BadCatalog::TooMany);
+    if tree.live_count() > ENTRIES_MAX {
+        return Err(CatalogError::TooManyLeaves);
     }
     Ok(())
 }

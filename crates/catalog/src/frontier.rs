@@ -21,7 +21,7 @@ pub struct FrontierItem {
 impl FrontierItem {
     /// Returns the item of a head, without a conflict.
     #[must_use]
-    pub fn of(head: &Verified<Head>) -> Self {
+    pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
             publisher: head.publisher,
             rank: head.rank(),
@@ -69,7 +69,7 @@ impl TryFrom<serde_bytes::ByteBuf> for Fingerprint {
             .as_slice()
             .try_into()
             .map(Self)
-            .map_err(|_| "a fingerprint has 16 bytes")
+            .map_err(|_| "fingerprint must be 16 bytes")
     }
 }
 
@@ -97,17 +97,17 @@ pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fin
     for item in items {
         bytes.extend_from_slice(&kreisnetz_canonical::encode(item));
     }
-    cut(&bytes)
+    truncated_hash(&bytes)
 }
 
 /// Combines the ordered fingerprints of a frontier's parts with SHA-256, truncated to 16 bytes.
 /// After a change, only the affected part needs rehashing.
 #[must_use]
-pub fn fingerprint_of(parts: &[Fingerprint]) -> Fingerprint {
-    cut(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
+pub fn combine_fingerprints(parts: &[Fingerprint]) -> Fingerprint {
+    truncated_hash(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
 }
 
-fn cut(bytes: &[u8]) -> Fingerprint {
+fn truncated_hash(bytes: &[u8]) -> Fingerprint {
     let mut first = [0; 16];
     first.copy_from_slice(&Digest::of(bytes).as_bytes()[..16]);
     Fingerprint(first)

@@ -36,12 +36,16 @@ impl Groups {
         if range.is_empty() {
             return;
         }
-        let first = self.0.partition_point(|held| held.end < range.start);
-        let last = self.0.partition_point(|held| held.start <= range.end);
+        let first = self
+            .0
+            .partition_point(|existing| existing.end < range.start);
+        let last = self
+            .0
+            .partition_point(|existing| existing.start <= range.end);
         let start = self
             .0
             .get(first)
-            .map_or(range.start, |held| held.start.min(range.start));
+            .map_or(range.start, |existing| existing.start.min(range.start));
         let end = if last > first {
             self.0[last - 1].end.max(range.end)
         } else {
@@ -79,20 +83,20 @@ impl Groups {
     #[must_use]
     pub fn difference(&self, other: &Self) -> Self {
         let mut rest = Vec::new();
-        for held in &self.0 {
-            let mut start = held.start;
-            for taken in other
+        for existing in &self.0 {
+            let mut start = existing.start;
+            for removed in other
                 .0
                 .iter()
-                .filter(|taken| taken.end > held.start && taken.start < held.end)
+                .filter(|removed| removed.end > existing.start && removed.start < existing.end)
             {
-                if taken.start > start {
-                    rest.push(start..taken.start);
+                if removed.start > start {
+                    rest.push(start..removed.start);
                 }
-                start = start.max(taken.end);
+                start = start.max(removed.end);
             }
-            if start < held.end {
-                rest.push(start..held.end);
+            if start < existing.end {
+                rest.push(start..existing.end);
             }
         }
         Self(rest)
@@ -101,10 +105,10 @@ impl Groups {
     /// Returns up to `count` of the lowest groups.
     #[must_use]
     pub fn first(&self, count: u64) -> Self {
-        let mut left = count;
+        let mut remaining = count;
         let take = |range: &Range<u64>| {
-            let taken = left.min(range.end - range.start);
-            left -= taken;
+            let taken = remaining.min(range.end - range.start);
+            remaining -= taken;
             (taken > 0).then(|| range.start..range.start + taken)
         };
         Self(self.0.iter().map_while(take).collect())
@@ -141,10 +145,10 @@ impl Groups {
     /// Returns the total size of these groups in a file of `size` bytes.
     #[must_use]
     pub fn bytes(&self, size: u64) -> u64 {
-        let at = |group: u64| group.saturating_mul(GROUP_BYTES).min(size);
+        let offset = |group: u64| group.saturating_mul(GROUP_BYTES).min(size);
         self.0
             .iter()
-            .map(|range| at(range.end) - at(range.start))
+            .map(|range| offset(range.end) - offset(range.start))
             .sum()
     }
 }

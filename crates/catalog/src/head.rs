@@ -130,24 +130,24 @@ pub enum HeadError {
     #[error(transparent)]
     Cose(#[from] cose::CoseError),
     /// A later version of the format, which is not the sender's fault.
-    #[error("a head with {0}, which needs a newer kreisnetz")]
+    #[error("head with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] cose::Unsupported),
     /// The named field is invalid.
-    #[error("the field `{0}` is outside its bounds")]
-    Bounds(&'static str),
+    #[error("invalid field `{0}`")]
+    InvalidField(&'static str),
 }
 
 /// Error verifying a well-formed head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum HeadRefused {
+pub enum HeadVerifyError {
     /// The head's network differs from the one in the publisher's inception.
-    #[error("the head belongs to another network than its publisher")]
-    Network,
+    #[error("the head and its publisher belong to different networks")]
+    WrongNetwork,
     /// The publisher's root keys did not sign the delegation.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
     /// The delegated key did not sign the head.
-    #[error("the signature of the head is not valid")]
+    #[error("invalid head signature")]
     Signature,
 }
 
@@ -187,7 +187,7 @@ impl Head {
     /// who has the signing key can sign the same delegation again with a different, valid
     /// signature.
     #[must_use]
-    pub fn is_under(&self, delegation: &Signed<Delegation>) -> bool {
+    pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
     }
 
@@ -204,7 +204,7 @@ impl Head {
             ("purge_floor", self.purge_floor < self.seq),
         ];
         match rules.iter().find(|(_, is_valid)| !is_valid) {
-            Some((field, _)) => Err(HeadError::Bounds(field)),
+            Some((field, _)) => Err(HeadError::InvalidField(field)),
             None => Ok(()),
         }
     }
@@ -246,12 +246,15 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
 /// # Errors
 ///
 /// Fails if a signature is invalid or the network does not match.
-pub fn verify_head(head: Signed<Head>, identity: &Identity) -> Result<Verified<Head>, HeadRefused> {
+pub fn verify_head(
+    head: Signed<Head>,
+    identity: &Identity,
+) -> Result<Verified<Head>, HeadVerifyError> {
     let claims = head.claims();
     if claims.network != identity.network() {
-        return Err(HeadRefused::Network);
+        return Err(HeadVerifyError::WrongNetwork);
     }
     claims.delegation.check(identity)?;
     let signer = claims.delegation.claims().signer;
-    head.verify(&signer).map_err(|_| HeadRefused::Signature)
+    head.verify(&signer).map_err(|_| HeadVerifyError::Signature)
 }

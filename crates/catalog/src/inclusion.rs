@@ -7,7 +7,7 @@
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::merkle::{leaf_hash, node};
+use crate::merkle::{leaf_hash, node_hash};
 
 /// Maximum path length. A tree has fewer than 2⁶⁴ leaves.
 const HASHES_MAX: usize = 64;
@@ -43,15 +43,15 @@ impl InclusionPath {
     /// Computes the path for the encoded leaf at `index`. Returns `None` if `index` is out of
     /// bounds.
     #[must_use]
-    pub fn of<L: AsRef<[u8]>>(leaves: &[L], index: usize) -> Option<Self> {
+    pub fn for_leaf<L: AsRef<[u8]>>(leaves: &[L], index: usize) -> Option<Self> {
         leaves.get(index)?;
         let mut level: Vec<Digest> = leaves.iter().map(|leaf| leaf_hash(leaf.as_ref())).collect();
-        let (mut place, mut hashes) = (index, Vec::new());
+        let (mut position, mut hashes) = (index, Vec::new());
         while level.len() > 1 {
             // The last node of an odd-sized level has no sibling and is promoted unchanged.
-            hashes.extend(level.get(place ^ 1).copied());
+            hashes.extend(level.get(position ^ 1).copied());
             level = level.chunks(2).map(parent).collect();
-            place /= 2;
+            position /= 2;
         }
         Some(Self {
             index: index as u64,
@@ -60,7 +60,7 @@ impl InclusionPath {
         })
     }
 
-    /// Creates an unverified path. Use [`Self::leads_to`] to verify it.
+    /// Creates an unverified path. Use [`Self::proves`] to verify it.
     #[must_use]
     pub const fn new(index: u64, size: u64, hashes: Vec<Digest>) -> Self {
         Self {
@@ -90,7 +90,7 @@ impl InclusionPath {
 
     /// Whether this path proves that `leaf` is included under `root`.
     #[must_use]
-    pub fn leads_to(&self, root: &Digest, leaf: &[u8]) -> bool {
+    pub fn proves(&self, root: &Digest, leaf: &[u8]) -> bool {
         self.root(leaf).as_ref() == Some(root)
     }
 
@@ -100,20 +100,20 @@ impl InclusionPath {
         if self.index >= self.size || self.hashes.len() > HASHES_MAX {
             return None;
         }
-        let (mut place, mut last, mut root) = (self.index, self.size - 1, leaf_hash(leaf));
+        let (mut position, mut last, mut root) = (self.index, self.size - 1, leaf_hash(leaf));
         for hash in &self.hashes {
             if last == 0 {
                 return None;
             }
-            if place % 2 == 1 || place == last {
-                root = node(*hash, root);
+            if position % 2 == 1 || position == last {
+                root = node_hash(*hash, root);
                 // Skip the levels at which this node has no sibling.
-                let skipped = place.trailing_zeros().min(63);
-                (place, last) = (place >> skipped, last >> skipped);
+                let skipped = position.trailing_zeros().min(63);
+                (position, last) = (position >> skipped, last >> skipped);
             } else {
-                root = node(root, *hash);
+                root = node_hash(root, *hash);
             }
-            (place, last) = (place >> 1, last >> 1);
+            (position, last) = (position >> 1, last >> 1);
         }
         (last == 0).then_some(root)
     }
@@ -121,7 +121,7 @@ impl InclusionPath {
 
 fn parent(pair: &[Digest]) -> Digest {
     match pair {
-        [left, right] => node(*left, *right),
+        [left, right] => node_hash(*left, *right),
         _ => pair[0],
     }
 }
@@ -135,16 +135,16 @@ mod tests {
     use crate::merkle_root;
 
     /// Literal implementation of `PATH(m, D_n)` from RFC 9162 §2.1.3.1.
-    fn by_definition(index: usize, leaves: &[Vec<u8>]) -> Vec<Digest> {
+    fn reference_path(index: usize, leaves: &[Vec<u8>]) -> Vec<Digest> {
         if leaves.len() == 1 {
             return Vec::new();
         }
         let split = leaves.len().next_power_of_two() / 2;
         let (left, right) = leaves.split_at(split);
         let (mut path, other) = if index < split {
-            (by_definition(index, left), right)
+            (reference_path(index, left), right)
         } else {
-            (by_definition(index - split, right), left)
+            (reference_path(index - split, right), left)
         };
         path.push(merkle_root(other));
         path
@@ -198,7 +198,7 @@ mod tests {
             ),
         ];
         for (leaf, size, hashes) in known {
-            let path = InclusionPath::of(&vectors()[..size], leaf - 1).unwrap();
+            let path = InclusionPath::for_leaf(&vectors()[..size], leaf - 1).unwrap();
             assert_eq!(
                 path.hashes()
                     .iter()
@@ -212,8 +212,8 @@ mod tests {
 
     #[test]
     fn no_path_for_missing_leaf() {
-        assert_eq!(InclusionPath::of(&vectors(), 8), None);
-        assert_eq!(InclusionPath::of::<Vec<u8>>(&[], 0), None);
+        assert_eq!(InclusionPath::for_leaf(&vectors(), 8), None);
+        assert_eq!(InclusionPath::for_leaf::<Vec<u8>>(&[], 0), None);
     }
 
     #[test]
@@ -223,7 +223,7 @@ mod tests {
             .map(|hash| *hash.as_bytes())
             .concat();
         let above = InclusionPath::new(0, 2, vec![merkle_root(&leaves[2..4])]);
-        assert!(!above.leads_to(&merkle_root(&leaves[..4]), &pair));
+        assert!(!above.proves(&merkle_root(&leaves[..4]), &pair));
     }
 
     proptest! {
@@ -233,9 +233,9 @@ mod tests {
             at in any::<proptest::sample::Index>(),
         ) {
             let index = at.index(leaves.len());
-            let path = InclusionPath::of(&leaves, index).unwrap();
-            prop_assert_eq!(path.hashes(), by_definition(index, &leaves));
-            prop_assert!(path.leads_to(&merkle_root(&leaves), &leaves[index]));
+            let path = InclusionPath::for_leaf(&leaves, index).unwrap();
+            prop_assert_eq!(path.hashes(), reference_path(index, &leaves));
+            prop_assert!(path.proves(&merkle_root(&leaves), &leaves[index]));
             let bytes = kreisnetz_canonical::encode(&path);
             prop_assert_eq!(kreisnetz_canonical::decode::<InclusionPath>(&bytes, 4096).unwrap(), path);
         }
@@ -244,27 +244,27 @@ mod tests {
         fn rejects_forged_paths(
             count in 1_usize..70,
             at in any::<proptest::sample::Index>(),
-            place in any::<proptest::sample::Index>(),
+            position in any::<proptest::sample::Index>(),
             bit in 0_u8..8,
         ) {
             let leaves: Vec<Vec<u8>> = (0..count).map(|number| vec![u8::try_from(number).unwrap()]).collect();
             let (root, index) = (merkle_root(&leaves), at.index(count));
-            let path = InclusionPath::of(&leaves, index).unwrap();
-            prop_assert!(!path.leads_to(&root, b"another leaf"));
+            let path = InclusionPath::for_leaf(&leaves, index).unwrap();
+            prop_assert!(!path.proves(&root, b"another leaf"));
             for other in 0..count as u64 {
                 let moved = InclusionPath::new(other, path.size(), path.hashes().to_vec());
-                prop_assert_eq!(moved.leads_to(&root, &leaves[index]), other == index as u64, "at {}", other);
+                prop_assert_eq!(moved.proves(&root, &leaves[index]), other == index as u64, "at {}", other);
             }
             let longer = [path.hashes(), &[Digest::default()]].concat();
-            prop_assert!(!InclusionPath::new(path.index(), path.size(), longer).leads_to(&root, &leaves[index]));
+            prop_assert!(!InclusionPath::new(path.index(), path.size(), longer).proves(&root, &leaves[index]));
             if let Some((_, shorter)) = path.hashes().split_last() {
-                prop_assert!(!InclusionPath::new(path.index(), path.size(), shorter.to_vec()).leads_to(&root, &leaves[index]));
+                prop_assert!(!InclusionPath::new(path.index(), path.size(), shorter.to_vec()).proves(&root, &leaves[index]));
                 let mut hashes = path.hashes().to_vec();
-                let which = place.index(hashes.len());
+                let which = position.index(hashes.len());
                 let mut bytes = *hashes[which].as_bytes();
-                bytes[place.index(32)] ^= 1 << bit;
+                bytes[position.index(32)] ^= 1 << bit;
                 hashes[which] = Digest::from_bytes(bytes);
-                prop_assert!(!InclusionPath::new(path.index(), path.size(), hashes).leads_to(&root, &leaves[index]));
+                prop_assert!(!InclusionPath::new(path.index(), path.size(), hashes).proves(&root, &leaves[index]));
             }
         }
     }

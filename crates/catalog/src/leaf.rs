@@ -38,9 +38,9 @@ pub const BLOCKED_REASON: &str = "blocked";
 ///
 /// Clones share the data and its cached hash, so an update only hashes the leaves that changed.
 #[derive(Clone)]
-pub struct Leaf(Arc<Shared>);
+pub struct Leaf(Arc<Inner>);
 
-struct Shared {
+struct Inner {
     slug: Slug,
     kind: String,
     rev: u64,
@@ -90,7 +90,7 @@ impl Leaf {
     }
 
     fn new(slug: Slug, kind: String, rev: u64, content: Content, unknown: Box<[Opaque]>) -> Self {
-        Self(Arc::new(Shared {
+        Self(Arc::new(Inner {
             slug,
             kind,
             rev,
@@ -152,7 +152,7 @@ impl Leaf {
     /// Returns a copy with a different `rev`.
     #[must_use]
     pub fn with_rev(&self, rev: u64) -> Self {
-        let Shared {
+        let Inner {
             slug,
             kind,
             content,
@@ -253,17 +253,17 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Leaf, A::Error> {
-        let short = || de::Error::custom("too few elements");
-        let slug = seq.next_element()?.ok_or_else(short)?;
-        let kind = name(seq.next_element()?.ok_or_else(short)?)?;
-        let rev = seq.next_element()?.ok_or_else(short)?;
-        let content = match seq.next_element()?.ok_or_else(short)? {
-            Fourth::Digest(digest) => Content::Live {
+        let too_short = || de::Error::custom("too few elements");
+        let slug = seq.next_element()?.ok_or_else(too_short)?;
+        let kind = validate_name(seq.next_element()?.ok_or_else(too_short)?)?;
+        let rev = seq.next_element()?.ok_or_else(too_short)?;
+        let content = match seq.next_element()?.ok_or_else(too_short)? {
+            DigestOrReason::Digest(digest) => Content::Live {
                 digest,
-                length: seq.next_element()?.ok_or_else(short)?,
+                length: seq.next_element()?.ok_or_else(too_short)?,
             },
-            Fourth::Reason(reason) => Content::Withdrawn {
-                reason: name(reason)?,
+            DigestOrReason::Reason(reason) => Content::Withdrawn {
+                reason: validate_name(reason)?,
             },
         };
         let mut unknown: Vec<Opaque> = Vec::new();
@@ -282,45 +282,45 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
 }
 
 /// The fourth element: bytes for a digest, text for a reason.
-enum Fourth {
+enum DigestOrReason {
     Digest(Digest),
     Reason(String),
 }
 
-impl<'de> Deserialize<'de> for Fourth {
+impl<'de> Deserialize<'de> for DigestOrReason {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(FourthVisitor)
+        deserializer.deserialize_any(DigestOrReasonVisitor)
     }
 }
 
-struct FourthVisitor;
+struct DigestOrReasonVisitor;
 
-impl de::Visitor<'_> for FourthVisitor {
-    type Value = Fourth;
+impl de::Visitor<'_> for DigestOrReasonVisitor {
+    type Value = DigestOrReason;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("a digest or a reason")
     }
 
-    fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<Fourth, E> {
+    fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<DigestOrReason, E> {
         let bytes = bytes
             .try_into()
             .map_err(|_| E::invalid_length(bytes.len(), &self))?;
-        Ok(Fourth::Digest(Digest::from_bytes(bytes)))
+        Ok(DigestOrReason::Digest(Digest::from_bytes(bytes)))
     }
 
-    fn visit_str<E: de::Error>(self, text: &str) -> Result<Fourth, E> {
-        Ok(Fourth::Reason(text.to_owned()))
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<DigestOrReason, E> {
+        Ok(DigestOrReason::Reason(text.to_owned()))
     }
 }
 
 /// Validates a kind or reason: lowercase letters, digits and hyphens. Unknown names are accepted.
-fn name<E: de::Error>(text: String) -> Result<String, E> {
-    let word = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    if (1..=NAME_BYTES_MAX).contains(&text.len()) && text.bytes().all(word) {
+fn validate_name<E: de::Error>(text: String) -> Result<String, E> {
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    if (1..=NAME_BYTES_MAX).contains(&text.len()) && text.bytes().all(is_allowed) {
         Ok(text)
     } else {
-        Err(E::custom("not a kind or reason"))
+        Err(E::custom("invalid kind or reason"))
     }
 }
 
@@ -332,8 +332,9 @@ mod tests {
     #[test]
     fn live_leaf_and_tombstone_round_trip() {
         let live = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
-        let gone = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
-        for leaf in [live, gone] {
+        let tombstone =
+            Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
+        for leaf in [live, tombstone] {
             assert_eq!(
                 kreisnetz_canonical::decode::<Leaf>(&leaf.encode(), 512),
                 Ok(leaf)
@@ -361,7 +362,7 @@ mod tests {
 
     #[test]
     fn rejects_invalid_kind() {
-        let odd = kreisnetz_canonical::encode(&("kuubu", "As set", 3, "recall"));
-        assert!(kreisnetz_canonical::decode::<Leaf>(&odd, 512).is_err());
+        let invalid = kreisnetz_canonical::encode(&("kuubu", "As set", 3, "recall"));
+        assert!(kreisnetz_canonical::decode::<Leaf>(&invalid, 512).is_err());
     }
 }

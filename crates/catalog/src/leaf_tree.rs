@@ -36,10 +36,10 @@ impl LeafTree {
     /// Builds a tree from sorted leaves. Hashes are computed lazily.
     #[must_use]
     pub fn new(leaves: &[Leaf]) -> Self {
-        Self::of(Block::all(leaves).collect())
+        Self::from_blocks(Block::split(leaves).collect())
     }
 
-    fn of(blocks: Vec<Arc<Block>>) -> Self {
+    fn from_blocks(blocks: Vec<Arc<Block>>) -> Self {
         Self {
             blocks: blocks.into(),
             leaves: OnceLock::new(),
@@ -79,7 +79,7 @@ impl LeafTree {
             .unwrap_or(0)
     }
 
-    pub(crate) fn live(&self) -> usize {
+    pub(crate) fn live_count(&self) -> usize {
         self.blocks.iter().map(|block| block.live).sum()
     }
 
@@ -100,15 +100,15 @@ impl LeafTree {
 
     /// Returns the leaves in blocks that are not shared with `other`.
     pub(crate) fn unshared<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Leaf> {
-        let is_shared = |place: usize, block| {
+        let is_shared = |index: usize, block| {
             other
                 .blocks
-                .get(place)
+                .get(index)
                 .is_some_and(|theirs| Arc::ptr_eq(theirs, block))
         };
         let blocks = self.blocks.iter().enumerate();
         blocks
-            .filter(move |(place, block)| !is_shared(*place, block))
+            .filter(move |(index, block)| !is_shared(*index, block))
             .flat_map(|(_, block)| &block.leaves)
     }
 
@@ -119,37 +119,37 @@ impl LeafTree {
         changed: impl Iterator<Item = &'a Leaf>,
         purge_floor: u64,
     ) -> Self {
-        let stays = |leaf: &&Leaf| !leaf.is_purged(purge_floor);
+        let is_retained = |leaf: &&Leaf| !leaf.is_purged(purge_floor);
         let mut changed = changed.peekable();
-        let (mut blocks, mut loose) = (Vec::new(), Vec::new());
+        let (mut blocks, mut pending) = (Vec::new(), Vec::new());
         for block in self.blocks.iter() {
             let last = block.leaves.get(BLOCK_LEAVES - 1);
             let is_untouched = last
                 .is_some_and(|last| changed.peek().is_none_or(|next| next.slug() > last.slug()))
                 && block.oldest_tombstone.is_none_or(|rev| rev > purge_floor);
-            if is_untouched && loose.len().is_multiple_of(BLOCK_LEAVES) {
-                blocks.extend(Block::all(&std::mem::take(&mut loose)));
+            if is_untouched && pending.len().is_multiple_of(BLOCK_LEAVES) {
+                blocks.extend(Block::split(&std::mem::take(&mut pending)));
                 blocks.push(Arc::clone(block));
                 continue;
             }
-            for held in &block.leaves {
+            for existing in &block.leaves {
                 let before =
-                    std::iter::from_fn(|| changed.next_if(|leaf| leaf.slug() < held.slug()));
-                loose.extend(before.filter(stays).cloned());
+                    std::iter::from_fn(|| changed.next_if(|leaf| leaf.slug() < existing.slug()));
+                pending.extend(before.filter(is_retained).cloned());
                 let newest = changed
-                    .next_if(|leaf| leaf.slug() == held.slug())
-                    .or(Some(held));
-                loose.extend(newest.filter(stays).cloned());
+                    .next_if(|leaf| leaf.slug() == existing.slug())
+                    .or(Some(existing));
+                pending.extend(newest.filter(is_retained).cloned());
             }
         }
-        loose.extend(changed.filter(stays).cloned());
-        blocks.extend(Block::all(&loose));
-        Self::of(blocks)
+        pending.extend(changed.filter(is_retained).cloned());
+        blocks.extend(Block::split(&pending));
+        Self::from_blocks(blocks)
     }
 }
 
 impl Block {
-    fn all(leaves: &[Leaf]) -> impl Iterator<Item = Arc<Self>> {
+    fn split(leaves: &[Leaf]) -> impl Iterator<Item = Arc<Self>> {
         leaves.chunks(BLOCK_LEAVES).map(|leaves| {
             let lengths = leaves
                 .iter()
@@ -197,20 +197,20 @@ mod tests {
             count in 0_usize..400,
             rounds in vec(btree_map(0_usize..800, any::<bool>(), 0..4), 1..6),
         ) {
-            let mut plain: BTreeMap<_, _> =
+            let mut model: BTreeMap<_, _> =
                 (0..count).map(|half| (2 * half, leaf(2 * half, 1, true))).collect();
-            let mut tree = LeafTree::new(&Vec::from_iter(plain.values().cloned()));
+            let mut tree = LeafTree::new(&Vec::from_iter(model.values().cloned()));
             for (rev, round) in (2..).zip(rounds) {
                 let changed: BTreeMap<_, _> =
                     round.into_iter().map(|(at, is_live)| (at, leaf(at, rev, is_live))).collect();
                 let before = tree;
                 tree = before.merge(changed.values(), rev - 2);
-                plain.extend(changed);
-                plain.retain(|_, leaf| leaf.entry().is_some() || leaf.rev() > rev - 2);
-                prop_assert_eq!(tree.root(), merkle_root(plain.values().map(Leaf::encode)));
+                model.extend(changed);
+                model.retain(|_, leaf| leaf.entry().is_some() || leaf.rev() > rev - 2);
+                prop_assert_eq!(tree.root(), merkle_root(model.values().map(Leaf::encode)));
                 for (one, other) in [(&tree, &before), (&before, &tree)] {
-                    let lacks = |leaf: &&Leaf| other.leaves().binary_search(leaf).is_err();
-                    prop_assert!(one.unshared(other).filter(lacks).eq(one.iter().filter(lacks)));
+                    let is_missing = |leaf: &&Leaf| other.leaves().binary_search(leaf).is_err();
+                    prop_assert!(one.unshared(other).filter(is_missing).eq(one.iter().filter(is_missing)));
                 }
             }
         }

@@ -36,10 +36,11 @@ pub use charter::{
     Approval, CHAIN_BYTES_MAX, CHARTER_BYTES_MAX, Chain, Charter, CharterError, Terms, Trustee,
 };
 pub use conflict::{CONFLICT_BYTES_MAX, Conflict, ConflictError};
-pub use delta::{BadCatalog, Delta, Since, VerifiedUpdate};
-pub use frontier::{Fingerprint, FrontierItem, fingerprint, fingerprint_of, seen_root};
+pub use delta::{CatalogError, Delta, Since, VerifiedUpdate};
+pub use frontier::{Fingerprint, FrontierItem, combine_fingerprints, fingerprint, seen_root};
 pub use head::{
-    HEAD_BYTES_MAX, Head, HeadError, HeadRefused, Position, Rank, Ranked, parse_head, verify_head,
+    HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, Rank, Ranked, parse_head,
+    verify_head,
 };
 pub use inclusion::InclusionPath;
 pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf};
@@ -47,12 +48,12 @@ pub use leaf_tree::LeafTree;
 pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
 pub use proof::{
-    Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim,
+    PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, Proof, ProofError, ProofInput, ProofReport, ProvenClaim,
     ProvenPublisher, ProvenWitness,
 };
 pub use revision::{Change, Revision, RevisionError};
-pub use stewards::{Candidate, SHORTLIST, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
-pub use witness::{BadWitness, Sight, VerifiedWitness, WITNESS_BYTES_MAX, Witness};
+pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
+pub use witness::{HeadRelation, VerifiedWitness, WITNESS_BYTES_MAX, Witness, WitnessError};
 
 /// Maximum number of live entries in a catalog.
 pub const ENTRIES_MAX: usize = 10_000;

@@ -21,7 +21,7 @@ pub struct Merge {
 impl Merge {
     /// Merges two catalogs, each given as its head and all its leaves.
     #[must_use]
-    pub fn of(a: (&Head, &[Leaf]), b: (&Head, &[Leaf])) -> Self {
+    pub fn new(a: (&Head, &[Leaf]), b: (&Head, &[Leaf])) -> Self {
         let purge_floor = a.0.purge_floor.max(b.0.purge_floor);
         let mut pairs: BTreeMap<&Slug, [Option<&Leaf>; 2]> = BTreeMap::new();
         for (side, leaves) in [a.1, b.1].into_iter().enumerate() {
@@ -34,11 +34,11 @@ impl Merge {
         let survives =
             |leaf: &Leaf, other: &Head| leaf.is_permanent() || leaf.rev() > other.purge_floor;
         let winners = pairs.into_values().filter_map(|pair| match pair {
-            [Some(of_a), Some(of_b)] => {
-                Some(std::cmp::max_by_key(of_a, of_b, |leaf| precedence(leaf)))
-            }
-            [Some(of_a), None] => survives(of_a, b.0).then_some(of_a),
-            [None, Some(of_b)] => survives(of_b, a.0).then_some(of_b),
+            [Some(leaf_a), Some(leaf_b)] => Some(std::cmp::max_by_key(leaf_a, leaf_b, |leaf| {
+                precedence(leaf)
+            })),
+            [Some(leaf_a), None] => survives(leaf_a, b.0).then_some(leaf_a),
+            [None, Some(leaf_b)] => survives(leaf_b, a.0).then_some(leaf_b),
             [None, None] => None,
         });
         let leaves = winners.filter(|leaf| !leaf.is_purged(purge_floor));
@@ -70,7 +70,7 @@ pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),
     (winner, winner_leaves): (&Head, &[Leaf]),
 ) -> bool {
-    if !winner.is_under(&loser.delegation) || winner.prev == Some(loser.digest()) {
+    if !winner.has_delegation(&loser.delegation) || winner.prev == Some(loser.digest()) {
         return false;
     }
     let is_sibling = winner.seq.saturating_sub(loser.seq) <= 1;
@@ -81,13 +81,13 @@ pub fn is_fork(
     let has_last_change = loser_leaves
         .iter()
         .any(|leaf| Some(leaf.rev()) == last_rev && is_kept(leaf));
-    let has_other_past = winner_leaves
+    let has_diverged = winner_leaves
         .iter()
         .any(|leaf| leaf.rev() <= loser.seq && find(loser_leaves, leaf) != Some(leaf));
     let is_inherited = |leaf: &Leaf| match find(winner_leaves, leaf) {
         Some(same) if same == leaf => true,
         _ if is_sibling || leaf.is_permanent() => false,
-        Some(_) => has_last_change && !has_other_past,
+        Some(_) => has_last_change && !has_diverged,
         None => leaf.is_purged(winner.purge_floor) || winner.purge_floor > loser.seq,
     };
     !loser_leaves.iter().all(is_inherited)

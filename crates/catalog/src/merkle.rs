@@ -24,7 +24,7 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
     for mut root in hashes {
         let mut height = 0;
         while let Some((_, left)) = subtrees.pop_if(|(other, _)| *other == height) {
-            root = node(left, root);
+            root = node_hash(left, root);
             height += 1;
         }
         subtrees.push((height, root));
@@ -35,7 +35,7 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
     subtrees
         .into_iter()
         .rev()
-        .fold(last, |right, (_, left)| node(left, right))
+        .fold(last, |right, (_, left)| node_hash(left, right))
 }
 
 /// Hashes a leaf. The prefix provides domain separation from inner nodes.
@@ -44,7 +44,7 @@ pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
 }
 
 /// Returns the hash of an inner node.
-pub(crate) fn node(left: Digest, right: Digest) -> Digest {
+pub(crate) fn node_hash(left: Digest, right: Digest) -> Digest {
     Digest::of_parts(&[NODE_PREFIX, left.as_bytes(), right.as_bytes()])
 }
 
@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     /// Literal implementation of RFC 9162 §2.1.1: split at the largest power of two below n.
-    fn by_definition(leaves: &[Vec<u8>]) -> Digest {
+    fn reference_root(leaves: &[Vec<u8>]) -> Digest {
         match leaves {
             [] => Digest::of(&[]),
             [leaf] => Digest::of_parts(&[&[0x00], leaf]),
@@ -64,8 +64,8 @@ mod tests {
                 let (left, right) = leaves.split_at(split);
                 Digest::of_parts(&[
                     &[0x01],
-                    by_definition(left).as_bytes(),
-                    by_definition(right).as_bytes(),
+                    reference_root(left).as_bytes(),
+                    reference_root(right).as_bytes(),
                 ])
             }
         }
@@ -89,7 +89,7 @@ mod tests {
     proptest! {
         #[test]
         fn root_matches_definition(leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 0..70)) {
-            prop_assert_eq!(merkle_root(&leaves), by_definition(&leaves));
+            prop_assert_eq!(merkle_root(&leaves), reference_root(&leaves));
         }
     }
 }

@@ -11,8 +11,8 @@ mod report;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Identity, IdentityError, NetworkId, Verified};
 
-use crate::{BadWitness, Head, HeadError, HeadRefused, Leaf, VerifiedWitness, parse_head};
-use file::File;
+use crate::{Head, HeadError, HeadVerifyError, Leaf, VerifiedWitness, WitnessError, parse_head};
+use file::ProofFile;
 pub use report::{ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness};
 
 /// Maximum size of a proof file.
@@ -22,7 +22,7 @@ pub const PROOF_WITNESSES_MAX: usize = 64;
 
 /// Input for building a proof.
 #[derive(Clone, Debug)]
-pub struct Evidence<'a> {
+pub struct ProofInput<'a> {
     pub head: &'a Verified<Head>,
     /// The publisher's identity.
     pub identity: &'a Identity,
@@ -46,57 +46,55 @@ pub struct Proof {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ProofError {
     /// The proof exceeds the size or witness limit.
-    #[error("a proof has at most {PROOF_BYTES_MAX} bytes, and {PROOF_WITNESSES_MAX} witnesses")]
+    #[error("proof exceeds {PROOF_BYTES_MAX} bytes or {PROOF_WITNESSES_MAX} witnesses")]
     TooLarge,
     /// The file is malformed.
     #[error("not a proof file: {0}")]
-    Form(String),
+    Malformed(String),
     /// A later version of the format.
-    #[error("a proof of version {0}, which needs a newer kreisnetz")]
+    #[error("proof version {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The proof belongs to a different network than expected.
     #[error("the proof belongs to another network")]
-    Network,
+    WrongNetwork,
     /// The inception of the publisher is invalid.
-    #[error("the identity of the publisher: {0}")]
+    #[error("invalid publisher identity: {0}")]
     Identity(IdentityError),
     /// The head is malformed.
-    #[error("the head: {0}")]
+    #[error("invalid head: {0}")]
     Head(#[from] HeadError),
     /// The head is not signed by the publisher's key.
-    #[error("the head: {0}")]
-    Refused(#[from] HeadRefused),
+    #[error("invalid head: {0}")]
+    Refused(#[from] HeadVerifyError),
     /// The leaf is malformed or has a different slug.
-    #[error("the leaf is not that of the name asked for")]
+    #[error("the leaf does not match the slug")]
     Leaf,
     /// The inclusion path does not match the head's root.
-    #[error("the leaf does not stand in the catalog of the head")]
+    #[error("the leaf is not included in the head's catalog")]
     Path,
     /// The entry does not match its leaf.
-    #[error("the bytes of the entry are not those that were signed")]
+    #[error("the entry does not match its signed leaf")]
     Entry,
     /// The neighbours do not prove that the slug is absent.
-    #[error("the neighbouring leaves do not show that the name is not listed")]
+    #[error("the neighbouring leaves do not prove the slug's absence")]
     Neighbours,
     /// A witness is invalid.
-    #[error("the witness at place {place}: {error}")]
+    #[error("invalid witness {index}: {error}")]
     Witness {
         /// One-based index of the witness.
-        place: usize,
-        error: BadWitness,
+        index: usize,
+        error: WitnessError,
     },
     /// The inception of a witness is invalid.
-    #[error("the identity of the witness at place {place}: {error}")]
+    #[error("invalid identity of witness {index}: {error}")]
     WitnessIdentity {
         /// One-based index of the witness.
-        place: usize,
+        index: usize,
         error: IdentityError,
     },
     /// The witness at this one-based index is unrelated to the head or out of order.
-    #[error(
-        "the witness at place {0} says nothing about this head, or does not stand in its place"
-    )]
-    WitnessPlace(usize),
+    #[error("witness {0} is unrelated to this head or out of order")]
+    UnexpectedWitness(usize),
 }
 
 impl Proof {
@@ -106,8 +104,8 @@ impl Proof {
     /// # Errors
     ///
     /// [`ProofError::Entry`] or [`ProofError::Neighbours`] if the evidence is inconsistent.
-    pub fn of(evidence: Evidence<'_>) -> Result<Self, ProofError> {
-        let bytes = File::of(evidence)?.encode();
+    pub fn build(input: ProofInput<'_>) -> Result<Self, ProofError> {
+        let bytes = ProofFile::build(input)?.encode();
         Ok(Self { bytes })
     }
 
@@ -123,11 +121,11 @@ impl Proof {
     /// Fails on the first invalid part. A witness that contradicts the head is not an error and
     /// appears in the report.
     pub fn verify(bytes: &[u8], network: Option<NetworkId>) -> Result<ProofReport, ProofError> {
-        let file = File::parse(bytes)?;
+        let file = ProofFile::parse(bytes)?;
         let claimed = parse_head(&file.head)?;
         let network = network.unwrap_or(claimed.claims().network);
         if claimed.claims().network != network {
-            return Err(ProofError::Network);
+            return Err(ProofError::WrongNetwork);
         }
         let identity = Identity::verify(&file.inception, network).map_err(ProofError::Identity)?;
         report::check(&file, claimed, &identity)

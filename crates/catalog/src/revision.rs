@@ -6,7 +6,7 @@ use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
 
 use crate::{
-    BadCatalog, CATALOG_BYTES_MAX, ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree, Merge,
+    CATALOG_BYTES_MAX, CatalogError, ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree, Merge,
     VerifiedUpdate, parse_head,
 };
 
@@ -41,7 +41,7 @@ impl Change {
 /// Error building a revision.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RevisionError {
-    #[error("the entry {slug} has {actual} bytes, at most {ENTRY_BYTES_MAX} are allowed")]
+    #[error("entry {slug} is too large ({actual} bytes, limit {ENTRY_BYTES_MAX})")]
     EntryTooLarge {
         slug: Slug,
         /// Size in bytes.
@@ -49,16 +49,16 @@ pub enum RevisionError {
     },
     /// The catalog would exceed its entry, leaf or size limit.
     #[error("the catalog would have more than {ENTRIES_MAX} entries, {LEAVES_MAX} leaves or {} MiB", CATALOG_BYTES_MAX / 1024 / 1024)]
-    TooMany,
+    CatalogTooLarge,
     /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
-    NotThere(Slug),
+    NotFound(Slug),
     /// The sequence number would overflow. A new epoch is required.
-    #[error("no number is left in this epoch")]
+    #[error("sequence numbers of this epoch are exhausted")]
     SeqExhausted,
     /// An entry is malformed, does not match its leaf, or is missing.
     #[error(transparent)]
-    Catalog(#[from] BadCatalog),
+    Catalog(#[from] CatalogError),
 }
 
 /// The next, unsigned state of the local catalog.
@@ -74,25 +74,25 @@ pub struct Revision {
 }
 
 impl Revision {
-    /// Applies `changes` to the catalog with head `prev` and leaves `held`. If `prev` is `None`,
-    /// `held` must be empty. `purge_floor` must be between the `purge_floor` and the `seq` of
+    /// Applies `changes` to the catalog with head `prev` and leaves `stored`. If `prev` is `None`,
+    /// `stored` must be empty. `purge_floor` must be between the `purge_floor` and the `seq` of
     /// `prev`, inclusive.
     ///
     /// # Errors
     ///
     /// Fails if a limit is exceeded, an entry to withdraw does not exist, or the sequence number
     /// would overflow.
-    pub fn after(
+    pub fn next(
         prev: Option<&Verified<Head>>,
-        held: &LeafTree,
+        stored: &LeafTree,
         changes: Vec<Change>,
         purge_floor: u64,
     ) -> Result<Self, RevisionError> {
         let seq = next_seq(prev)?;
         let mut newest: BTreeMap<Slug, Leaf> = BTreeMap::new();
         let find = |slug: &Slug| {
-            let held = held.leaves();
-            held.get(held.binary_search_by_key(&slug, Leaf::slug).ok()?)
+            let stored = stored.leaves();
+            stored.get(stored.binary_search_by_key(&slug, Leaf::slug).ok()?)
         };
         let mut entries = Vec::new();
         for change in changes {
@@ -110,19 +110,19 @@ impl Revision {
                 }
                 Change::Withdraw { slug, reason } => {
                     let Some(old) = newest.get(&slug).or_else(|| find(&slug)) else {
-                        return Err(RevisionError::NotThere(slug));
+                        return Err(RevisionError::NotFound(slug));
                     };
                     let leaf = Leaf::withdrawn(slug.clone(), old.kind().to_owned(), seq, reason);
                     let changes_reason = leaf.is_permanent() && leaf.content() != old.content();
                     if old.entry().is_none() && !changes_reason {
-                        return Err(RevisionError::NotThere(slug));
+                        return Err(RevisionError::NotFound(slug));
                     }
                     leaf
                 }
             };
             newest.insert(leaf.slug().clone(), leaf);
         }
-        let tree = held.merge(newest.values(), purge_floor);
+        let tree = stored.merge(newest.values(), purge_floor);
         Self::new(prev, tree, purge_floor, entries)
     }
 
@@ -131,7 +131,7 @@ impl Revision {
     ///
     /// # Errors
     ///
-    /// [`RevisionError::TooMany`] or [`RevisionError::SeqExhausted`].
+    /// [`RevisionError::CatalogTooLarge`] or [`RevisionError::SeqExhausted`].
     pub fn merged(
         winner: &Verified<Head>,
         merge: &Merge,
@@ -146,7 +146,7 @@ impl Revision {
     ///
     /// # Errors
     ///
-    /// [`RevisionError::TooMany`].
+    /// [`RevisionError::CatalogTooLarge`].
     pub fn first_of_epoch(leaves: &[Leaf], entries: Vec<Vec<u8>>) -> Result<Self, RevisionError> {
         let by_slug = leaves.iter().map(|leaf| (leaf.slug(), leaf.with_rev(1)));
         let leaves = Vec::from_iter(BTreeMap::from_iter(by_slug).into_values());
@@ -160,12 +160,15 @@ impl Revision {
         entries: Vec<Vec<u8>>,
     ) -> Result<Self, RevisionError> {
         let seq = next_seq(prev)?;
-        assert!(purge_floor < seq, "the purge floor lies in the past");
-        if tree.live() > ENTRIES_MAX
+        assert!(
+            purge_floor < seq,
+            "purge floor must be below the sequence number"
+        );
+        if tree.live_count() > ENTRIES_MAX
             || tree.count() > LEAVES_MAX
             || tree.bytes() > CATALOG_BYTES_MAX
         {
-            return Err(RevisionError::TooMany);
+            return Err(RevisionError::CatalogTooLarge);
         }
         Ok(Self {
             seq,
@@ -179,7 +182,7 @@ impl Revision {
 
     /// Sets the blocked slugs, whose entries are neither required nor kept.
     #[must_use]
-    pub fn without(self, blocked: BTreeSet<Slug>) -> Self {
+    pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
     }
 
@@ -197,7 +200,7 @@ impl Revision {
 
     /// Signs the head and runs the same checks on the changed entries as a peer would.
     ///
-    /// The update is relative to `held`, the stored leaves. `held_entry` looks up stored entries.
+    /// The update is relative to `stored`, the stored leaves. `lookup_entry` looks up stored entries.
     ///
     /// # Errors
     ///
@@ -207,8 +210,8 @@ impl Revision {
         signer: &Signer,
         issued: Timestamp,
         seen_root: Digest,
-        held: &LeafTree,
-        held_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+        stored: &LeafTree,
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, RevisionError> {
         let mut head = Head::first(signer, issued);
         (head.seq, head.prev) = (self.seq, self.prev);
@@ -216,16 +219,16 @@ impl Revision {
         (head.bytes, head.purge_floor) = (self.tree.bytes(), self.purge_floor);
         head.seen_root = seen_root;
         let head = parse_head(&cose::sign1(&head, signer.key()))
-            .expect("a revision is within the bounds of a head")
+            .expect("revision should produce a valid head")
             .verify(&signer.key().public())
-            .expect("a key verifies its own signature");
-        Ok(VerifiedUpdate::signed(
+            .expect("own signature should verify");
+        Ok(VerifiedUpdate::from_local(
             head,
-            held,
+            stored,
             self.tree,
             self.entries,
             &self.blocked,
-            held_entry,
+            lookup_entry,
         )?)
     }
 }

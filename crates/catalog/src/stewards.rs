@@ -21,7 +21,7 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 /// Target number of stewards per asset.
 pub const STEWARDS: usize = 5;
 /// Number of stewards plus substitutes.
-pub const SHORTLIST: usize = 3 * STEWARDS;
+pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
 /// Maximum weight, in pledged GiB. Caps the ratio between the largest and the smallest share.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
@@ -58,13 +58,13 @@ pub fn stewards(
 }
 
 /// Returns the [`stewards`] and their substitutes in order of preference. The result has up to
-/// [`SHORTLIST`] candidates, plus one for HTTPS if needed.
+/// [`SHORTLIST_LEN`] candidates, plus one for HTTPS if needed.
 pub fn shortlist(
     manifest: &Digest,
     publisher: &PublisherId,
     members: impl IntoIterator<Item = Candidate>,
 ) -> Vec<Candidate> {
-    choose(manifest, publisher, members, SHORTLIST)
+    choose(manifest, publisher, members, SHORTLIST_LEN)
 }
 
 fn choose(
@@ -73,23 +73,23 @@ fn choose(
     members: impl IntoIterator<Item = Candidate>,
     count: usize,
 ) -> Vec<Candidate> {
-    let mut drawn: Vec<(u64, Ags, Candidate)> = members
+    let mut scored: Vec<(u64, Ags, Candidate)> = members
         .into_iter()
         .filter(|member| member.publisher != *publisher && member.gib > 0 && !member.is_silent)
-        .filter_map(|member| Some((draw(manifest, &member.publisher), member.county?, member)))
+        .filter_map(|member| Some((score(manifest, &member.publisher), member.county?, member)))
         .collect();
     let weight = |member: &Candidate| member.gib.min(STEWARD_WEIGHT_MAX);
     // Cross-multiply: a/v < b/w iff a·w < b·v. Products are at most 2^38 · 2^10, so they cannot
     // overflow.
-    drawn.sort_by(|(a, _, x), (b, _, y)| {
+    scored.sort_by(|(a, _, x), (b, _, y)| {
         (y.has_address.cmp(&x.has_address))
             .then_with(|| (a * weight(y)).cmp(&(b * weight(x))))
             .then_with(|| x.publisher.cmp(&y.publisher))
     });
     let mut counties = BTreeSet::new();
-    drawn.retain(|(_, ags, _)| counties.insert(*ags));
+    scored.retain(|(_, ags, _)| counties.insert(*ags));
     let mut laender = BTreeSet::new();
-    let mut ranked: Vec<(bool, Candidate)> = drawn
+    let mut ranked: Vec<(bool, Candidate)> = scored
         .iter()
         .map(|(_, ags, member)| (!laender.insert(ags.land()), *member))
         .collect();
@@ -104,15 +104,15 @@ fn choose(
 }
 
 /// Hashes the inputs to x in (0, 1) and returns −log₂(x) in units of 2⁻³², from 1 to 2³⁸.
-fn draw(manifest: &Digest, member: &PublisherId) -> u64 {
+fn score(manifest: &Digest, member: &PublisherId) -> u64 {
     let digest = Digest::of_parts(&[DOMAIN, manifest.as_bytes(), member.as_bytes()]);
     let mut first = [0; 8];
     first.copy_from_slice(&digest.as_bytes()[..8]);
-    minus_log2(u64::from_be_bytes(first).max(1))
+    neg_log2(u64::from_be_bytes(first).max(1))
 }
 
 /// Returns −log₂(number / 2⁶⁴) in units of 2⁻³², rounded up.
-fn minus_log2(number: u64) -> u64 {
+fn neg_log2(number: u64) -> u64 {
     let zeros = u64::from(number.leading_zeros());
     // The mantissa is in [1, 2) with 63 fractional bits. Squaring it doubles the logarithm, which
     // moves the logarithm's next bit into the integer part.
@@ -143,7 +143,7 @@ mod tests {
     }
 
     /// A county of Lower Saxony with an address.
-    fn open(number: u16, gib: u64) -> Candidate {
+    fn reachable_county(number: u16, gib: u64) -> Candidate {
         Candidate {
             publisher: member(number),
             county: Some(format!("03{number:03}").parse().unwrap()),
@@ -154,8 +154,8 @@ mod tests {
         }
     }
 
-    fn equal(count: u16) -> impl Iterator<Item = Candidate> {
-        (0..count).map(|number| open(number, 1))
+    fn equal_members(count: u16) -> impl Iterator<Item = Candidate> {
+        (0..count).map(|number| reachable_county(number, 1))
     }
 
     fn numbers(stewards: &[PublisherId]) -> Vec<u16> {
@@ -167,18 +167,19 @@ mod tests {
 
     #[test]
     fn logarithm_is_exact() {
-        assert_eq!(minus_log2(1 << 63), 1 << 32);
-        assert_eq!(minus_log2(1), 64 << 32);
-        assert_eq!(minus_log2(u64::MAX), 1);
+        assert_eq!(neg_log2(1 << 63), 1 << 32);
+        assert_eq!(neg_log2(1), 64 << 32);
+        assert_eq!(neg_log2(u64::MAX), 1);
         // log2(3) = 1.58496250072115618…, times 2^32 is 6807362105.98…
-        assert_eq!(minus_log2(3), (64 << 32) - 6_807_362_105);
+        assert_eq!(neg_log2(3), (64 << 32) - 6_807_362_105);
     }
 
     #[test]
     fn matches_golden_selection() {
-        let choice = |number| numbers(&stewards(&asset(number), &member(0), equal(400)));
+        let choice = |number| numbers(&stewards(&asset(number), &member(0), equal_members(400)));
         assert_eq!([choice(1), choice(2)], GOLDEN);
-        let pledged = (0..400_u16).map(|number| open(number, u64::from(number) % 7 * 100));
+        let pledged =
+            (0..400_u16).map(|number| reachable_county(number, u64::from(number) % 7 * 100));
         assert_eq!(
             numbers(&stewards(&asset(1), &member(0), pledged)),
             GOLDEN_WEIGHTED
@@ -187,11 +188,11 @@ mod tests {
 
     #[test]
     fn adds_https_steward_without_displacing_others() {
-        let mut members: Vec<_> = equal(7).collect();
+        let mut members: Vec<_> = equal_members(7).collect();
         members[1].serves_https = true;
         let mut added = 0;
         for number in 0..60 {
-            let without = stewards(&asset(number), &member(0), equal(7));
+            let without = stewards(&asset(number), &member(0), equal_members(7));
             let with = stewards(&asset(number), &member(0), members.clone());
             assert!(with.contains(&member(1)) && with.starts_with(&without));
             added += with.len() - STEWARDS;
@@ -201,10 +202,10 @@ mod tests {
 
     #[test]
     fn ignores_member_order_and_duplicates() {
-        let mut members: Vec<_> = equal(50).collect();
+        let mut members: Vec<_> = equal_members(50).collect();
         let before = stewards(&asset(9), &member(0), members.clone());
         members.reverse();
-        members.extend(equal(50));
+        members.extend(equal_members(50));
         assert_eq!(stewards(&asset(9), &member(0), members), before);
     }
 
@@ -214,22 +215,22 @@ mod tests {
             let chosen = numbers(&stewards(
                 &asset(number),
                 &member(0),
-                (0..8).map(|other| open(other, u64::from(other != 3))),
+                (0..8).map(|other| reachable_county(other, u64::from(other != 3))),
             ));
             assert_eq!(chosen.len(), STEWARDS);
             assert!(!chosen.contains(&0) && !chosen.contains(&3), "{chosen:?}");
         }
-        assert!(stewards(&asset(1), &member(0), equal(1)).is_empty());
+        assert!(stewards(&asset(1), &member(0), equal_members(1)).is_empty());
     }
 
     #[test]
     fn departure_moves_only_own_share() {
         for number in 0..100 {
-            let before = stewards(&asset(number), &member(0), equal(60));
+            let before = stewards(&asset(number), &member(0), equal_members(60));
             let after = stewards(
                 &asset(number),
                 &member(0),
-                equal(60).filter(|other| other.publisher != member(17)),
+                equal_members(60).filter(|other| other.publisher != member(17)),
             );
             let kept: Vec<_> = before
                 .iter()
@@ -242,27 +243,28 @@ mod tests {
 
     #[test]
     fn counties_with_an_address_come_first() {
-        let among = |reachable: u16| {
+        let candidates = |reachable: u16| {
             (0..400).map(move |number| Candidate {
                 has_address: number < reachable,
-                ..open(number, 1)
+                ..reachable_county(number, 1)
             })
         };
         for number in 0..200 {
-            let all = numbers(&stewards(&asset(number), &member(399), equal(400)));
-            let chosen = numbers(&stewards(&asset(number), &member(399), among(20)));
+            let all = numbers(&stewards(&asset(number), &member(399), equal_members(400)));
+            let chosen = numbers(&stewards(&asset(number), &member(399), candidates(20)));
             assert!(chosen.len() == STEWARDS && chosen.iter().all(|steward| *steward < 20));
             // Reachable stewards chosen without this preference must still be chosen with it.
             let mut before = all.iter().filter(|steward| **steward < 20);
             assert!(before.all(|steward| chosen.contains(steward)));
-            let few = numbers(&stewards(&asset(number), &member(0), among(3)));
+            let few = numbers(&stewards(&asset(number), &member(0), candidates(3)));
             assert!(few.len() == STEWARDS && few[..2].iter().all(|steward| *steward < 3));
         }
     }
 
     #[test]
     fn share_is_proportional_to_pledge() {
-        let members = || (1..=8_u16).map(|number| open(number, if number == 1 { 3 } else { 1 }));
+        let members =
+            || (1..=8_u16).map(|number| reachable_county(number, if number == 1 { 3 } else { 1 }));
         let nearest = (0..4_000)
             .filter(|number| stewards(&asset(*number), &member(0), members())[0] == member(1))
             .count();
@@ -274,7 +276,7 @@ mod tests {
 
     #[test]
     fn picks_one_live_county_per_ags() {
-        let mut members: Vec<_> = equal(6).collect();
+        let mut members: Vec<_> = equal_members(6).collect();
         members[1].is_silent = true;
         members[2].county = None;
         members[3].county = members[4].county;
@@ -288,22 +290,22 @@ mod tests {
     #[test]
     fn prefers_distinct_laender() {
         // Land 03 has 96 counties; each other Land has one.
-        let among = |others: u16| {
+        let candidates = |others: u16| {
             (1..=100).map(move |number| {
                 let land = if number <= others { 3 + number } else { 3 };
                 Candidate {
                     county: Some(format!("{land:02}{number:03}").parse().unwrap()),
-                    ..open(number, 1)
+                    ..reachable_county(number, 1)
                 }
             })
         };
         for number in 0..50 {
             for others in [2, 4] {
-                let chosen = stewards(&asset(number), &member(0), among(others));
+                let chosen = stewards(&asset(number), &member(0), candidates(others));
                 assert_eq!(chosen.len(), STEWARDS);
                 assert!((1..=others).all(|other| chosen.contains(&member(other))));
-                let listed = shortlist(&asset(number), &member(0), among(others));
-                assert_eq!(listed.len(), SHORTLIST);
+                let listed = shortlist(&asset(number), &member(0), candidates(others));
+                assert_eq!(listed.len(), SHORTLIST_LEN);
                 assert_eq!(stewards(&asset(number), &member(0), listed), chosen);
             }
         }

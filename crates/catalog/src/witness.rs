@@ -8,7 +8,8 @@ use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp, Verif
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{
-    FrontierItem, Head, HeadError, HeadRefused, InclusionPath, parse_head, seen_root, verify_head,
+    FrontierItem, Head, HeadError, HeadVerifyError, InclusionPath, parse_head, seen_root,
+    verify_head,
 };
 
 /// Maximum size of a witness in bytes. With 16,384 publishers, a witness takes about 1.3 KiB.
@@ -32,29 +33,29 @@ pub struct VerifiedWitness {
 
 /// Error parsing or verifying a witness.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum BadWitness {
+pub enum WitnessError {
     /// The witness is malformed or too large.
-    #[error("not a witness of this form")]
-    Form,
+    #[error("malformed witness")]
+    Malformed,
     /// The head is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
     /// The head does not verify against the given identity.
     #[error(transparent)]
-    Refused(#[from] HeadRefused),
+    Refused(#[from] HeadVerifyError),
     /// The author witnesses its own head.
-    #[error("a county does not witness itself")]
-    Own,
+    #[error("a county cannot witness its own head")]
+    SelfWitness,
     /// The inclusion path does not match the head's `seen_root`.
-    #[error("the item does not stand in the frontier that the head names")]
+    #[error("the item is not included in the head's frontier")]
     Path,
 }
 
 /// How the head that a witness saw relates to a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Sight {
+pub enum HeadRelation {
     /// The same head.
-    This,
+    Same,
     /// A later head in the same epoch.
     Later,
     /// A different head at the same position.
@@ -68,14 +69,14 @@ impl Witness {
     ///
     /// # Errors
     ///
-    /// [`BadWitness::Form`], [`BadWitness::Head`] or [`BadWitness::Own`].
-    pub fn parse(bytes: &[u8]) -> Result<Self, BadWitness> {
+    /// [`WitnessError::Malformed`], [`WitnessError::Head`] or [`WitnessError::SelfWitness`].
+    pub fn parse(bytes: &[u8]) -> Result<Self, WitnessError> {
         let (head, item, index, size, hashes): Row =
             kreisnetz_canonical::decode_extensible(bytes, WITNESS_BYTES_MAX)
-                .map_err(|_| BadWitness::Form)?;
+                .map_err(|_| WitnessError::Malformed)?;
         let head = parse_head(&head)?;
         if head.claims().publisher == item.publisher {
-            return Err(BadWitness::Own);
+            return Err(WitnessError::SelfWitness);
         }
         Ok(Self {
             head,
@@ -90,13 +91,13 @@ impl Witness {
     ///
     /// Fails if the witness is malformed, is about its own author, or has an invalid signature or
     /// path.
-    pub fn verify(bytes: &[u8], identity: &Identity) -> Result<VerifiedWitness, BadWitness> {
-        Self::parse(bytes)?.verify_by(identity)
+    pub fn verify(bytes: &[u8], identity: &Identity) -> Result<VerifiedWitness, WitnessError> {
+        Self::parse(bytes)?.verify_with(identity)
     }
 
     /// Returns the claimed author, whose identity [`Self::verify`] needs.
     #[must_use]
-    pub const fn witness(&self) -> PublisherId {
+    pub const fn author(&self) -> PublisherId {
         self.head.claims().publisher
     }
 
@@ -118,13 +119,13 @@ impl Witness {
         self.head.claims().issued
     }
 
-    fn verify_by(self, identity: &Identity) -> Result<VerifiedWitness, BadWitness> {
+    fn verify_with(self, identity: &Identity) -> Result<VerifiedWitness, WitnessError> {
         let head = verify_head(self.head, identity)?;
         if !self
             .path
-            .leads_to(&head.seen_root, &kreisnetz_canonical::encode(&self.item))
+            .proves(&head.seen_root, &kreisnetz_canonical::encode(&self.item))
         {
-            return Err(BadWitness::Path);
+            return Err(WitnessError::Path);
         }
         Ok(VerifiedWitness {
             head,
@@ -138,7 +139,7 @@ impl VerifiedWitness {
     /// Builds the witness for `subject` from a head and its frontier, sorted by publisher. Returns
     /// `None` if the frontier does not match the head's `seen_root` or lacks `subject`.
     #[must_use]
-    pub fn of(
+    pub fn from_frontier(
         head: Verified<Head>,
         frontier: &[FrontierItem],
         subject: &PublisherId,
@@ -146,14 +147,14 @@ impl VerifiedWitness {
         if seen_root(frontier) != head.seen_root {
             return None;
         }
-        let place = frontier
+        let index = frontier
             .binary_search_by(|item| item.publisher.cmp(subject))
             .ok()?;
         let encoded: Vec<Vec<u8>> = frontier.iter().map(kreisnetz_canonical::encode).collect();
         Some(Self {
             head,
-            item: frontier[place],
-            path: InclusionPath::of(&encoded, place)?,
+            item: frontier[index],
+            path: InclusionPath::for_leaf(&encoded, index)?,
         })
     }
 
@@ -169,9 +170,8 @@ impl VerifiedWitness {
         ))
     }
 
-    /// Returns the author.
     #[must_use]
-    pub fn witness(&self) -> PublisherId {
+    pub fn author(&self) -> PublisherId {
         self.head.publisher
     }
 
@@ -200,16 +200,18 @@ impl VerifiedWitness {
     /// A later epoch does not confirm `head`, because the publisher may have recovered from a key
     /// theft.
     #[must_use]
-    pub fn sight(&self, head: &Verified<Head>) -> Option<Sight> {
-        let (item, place) = (&self.item, head.position());
-        if item.publisher != head.publisher || item.rank.epoch != place.epoch {
+    pub fn relation_to(&self, head: &Verified<Head>) -> Option<HeadRelation> {
+        let (item, position) = (&self.item, head.position());
+        if item.publisher != head.publisher || item.rank.epoch != position.epoch {
             return None;
         }
-        match item.rank.seq.cmp(&place.seq) {
+        match item.rank.seq.cmp(&position.seq) {
             std::cmp::Ordering::Less => None,
-            std::cmp::Ordering::Greater => Some(Sight::Later),
-            std::cmp::Ordering::Equal if item.rank.digest == head.digest() => Some(Sight::This),
-            std::cmp::Ordering::Equal => Some(Sight::Contradicts),
+            std::cmp::Ordering::Greater => Some(HeadRelation::Later),
+            std::cmp::Ordering::Equal if item.rank.digest == head.digest() => {
+                Some(HeadRelation::Same)
+            }
+            std::cmp::Ordering::Equal => Some(HeadRelation::Contradicts),
         }
     }
 }

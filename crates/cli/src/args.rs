@@ -7,7 +7,7 @@ use clap::builder::{PossibleValue, TypedValueParser};
 use kreisnetz_api::choice;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_entries::typed;
+use kreisnetz_entries::lenient;
 use kreisnetz_entries::vocabulary::Vocabulary;
 use kreisnetz_home::config::Span;
 
@@ -32,7 +32,7 @@ pub(crate) struct Global {
     pub(crate) yes: bool,
     #[arg(long, global = true)]
     pub(crate) no_input: bool,
-    #[arg(long, global = true, value_name = "30s", value_parser = timeout)]
+    #[arg(long, global = true, value_name = "30s", value_parser = parse_timeout)]
     pub(crate) timeout: Option<Span>,
     #[arg(long, global = true, value_name = "WHEN")]
     pub(crate) color: Option<Color>,
@@ -69,13 +69,13 @@ pub(crate) enum Color {
 }
 
 /// Returns the command-line spelling of `value`.
-pub(crate) fn word(value: impl clap::ValueEnum) -> String {
+pub(crate) fn value_name(value: impl clap::ValueEnum) -> String {
     value
         .to_possible_value()
         .map_or_else(String::new, |value| value.get_name().to_owned())
 }
 
-fn timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> {
+fn parse_timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> {
     if text == "0" {
         "0s".parse()
     } else {
@@ -111,10 +111,10 @@ impl TypedValueParser for Choice {
 }
 
 /// Parses an integer with optional thousands separators, such as `1.200`.
-pub(crate) fn number(text: &str) -> Result<u64, &'static str> {
-    typed::whole(text).ok_or("not a whole number")
+pub(crate) fn parse_number(text: &str) -> Result<u64, &'static str> {
+    lenient::integer(text).ok_or("not a whole number")
 }
 
-pub(crate) fn expected(text: &str) -> Result<kreisnetz_api::Expected, &'static str> {
+pub(crate) fn parse_expected(text: &str) -> Result<kreisnetz_api::ExpectedHead, &'static str> {
     text.parse().map_err(|_| "not a whole number")
 }

@@ -13,7 +13,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Unit};
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_replica::bundle::chunks::failure_of;
+use kreisnetz_replica::bundle::chunks::into_failure;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
@@ -22,31 +22,30 @@ use crate::progress::Progress;
 use crate::session::Session;
 
 /// Interval between progress updates.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Asks the node to fetch an entry's files, and displays the progress.
 pub(crate) async fn fetch(
     session: &mut Session<'_>,
     client: &Client,
-    asked: &FetchRequest,
+    request: &FetchRequest,
 ) -> Result<FetchData, Failure> {
-    let (progress, seen) = watch::channel(FetchProgress::default());
-    let mut fetching = std::pin::pin!(client.fetch(asked, &progress));
-    let mut shown: Option<Progress> = None;
+    let (progress, progress_rx) = watch::channel(FetchProgress::default());
+    let mut fetching = std::pin::pin!(client.fetch(request, &progress));
+    let mut bar: Option<Progress> = None;
     let fetched = loop {
         tokio::select! {
             fetched = &mut fetching => break fetched,
-            () = tokio::time::sleep(LOOK_EVERY) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
         }
-        let FetchProgress { done, total, .. } = *seen.borrow();
+        let FetchProgress { done, total, .. } = *progress_rx.borrow();
         if total > 0 {
-            shown
-                .get_or_insert_with(|| Progress::begin("fetch", Unit::Bytes, Some(total)))
-                .show(&mut session.output, done)?;
+            bar.get_or_insert_with(|| Progress::start("fetch", Unit::Bytes, Some(total)))
+                .update(&mut session.output, done)?;
         }
     };
-    if let Some(shown) = shown {
-        shown.end(&mut session.output, fetched.is_ok());
+    if let Some(bar) = bar {
+        bar.finish(&mut session.output, fetched.is_ok());
     }
     fetched
 }
@@ -75,10 +74,12 @@ pub(crate) async fn export(
     );
     let (client, counter, fetched) = (client.clone(), Arc::clone(&written), fetched.clone());
     let total = manifest.bytes();
-    let mut writing = tokio::task::spawn_blocking(move || {
+    let mut write_task = tokio::task::spawn_blocking(move || {
         let export =
-            Export::into_folder(&folder, &manifest).map_err(|error| failed(&folder, error))?;
-        let missing = export.missing().map_err(|error| failed(&folder, error))?;
+            Export::open(&folder, &manifest).map_err(|error| export_failure(&folder, error))?;
+        let missing = export
+            .missing()
+            .map_err(|error| export_failure(&folder, error))?;
         counter.store(
             total - missing.iter().map(|file| file.size()).sum::<u64>(),
             Ordering::Relaxed,
@@ -91,32 +92,34 @@ pub(crate) async fn export(
             }))?;
             export
                 .write(file, source)
-                .map_err(|error| failed(&folder, error))?;
+                .map_err(|error| export_failure(&folder, error))?;
             counter.fetch_add(file.size(), Ordering::Relaxed);
         }
-        export.finish().map_err(|error| failed(&folder, error))
+        export
+            .finish()
+            .map_err(|error| export_failure(&folder, error))
     });
-    let mut progress = Progress::begin("write", Unit::Bytes, Some(total));
-    let done = loop {
+    let mut progress = Progress::start("write", Unit::Bytes, Some(total));
+    let result = loop {
         tokio::select! {
-            done = &mut writing => break done,
-            () = tokio::time::sleep(LOOK_EVERY) => progress.show(&mut session.output, written.load(Ordering::Relaxed))?,
+            result = &mut write_task => break result,
+            () = tokio::time::sleep(POLL_INTERVAL) => progress.update(&mut session.output, written.load(Ordering::Relaxed))?,
         }
     };
-    let done = done.map_err(Failure::internal).flatten();
-    progress.end(&mut session.output, done.is_ok());
-    done
+    let result = result.map_err(Failure::internal).flatten();
+    progress.finish(&mut session.output, result.is_ok());
+    result
 }
 
-fn failed(folder: &Path, error: ExportError) -> Failure {
-    let at = |path: &str| folder.join(path).display().to_string();
+fn export_failure(folder: &Path, error: ExportError) -> Failure {
+    let full_path = |path: &str| folder.join(path).display().to_string();
     match error {
         ExportError::Exists { path } => Failure::new(ErrorCode::Exists)
             .detail("foreign")
-            .with("path", at(&path)),
-        ExportError::NotPlain { path } => Failure::new(ErrorCode::Exists)
+            .with("path", full_path(&path)),
+        ExportError::UnsafePath { path } => Failure::new(ErrorCode::Exists)
             .detail("link")
-            .with("path", at(&path)),
+            .with("path", full_path(&path)),
         ExportError::Mismatch { path } => Failure::new(ErrorCode::HashMismatch).with("path", path),
         ExportError::DiskFull => Failure::new(ErrorCode::DiskFull).with("path", folder.display()),
         ExportError::Io { path, source }
@@ -124,6 +127,6 @@ fn failed(folder: &Path, error: ExportError) -> Failure {
         {
             Failure::new(ErrorCode::PermissionDenied).with("path", path)
         }
-        ExportError::Io { path, source } => failure_of(source, &path),
+        ExportError::Io { path, source } => into_failure(source, &path),
     }
 }

@@ -6,34 +6,34 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
-use kreisnetz_bundle::{Bundle, BundleReport, Ending, VerifyError};
+use kreisnetz_bundle::{Bundle, BundleReport, Integrity, VerifyError};
 use kreisnetz_home::{AtomicFile, io_failure, open_file};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
 /// Buffer size for copying a bundle to its file.
-const READ_BYTES: usize = 64 * 1024;
+const BUFFER_BYTES: usize = 64 * 1024;
 
 /// A complete and verified bundle.
-pub(crate) struct Received {
+pub(crate) struct VerifiedBundle {
     pub(crate) bytes: u64,
     pub(crate) catalogs: u64,
     pub(crate) entries: u64,
     pub(crate) sha256: String,
-    pub(crate) unfinished: Option<AtomicFile>,
+    pub(crate) temp_file: Option<AtomicFile>,
 }
 
 /// Opens a bundle for import. Returns the file and its length.
 pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
-    let failed = |error: io::Error| io_failure(path, &error);
-    let mut file = open_file(path).map_err(failed)?;
-    let length = file.metadata().map_err(failed)?.len();
-    let mut beginning = Vec::new();
+    let to_failure = |error: io::Error| io_failure(path, &error);
+    let mut file = open_file(path).map_err(to_failure)?;
+    let length = file.metadata().map_err(to_failure)?.len();
+    let mut magic = Vec::new();
     (&file)
         .take(MAGIC.len() as u64)
-        .read_to_end(&mut beginning)
-        .map_err(failed)?;
-    file.seek(SeekFrom::Start(0)).map_err(failed)?;
-    if !is_bundle(&beginning) {
+        .read_to_end(&mut magic)
+        .map_err(to_failure)?;
+    file.seek(SeekFrom::Start(0)).map_err(to_failure)?;
+    if !is_bundle(&magic) {
         return Err(Failure::new(ErrorCode::ImportInvalid)
             .detail("bundle")
             .with("file", path.display()));
@@ -46,54 +46,54 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
 
 /// Verifies every catalog in a streamed bundle, copying it to `target` if given.
 pub(crate) fn receive(
-    pieces: ChunkReader,
+    reader: ChunkReader,
     mut target: Option<AtomicFile>,
     progress: impl Fn(u64),
-) -> Result<Received, Failure> {
+) -> Result<VerifiedBundle, Failure> {
     let file = target.as_mut().and_then(AtomicFile::file);
     let source = BufReader::with_capacity(
-        READ_BYTES,
+        BUFFER_BYTES,
         Tee {
-            source: pieces,
+            source: reader,
             target: file,
         },
     );
-    let report = Bundle::verify_with(source, None, |catalogs| progress(catalogs as u64))
+    let report = Bundle::verify_with_progress(source, None, |catalogs| progress(catalogs as u64))
         .map_err(verify_failure)?;
-    check(&report)?;
-    Ok(Received {
+    check_report(&report)?;
+    Ok(VerifiedBundle {
         bytes: report.bytes,
         catalogs: report.catalogs.len() as u64,
         entries: report.entries(),
         sha256: report.sha256.to_string(),
-        unfinished: target,
+        temp_file: target,
     })
 }
 
 /// Checks that the exported bundle verifies. If it does not, the store is damaged.
-fn check(report: &BundleReport) -> Result<(), Failure> {
-    if report.holds() {
+fn check_report(report: &BundleReport) -> Result<(), Failure> {
+    if report.is_valid() {
         return Ok(());
     }
-    match report.ending {
-        Ending::CutOff => Err(Failure::new(ErrorCode::StoreDamaged).detail("export")),
-        Ending::Whole | Ending::Altered => {
-            let whose = report
+    match report.integrity {
+        Integrity::Truncated => Err(Failure::new(ErrorCode::StoreDamaged).detail("export")),
+        Integrity::Intact | Integrity::Altered => {
+            let publisher = report
                 .refused
                 .first()
                 .and_then(|refused| refused.publisher)
                 .map(|id| id.to_string())
                 .unwrap_or_default();
-            Err(Failure::new(ErrorCode::StoreDamaged).with("ref", whose))
+            Err(Failure::new(ErrorCode::StoreDamaged).with("ref", publisher))
         }
     }
 }
 
 fn verify_failure(error: VerifyError) -> Failure {
     match error {
-        VerifyError::Read(error) => chunks::failure_of(error.0, "writing the bundle"),
+        VerifyError::Read(error) => chunks::into_failure(error.0, "writing the bundle"),
         VerifyError::Open(kreisnetz_bundle::OpenError::Source(error)) => {
-            chunks::failure_of(error, "writing the bundle")
+            chunks::into_failure(error, "writing the bundle")
         }
         error => Failure::internal(format!("writing the bundle: {error}")),
     }

@@ -10,14 +10,14 @@ use hyper::body::{Body, Bytes, Incoming};
 use hyper::client::conn::http1;
 use hyper::{HeaderMap, Request, Response, header};
 use hyper_util::rt::TokioIo;
-use kreisnetz_api::Answer;
+use kreisnetz_api::ApiResponse;
 use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method, Rdf, Yaml};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_node::http::control::LEFT_OUT_HEADER;
 use serde::de::DeserializeOwned;
 use tokio::net::UnixStream;
 
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 
 /// Maximum size of a response body that is not streamed.
 const RESPONSE_BYTES_MAX: usize = 64 * 1024 * 1024;
@@ -72,8 +72,8 @@ impl Client {
         let Some(words) = request.check_command() else {
             return result;
         };
-        let words: Vec<String> = words.iter().map(|word| shell_word(word)).collect();
-        outcome(result, false, &format!("kreisnetz {}", words.join(" ")))
+        let words: Vec<String> = words.iter().map(|word| shell_quote(word)).collect();
+        map_lost_response(result, false, &format!("kreisnetz {}", words.join(" ")))
     }
 
     /// Sends a request and reads the complete response within the timeout.
@@ -130,7 +130,7 @@ pub trait FromBody: Sized {
     fn from_body(headers: &HeaderMap, body: Bytes) -> Result<Self, Failure>;
 }
 
-impl<T: DeserializeOwned> FromBody for Answer<T> {
+impl<T: DeserializeOwned> FromBody for ApiResponse<T> {
     fn from_body(_: &HeaderMap, body: Bytes) -> Result<Self, Failure> {
         serde_json::from_slice(&body).map_err(malformed_response)
     }
@@ -190,18 +190,18 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Returns `outcome_unknown` if a write request got no response. `check` is the command that shows
+/// Returns `outcome_unknown` if a write request got no response. `check_command` is the command that shows
 /// whether the write took effect.
-pub(crate) fn outcome<T>(
+pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,
-    check: &str,
+    check_command: &str,
 ) -> Result<T, Failure> {
     response.map_err(|failure| {
-        let unknown = Failure::new(ErrorCode::OutcomeUnknown).with("check", check);
+        let unknown = Failure::new(ErrorCode::OutcomeUnknown).with("check", check_command);
         match failure.context().get("seconds") {
             _ if dry_run => failure,
-            Some(seconds) if failure.slug() == ErrorCode::Timeout => {
+            Some(seconds) if failure.code() == ErrorCode::Timeout => {
                 unknown.with("seconds", seconds)
             }
             _ if failure == connection_lost() => unknown,

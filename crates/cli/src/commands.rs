@@ -50,7 +50,7 @@ use std::sync::LazyLock;
 use clap::error::ContextKind;
 use clap::{ArgMatches, Parser};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_entries::text::slug_of;
+use kreisnetz_entries::text::slugify;
 
 use crate::args::Global;
 use crate::invocation::Invocation;
@@ -155,19 +155,19 @@ pub(crate) fn parse(words: &[String]) -> Result<ArgMatches, clap::Error> {
             .map(ToString::to_string);
         let index = words
             .iter()
-            .position(|word| Some(word) == unknown.as_ref() && slug_of(word) != *word);
+            .position(|word| Some(word) == unknown.as_ref() && slugify(word) != *word);
         let Some(index) = index else {
             return Err(error);
         };
         let mut words = words.to_vec();
-        words[index] = slug_of(&words[index]);
+        words[index] = slugify(&words[index]);
         parse(&words)
     })
 }
 
 /// Runs the command in `matches` and returns its exit code.
 pub(crate) fn dispatch(process: &mut Process<'_>, matches: &ArgMatches) -> Result<u8, Failure> {
-    let (command, arguments) = names()
+    let (command, arguments) = command_names()
         .into_iter()
         .zip(COMMANDS.iter())
         .find_map(|(name, command)| Some((command, matches.subcommand_matches(name)?)))
@@ -182,12 +182,12 @@ pub(crate) fn dispatch(process: &mut Process<'_>, matches: &ArgMatches) -> Resul
 }
 
 /// Returns the English name of the command in `words`.
-pub(crate) fn command_of(words: &[String]) -> Option<&'static str> {
+pub(crate) fn find_command(words: &[String]) -> Option<&'static str> {
     let mut words = words.iter().take_while(|word| *word != "--");
     while let Some(word) = words.next() {
         if !word.starts_with('-') {
             return GRAMMAR
-                .find_subcommand(slug_of(word))
+                .find_subcommand(slugify(word))
                 .map(clap::Command::get_name);
         }
         let takes_value = |flag: &clap::Arg| {
@@ -201,7 +201,7 @@ pub(crate) fn command_of(words: &[String]) -> Option<&'static str> {
 }
 
 /// Returns the names of all commands.
-fn names() -> Vec<&'static str> {
+fn command_names() -> Vec<&'static str> {
     GRAMMAR
         .get_subcommands()
         .map(clap::Command::get_name)

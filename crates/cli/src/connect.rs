@@ -3,9 +3,9 @@
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ExportRequest, Shown, Source};
+use kreisnetz_api::{ExportRequest, ProofContents, Source};
 use kreisnetz_home::Home;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
@@ -17,12 +17,12 @@ use crate::session::Session;
 const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The running node, or the store of a stopped one.
-pub(super) enum Access {
+pub(super) enum Backend {
     Node(Client),
     Store(Box<StoppedNode>),
 }
 
-impl Access {
+impl Backend {
     pub(super) const fn source(&self) -> Source {
         match self {
             Self::Node(_) => Source::Node,
@@ -30,7 +30,7 @@ impl Access {
         }
     }
 
-    /// Runs a query. Other requests need a running node; see [`node`].
+    /// Runs a query. Other requests need a running node; see [`require_node`].
     pub(super) async fn call<Q>(&self, request: &Q) -> Result<Q::Response, Failure>
     where
         Q: Query<Response: FromBody>,
@@ -50,15 +50,15 @@ impl Access {
 }
 
 /// Connects to the node, or opens the store if no node is running.
-pub(super) async fn open(session: &Session<'_>) -> Result<Access, Failure> {
+pub(super) async fn open(session: &Session<'_>) -> Result<Backend, Failure> {
     let client = session.client();
     if client.is_running().await {
-        return Ok(Access::Node(client));
+        return Ok(Backend::Node(client));
     }
-    match stopped(session.loaded) {
-        Ok(store) => Ok(Access::Store(Box::new(store))),
+    match open_store(session.loaded) {
+        Ok(store) => Ok(Backend::Store(Box::new(store))),
         // Another process has locked the store but is not serving requests yet.
-        Err(failure) if failure.slug() == ErrorCode::HomeInUse => {
+        Err(failure) if failure.code() == ErrorCode::HomeInUse => {
             Err(ErrorCode::NodeStarting.into())
         }
         Err(failure) => Err(failure),
@@ -66,7 +66,7 @@ pub(super) async fn open(session: &Session<'_>) -> Result<Access, Failure> {
 }
 
 /// Like [`open`], but waits up to `--timeout` for a node that is still starting.
-pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Access, Failure> {
+pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Backend, Failure> {
     let start = Instant::now();
     let has_time = || {
         session
@@ -75,7 +75,7 @@ pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Access, Fa
     };
     loop {
         match open(session).await {
-            Err(failure) if failure.slug() == ErrorCode::NodeStarting && has_time() => {}
+            Err(failure) if failure.code() == ErrorCode::NodeStarting && has_time() => {}
             result => return result,
         }
         tokio::time::sleep(START_POLL_INTERVAL).await;
@@ -83,13 +83,13 @@ pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Access, Fa
 }
 
 /// Connects to the node. Fails if it is not running.
-pub(super) async fn node(session: &Session<'_>) -> Result<Client, Failure> {
+pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failure> {
     use ErrorCode::{NodeNotRunning, NodeStarting, NotInitialised, PermissionDenied};
     match open(session).await {
-        Ok(Access::Node(client)) => Ok(client),
+        Ok(Backend::Node(client)) => Ok(client),
         Err(failure)
             if matches!(
-                failure.slug(),
+                failure.code(),
                 NotInitialised | PermissionDenied | NodeStarting
             ) =>
         {
@@ -102,13 +102,16 @@ pub(super) async fn node(session: &Session<'_>) -> Result<Client, Failure> {
 }
 
 /// Opens the store of a home whose node is not running.
-pub(super) fn stopped(loaded: &Loaded) -> Result<StoppedNode, Failure> {
+pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> {
     let home = Home::new(loaded.home());
     home.require_initialised()?;
-    StoppedNode::open(&home, &loaded.config, Clock::of_environment()?.now())
+    StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
 }
 
 /// Marks the signatures of a proof whose key the node knows to be replaced.
-pub(super) async fn mark_superseded(shown: &mut Shown, access: &Access) -> Result<(), Failure> {
-    kreisnetz_query::mark_superseded(shown, async |request| access.call(&request).await).await
+pub(super) async fn mark_superseded(
+    shown: &mut ProofContents,
+    backend: &Backend,
+) -> Result<(), Failure> {
+    kreisnetz_query::mark_superseded(shown, async |request| backend.call(&request).await).await
 }

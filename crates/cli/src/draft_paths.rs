@@ -4,60 +4,60 @@ use std::path::{Path, absolute};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{DraftData, Problem, ProposalData};
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 
 use crate::args::Global;
 
 /// Expands the draft paths in a response if the output is text.
 pub(crate) struct DraftPaths<'a> {
-    loaded: &'a Loaded,
+    loaded: &'a LoadedConfig,
     is_text: bool,
 }
 
 impl<'a> DraftPaths<'a> {
-    pub(crate) fn new(loaded: &'a Loaded, global: &Global) -> Self {
+    pub(crate) fn new(loaded: &'a LoadedConfig, global: &Global) -> Self {
         Self {
             loaded,
             is_text: !global.json && !global.jsonl && global.fields.is_empty(),
         }
     }
 
-    pub(crate) fn complete_draft(&self, draft: &mut DraftData) {
+    pub(crate) fn expand_draft(&self, draft: &mut DraftData) {
         for path in draft.files.iter_mut().chain([&mut draft.path]) {
-            self.complete(path);
+            self.expand(path);
         }
-        self.complete_problems(&mut draft.problems);
+        self.expand_problems(&mut draft.problems);
     }
 
-    pub(crate) fn complete_proposal(&self, proposal: &mut ProposalData) {
+    pub(crate) fn expand_proposal(&self, proposal: &mut ProposalData) {
         if let Some(path) = &mut proposal.path {
-            self.complete(path);
+            self.expand(path);
         }
-        self.complete_problems(&mut proposal.problems);
+        self.expand_problems(&mut proposal.problems);
     }
 
-    pub(crate) fn complete_problems(&self, problems: &mut [Problem]) {
+    pub(crate) fn expand_problems(&self, problems: &mut [Problem]) {
         for problem in problems {
             // The path may be relative to the working directory instead of the home.
             if self.loaded.home().join(&problem.file).exists() {
-                self.complete(&mut problem.file);
+                self.expand(&mut problem.file);
             }
         }
     }
 
-    pub(crate) fn complete_failure(&self, mut failure: Failure) -> Failure {
-        if failure.slug() == ErrorCode::Exists
+    pub(crate) fn expand_failure(&self, mut failure: Failure) -> Failure {
+        if failure.code() == ErrorCode::Exists
             && let Some(mut path) = failure.context().get("path").cloned()
         {
-            self.complete(&mut path);
+            self.expand(&mut path);
             failure = failure.with("path", path);
         }
         let mut problems = failure.problems().to_vec();
-        self.complete_problems(&mut problems);
+        self.expand_problems(&mut problems);
         failure.with_problems(problems)
     }
 
-    fn complete(&self, path: &mut String) {
+    fn expand(&self, path: &mut String) {
         let home = self.loaded.home();
         let full = home.join(Path::new(path));
         if self.is_text

@@ -5,7 +5,7 @@ use kreisnetz_api::terminal;
 use serde_json::{Map, Value};
 
 /// Keeps only `fields` in each item, or in `data` itself if it has no `items`.
-pub(super) fn only(mut document: Value, fields: &[String]) -> Result<Value, Failure> {
+pub(super) fn select(mut document: Value, fields: &[String]) -> Result<Value, Failure> {
     if fields.is_empty() {
         return Ok(document);
     }
@@ -13,10 +13,10 @@ pub(super) fn only(mut document: Value, fields: &[String]) -> Result<Value, Fail
     match data.get_mut("items").and_then(Value::as_array_mut) {
         Some(items) => {
             for item in items {
-                *item = picked(item, fields)?;
+                *item = pick(item, fields)?;
             }
         }
-        None => *data = picked(data, fields)?,
+        None => *data = pick(data, fields)?,
     }
     Ok(document)
 }
@@ -26,7 +26,7 @@ pub(super) fn columns(data: &Value, fields: &[String]) -> String {
     let line = |item: &Value| {
         let cells: Vec<String> = fields
             .iter()
-            .map(|field| cell(at(item, field).unwrap_or(&Value::Null)))
+            .map(|field| cell(get_path(item, field).unwrap_or(&Value::Null)))
             .collect();
         cells.join("\t") + "\n"
     };
@@ -36,16 +36,18 @@ pub(super) fn columns(data: &Value, fields: &[String]) -> String {
     }
 }
 
-fn picked(item: &Value, fields: &[String]) -> Result<Value, Failure> {
-    let mut picked = Value::Object(Map::new());
+fn pick(item: &Value, fields: &[String]) -> Result<Value, Failure> {
+    let mut result = Value::Object(Map::new());
     for field in fields {
-        let value = at(item, field).ok_or_else(|| unknown(item, field))?.clone();
-        put(&mut picked, field, value);
+        let value = get_path(item, field)
+            .ok_or_else(|| unknown_field(item, field))?
+            .clone();
+        set_path(&mut result, field, value);
     }
-    Ok(picked)
+    Ok(result)
 }
 
-fn at<'a>(item: &'a Value, field: &str) -> Option<&'a Value> {
+fn get_path<'a>(item: &'a Value, field: &str) -> Option<&'a Value> {
     field.split('.').try_fold(item, |value, name| match value {
         // Any field of `null` is `null`.
         Value::Null => Some(value),
@@ -53,8 +55,8 @@ fn at<'a>(item: &'a Value, field: &str) -> Option<&'a Value> {
     })
 }
 
-fn put(into: &mut Value, field: &str, value: Value) {
-    let slot = field.split('.').fold(into, |value, name| {
+fn set_path(target: &mut Value, field: &str, value: Value) {
+    let slot = field.split('.').fold(target, |value, name| {
         if !value.is_object() {
             *value = Value::Object(Map::new());
         }
@@ -63,10 +65,10 @@ fn put(into: &mut Value, field: &str, value: Value) {
     *slot = value;
 }
 
-fn unknown(item: &Value, field: &str) -> Failure {
+fn unknown_field(item: &Value, field: &str) -> Failure {
     let parent = field
         .rsplit_once('.')
-        .and_then(|(parent, _)| at(item, parent))
+        .and_then(|(parent, _)| get_path(item, parent))
         .filter(|value| value.is_object())
         .unwrap_or(item);
     let known = parent.as_object().map(|fields| {
@@ -105,19 +107,19 @@ mod tests {
     fn keeps_only_named_fields() {
         let document = json!({"data": {"total": 1, "items": [{"ref": "uelzen/kuubu", "publisher": {"ags": "03360", "slug": "uelzen"}}]}});
         let fields = names(&["ref", "publisher.ags"]);
-        let left = only(document, &fields).unwrap();
+        let selected = select(document, &fields).unwrap();
         assert_eq!(
-            left["data"]["items"][0],
+            selected["data"]["items"][0],
             json!({"ref": "uelzen/kuubu", "publisher": {"ags": "03360"}})
         );
-        assert_eq!(columns(&left["data"], &fields), "uelzen/kuubu\t03360\n");
+        assert_eq!(columns(&selected["data"], &fields), "uelzen/kuubu\t03360\n");
     }
 
     #[test]
     fn unknown_field_error_lists_known_fields() {
         let document = json!({"data": {"items": [{"ref": "x", "title": "y"}]}});
-        let failure = only(document, &names(&["titel"])).unwrap_err();
-        assert_eq!(failure.slug(), ErrorCode::UnknownField);
+        let failure = select(document, &names(&["titel"])).unwrap_err();
+        assert_eq!(failure.code(), ErrorCode::UnknownField);
         assert_eq!(failure.context()["known"], "ref, title");
     }
 }

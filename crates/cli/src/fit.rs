@@ -12,7 +12,7 @@ const GAP: &str = "  ";
 /// Minimum width for placing a description next to its name.
 const COLUMN_MIN: usize = 30;
 /// A help line shorter than this is assumed to end in an intentional line break.
-const FULL_LINE: usize = 60;
+const FULL_LINE_MIN: usize = 60;
 
 /// Wraps each line that is wider than `width`.
 pub(crate) fn lines(text: &str, width: usize) -> String {
@@ -36,7 +36,7 @@ pub(crate) fn rows(text: &str, width: usize) -> usize {
 /// wide are reflowed.
 pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     let all: Vec<&str> = text.split('\n').collect();
-    let fitted = |paragraph: &[&str]| {
+    let reflow = |paragraph: &[&str]| {
         if paragraph.iter().all(|line| display_width(line) <= width) {
             return paragraph.join("\n");
         }
@@ -48,7 +48,7 @@ pub(crate) fn paragraphs(text: &str, width: usize) -> String {
     };
     let paragraphs: Vec<String> = all
         .chunk_by(|line, next| continues(line, next))
-        .map(fitted)
+        .map(reflow)
         .collect();
     paragraphs.join("\n")
 }
@@ -57,7 +57,7 @@ fn continues(line: &str, next: &str) -> bool {
     if next.is_empty() || next.trim().contains(GAP) || line.ends_with('\\') {
         return false;
     }
-    let is_prose = indent(line) == 0 && indent(next) == 0 && display_width(line) >= FULL_LINE;
+    let is_prose = indent(line) == 0 && indent(next) == 0 && display_width(line) >= FULL_LINE_MIN;
     let is_description = indent(next) > 16;
     is_prose || is_description
 }
@@ -124,12 +124,12 @@ fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
 /// Finds the end of a command within a sentence: the first unquoted space that follows punctuation.
 fn command_end(text: &str) -> Option<usize> {
     let mut quote = None;
-    for (place, c) in text.char_indices() {
+    for (index, c) in text.char_indices() {
         match (quote, c) {
             (None, '"' | '\'') => quote = Some(c),
             (Some(open), _) if open == c => quote = None,
-            (None, ' ') if text[..place].ends_with([':', ',', ';', '.', '·']) => {
-                return Some(place);
+            (None, ' ') if text[..index].ends_with([':', ',', ';', '.', '·']) => {
+                return Some(index);
             }
             _ => {}
         }

@@ -22,12 +22,16 @@ use crate::args::Global;
 use crate::process::Process;
 
 /// Deadline for the cleanup, since a write to a full pipe could block forever.
-const PATIENCE: Duration = Duration::from_secs(1);
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 
-static SHOWS_SECRET: AtomicBool = AtomicBool::new(false);
+static SECRET_VISIBLE: AtomicBool = AtomicBool::new(false);
 
 /// Spawns a thread that handles Ctrl-C.
-pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language) -> io::Result<()> {
+pub(crate) fn install_handler(
+    process: &Process<'_>,
+    global: &Global,
+    language: Language,
+) -> io::Result<()> {
     if !process.owns_signals || is_ignored() {
         return Ok(());
     }
@@ -41,18 +45,18 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
         })?),
         _ => None,
     };
-    let terminal = File::options().write(true).open(&process.terminal).ok();
+    let terminal = File::options().write(true).open(&process.tty_path).ok();
     let mut signals = Signals::new([SIGINT])?;
     std::thread::Builder::new().spawn(move || {
         signals.forever().next();
         let die = || drop(low_level::emulate_default_handler(SIGINT));
         let _ = std::thread::Builder::new().spawn(move || {
-            std::thread::sleep(PATIENCE);
+            std::thread::sleep(CLEANUP_TIMEOUT);
             die();
         });
         // A background job would be stopped if it accessed the terminal.
         if let Some(mut file) = terminal
-            && SHOWS_SECRET.load(Ordering::SeqCst)
+            && SECRET_VISIBLE.load(Ordering::SeqCst)
             && tcgetpgrp(&file) == Ok(rustix::process::getpgrp())
         {
             let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
@@ -69,8 +73,8 @@ pub(crate) fn handle(process: &Process<'_>, global: &Global, language: Language)
 
 /// Records whether the alternate screen shows a secret. If so, Ctrl-C clears and leaves that
 /// screen.
-pub(crate) fn shows_secret(shows: bool) {
-    SHOWS_SECRET.store(shows, Ordering::SeqCst);
+pub(crate) fn set_secret_visible(visible: bool) {
+    SECRET_VISIBLE.store(visible, Ordering::SeqCst);
 }
 
 /// Returns whether SIGINT is ignored, as it is for a script's background jobs.

@@ -5,13 +5,13 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::county;
-use kreisnetz_home::config::{Loaded, Sources, load};
+use kreisnetz_home::config::{LoadedConfig, Sources, load};
 use kreisnetz_home::{Home, io_failure, is_absent, read_text};
 use tokio::runtime::Builder;
 
 use crate::args::Global;
 use crate::draft_paths::DraftPaths;
-use crate::output::{Output, is_closed};
+use crate::output::{Output, is_broken_pipe};
 use crate::process::Process;
 use crate::render::screen::Screen;
 use crate::session::Session;
@@ -43,23 +43,23 @@ impl Invocation<'_, '_> {
     }
 
     pub(crate) fn home(&self) -> Home {
-        Home::new(self.sources().place.home)
+        Home::new(self.sources().location.home)
     }
 
     /// If running as root, re-executes the program as the home's owner.
     pub(crate) fn drop_root(&self) -> Result<(), Failure> {
         let home = self.home();
-        home.give_to_service_user()?;
+        home.chown_to_service_user()?;
         home.become_owner(&[])
     }
 
     /// Loads the settings with `load`, and the home's county list.
     pub(crate) fn load_with(
         &self,
-        load: impl FnOnce(Sources) -> Result<Loaded, Failure>,
-    ) -> Result<Loaded, Failure> {
+        load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
+    ) -> Result<LoadedConfig, Failure> {
         let home = self.home();
-        let loaded = load(self.sources()).map_err(|failure| home.explain(failure))?;
+        let loaded = load(self.sources()).map_err(|failure| home.add_permission_hint(failure))?;
         load_counties(&home)?;
         Ok(loaded)
     }
@@ -75,26 +75,30 @@ impl Invocation<'_, '_> {
     /// Runs `command` with the given settings, and prints its error if it fails.
     pub(crate) fn with_settings(
         &mut self,
-        loaded: &Loaded,
+        loaded: &LoadedConfig,
         command: impl FnOnce(&mut Session<'_>) -> Result<u8, Failure>,
     ) -> Result<u8, Failure> {
         let screen = style::screen(self.process, &self.global, &loaded.config);
         // Install the handler after dropping root, so that its thread runs as the home's owner. The
         // command still works if this fails.
-        let _ = interrupt::handle(self.process, &self.global, screen.language);
+        let _ = interrupt::install_handler(self.process, &self.global, screen.language);
         let mut session = self.session(loaded, &screen);
         match command(&mut session) {
-            Err(failure) if !is_closed(&failure) => {
-                let failure = Home::new(loaded.home()).explain(failure);
-                let failure = DraftPaths::new(loaded, session.global).complete_failure(failure);
+            Err(failure) if !is_broken_pipe(&failure) => {
+                let failure = Home::new(loaded.home()).add_permission_hint(failure);
+                let failure = DraftPaths::new(loaded, session.global).expand_failure(failure);
                 session.output.failure(&failure);
-                Ok(failure.exit())
+                Ok(failure.exit_code())
             }
             result => result,
         }
     }
 
-    pub(crate) fn session<'s>(&'s mut self, loaded: &'s Loaded, screen: &'s Screen) -> Session<'s> {
+    pub(crate) fn session<'s>(
+        &'s mut self,
+        loaded: &'s LoadedConfig,
+        screen: &'s Screen,
+    ) -> Session<'s> {
         Session::new(loaded, &self.global, screen, self.process, self.grammar)
     }
 
@@ -116,8 +120,8 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
 /// Re-executes as the home's owner to get the configured language, since root does not read the
 /// home's settings. On failure, the language comes from the environment.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
-    let sources = process.sources(style::value_of("--home", process).map(Path::new));
-    let _ = Home::new(sources.place.home).become_owner(&[]);
+    let sources = process.sources(style::flag_value("--home", process).map(Path::new));
+    let _ = Home::new(sources.location.home).become_owner(&[]);
 }
 
 /// Replaces the embedded county list with the one in the home, if any, so that a change of county
@@ -142,5 +146,5 @@ fn load_counties(home: &Home) -> Result<(), Failure> {
             .with("path", path.display())
             .with("why", error)
     };
-    county::use_list(&text).map_err(invalid)
+    county::set_list(&text).map_err(invalid)
 }

@@ -50,66 +50,64 @@ use output::Output;
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main(now: Moment) -> ExitCode {
-    kreisnetz_home::system::panics::mute_caught();
-    let sources = kreisnetz_home::config::Sources::of_process(None);
+    kreisnetz_home::system::panics::install_hook();
+    let sources = kreisnetz_home::config::Sources::from_process(None);
     let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
         // A non-UTF-8 argument cannot match anything, so a lossy conversion is enough for error
         // messages.
-        words: std::env::args_os()
+        args: std::env::args_os()
             .skip(1)
             .map(|word| word.to_string_lossy().into_owned())
             .collect(),
-        variables: sources.variables,
-        system: sources.system,
+        env: sources.variables,
+        system_dir: sources.system,
         stdin: &mut input,
         stdout: &mut out,
         stderr: &mut err,
-        terminals: Terminals::of_process(),
-        terminal: "/dev/tty".into(),
+        terminals: Terminals::detect(),
+        tty_path: "/dev/tty".into(),
         columns: window.map(|window| window.ws_col),
         rows: window.map(|window| window.ws_row),
         owns_signals: true,
         now,
     };
-    ExitCode::from(call(&mut process))
+    ExitCode::from(run_process(&mut process))
 }
 
 /// Runs one invocation and returns its exit code.
-pub fn call(process: &mut Process<'_>) -> u8 {
+pub fn run_process(process: &mut Process<'_>) -> u8 {
     match run(process) {
         Ok(exit) => exit,
-        Err(failure) if output::is_closed(&failure) => 0,
+        Err(failure) if output::is_broken_pipe(&failure) => 0,
         Err(failure) => {
             Output::fallback(process, &GRAMMAR).failure(&failure);
-            failure.exit()
+            failure.exit_code()
         }
     }
 }
 
 fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
-    if process.has_word(&["-h", "--help", "--hilfe"]) {
-        let topic = commands::command_of(&process.words);
+    if process.has_arg(&["-h", "--help", "--hilfe"]) {
+        let topic = commands::find_command(&process.args);
         return commands::help::print(process, topic);
     }
-    if let Some(word) = process
-        .words
-        .first_mut()
-        .filter(|word| *word == "--version")
-    {
+    if let Some(word) = process.args.first_mut().filter(|word| *word == "--version") {
         *word = "version".to_owned();
     }
-    let error = match commands::parse(&process.words) {
+    let error = match commands::parse(&process.args) {
         Ok(matches) => return commands::dispatch(process, &matches),
         Err(error) => error,
     };
     invocation::try_drop_root(process);
-    if !parse_errors::lacks_command(&error, &process.words)
-        || process.has_word(&["--json", "--jsonl"])
+    if !parse_errors::lacks_command(&error, &process.args)
+        || process.has_arg(&["--json", "--jsonl"])
     {
-        return Err(parse_errors::failure(&error, &process.words));
+        return Err(parse_errors::failure(&error, &process.args));
     }
     let mut output = Output::fallback(process, &GRAMMAR);
-    output.prose(&output.language.say("greeting")).map(|()| 0)
+    output
+        .wrapped_text(&output.language.say("greeting"))
+        .map(|()| 0)
 }

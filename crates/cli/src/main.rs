@@ -15,7 +15,6 @@ fn main() -> ExitCode {
     // Best effort: a sandbox may forbid this.
     let _ = protect_memory();
     // Tests can override the clock. An invalid override is reported by the commands that sign.
-    let now =
-        Clock::of_environment().map_or_else(|_| Moment::now(), |clock| moment_of(clock.now()));
+    let now = Clock::from_env().map_or_else(|_| Moment::now(), |clock| moment_of(clock.now()));
     kreisnetz_cli::main(now)
 }

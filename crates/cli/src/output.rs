@@ -6,19 +6,19 @@ use std::io::{self, ErrorKind, Write};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
-    Answer, Document, Event, Moment, Problem, ProblemLevel, Source, Warning, terminal,
+    ApiResponse, Document, Event, Moment, Problem, ProblemLevel, Source, Warning, terminal,
 };
-use kreisnetz_entries::text::slug_of;
+use kreisnetz_entries::text::slugify;
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::process::Process;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 use crate::style::{self, Widths};
 use crate::{fields, fit};
 
 /// Context key that marks a broken-pipe error.
-const CLOSED: &str = "closed_pipe";
+const BROKEN_PIPE_KEY: &str = "closed_pipe";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum OutputFormat {
@@ -40,7 +40,7 @@ impl OutputFormat {
 pub(super) struct Output<'a> {
     pub(super) stdout: &'a mut dyn Write,
     pub(super) stderr: &'a mut dyn Write,
-    pub(super) form: OutputFormat,
+    pub(super) format: OutputFormat,
     pub(super) language: Language,
     /// Whether stdout is a terminal. If so, JSON is pretty-printed.
     pub(super) is_terminal: bool,
@@ -52,7 +52,7 @@ pub(super) struct Output<'a> {
     pub(super) widths: Widths,
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
-    pub(super) draws_bars: bool,
+    pub(super) show_progress_bars: bool,
     pub(super) now: Moment,
 }
 
@@ -60,21 +60,18 @@ impl<'a> Output<'a> {
     /// Creates an output for use before the flags and settings are parsed, or if they are invalid.
     pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
         let accessible = process
-            .variable("ACCESSIBLE")
+            .env_var("ACCESSIBLE")
             .is_some_and(|value| value != "0");
         Self {
-            form: OutputFormat::new(
-                process.has_word(&["--json"]),
-                process.has_word(&["--jsonl"]),
-            ),
-            language: style::language_of_words(process),
+            format: OutputFormat::new(process.has_arg(&["--json"]), process.has_arg(&["--jsonl"])),
+            language: style::fallback_language(process),
             is_terminal: process.terminals.stdout,
-            home: style::value_of("--home", process).map(shell_word),
+            home: style::flag_value("--home", process).map(shell_quote),
             grammar,
             quiet: false,
             widths: style::widths(process, accessible),
             accessible,
-            draws_bars: false,
+            show_progress_bars: false,
             now: process.now,
             stdout: process.stdout,
             stderr: process.stderr,
@@ -82,38 +79,42 @@ impl<'a> Output<'a> {
     }
 
     /// Writes a response in the selected format. `text` renders the human-readable form.
-    pub(super) fn answer<T: Document + Serialize>(
+    pub(super) fn write_response<T: Document + Serialize>(
         &mut self,
-        answer: &Answer<T>,
-        only: &[String],
+        response: &ApiResponse<T>,
+        selected_fields: &[String],
         text: impl FnOnce() -> String,
-    ) -> Written {
-        if self.form == OutputFormat::Text {
-            self.notes(answer.source, answer.as_of, &answer.warnings);
-            if only.is_empty() {
-                return self.prose(&text());
+    ) -> WriteResult {
+        if self.format == OutputFormat::Text {
+            self.print_warnings(response.source, response.as_of, &response.warnings);
+            if selected_fields.is_empty() {
+                return self.wrapped_text(&text());
             }
             return self.text(&fields::columns(
-                &fields::only(to_value(answer)?, only)?["data"],
-                only,
+                &fields::select(to_value(response)?, selected_fields)?["data"],
+                selected_fields,
             ));
         }
         // Serialise directly to preserve the field order.
-        if self.form == OutputFormat::Json && only.is_empty() {
-            return self.json(answer);
+        if self.format == OutputFormat::Json && selected_fields.is_empty() {
+            return self.json(response);
         }
-        let value = fields::only(to_value(answer)?, only)?;
-        if self.form == OutputFormat::Json {
+        let value = fields::select(to_value(response)?, selected_fields)?;
+        if self.format == OutputFormat::Json {
             self.json(&value)
         } else {
-            self.events(value, answer.warnings.clone())
+            self.events(value, response.warnings.clone())
         }
     }
 
     /// Writes untrusted content. Files and pipes get it verbatim; for a terminal, control sequences
     /// are removed.
-    pub(super) fn content<T: Document>(&mut self, answer: &Answer<T>, content: &str) -> Written {
-        self.notes(answer.source, answer.as_of, &answer.warnings);
+    pub(super) fn content<T: Document>(
+        &mut self,
+        response: &ApiResponse<T>,
+        content: &str,
+    ) -> WriteResult {
+        self.print_warnings(response.source, response.as_of, &response.warnings);
         if self.is_terminal {
             self.text(&terminal::block(content))
         } else {
@@ -122,17 +123,17 @@ impl<'a> Output<'a> {
     }
 
     /// Writes raw bytes. Fails if stdout is a terminal, which would interpret control sequences.
-    pub(super) fn bytes(&mut self, mut content: impl io::Read) -> Written {
+    pub(super) fn bytes(&mut self, mut content: impl io::Read) -> WriteResult {
         if self.is_terminal {
             return Err(Failure::new(ErrorCode::Usage).detail("terminal"));
         }
         io::copy(&mut content, self.stdout)
             .and_then(|_| self.stdout.flush())
-            .map_err(|error| not_written(&error))
+            .map_err(|error| write_failure(&error))
     }
 
     /// Starts an event stream.
-    pub(super) fn start(&mut self, command: &str) -> Written {
+    pub(super) fn start(&mut self, command: &str) -> WriteResult {
         let schema = format!("kreisnetz.{command}.events/1");
         self.event(&Event::Start {
             at: self.now,
@@ -142,16 +143,16 @@ impl<'a> Output<'a> {
     }
 
     /// Writes text wrapped to the terminal width, ensuring a trailing newline.
-    pub(super) fn prose(&mut self, text: &str) -> Written {
-        self.lines(&fit::lines(&self.addressed(text), self.widths.stdout))
+    pub(super) fn wrapped_text(&mut self, text: &str) -> WriteResult {
+        self.lines(&fit::lines(&self.with_home_flag(text), self.widths.stdout))
     }
 
     /// Writes text without wrapping, ensuring a trailing newline.
-    pub(super) fn text(&mut self, text: &str) -> Written {
-        self.lines(&self.addressed(text))
+    pub(super) fn text(&mut self, text: &str) -> WriteResult {
+        self.lines(&self.with_home_flag(text))
     }
 
-    fn lines(&mut self, text: &str) -> Written {
+    fn lines(&mut self, text: &str) -> WriteResult {
         let line_break = if text.is_empty() || text.ends_with('\n') {
             ""
         } else {
@@ -161,28 +162,28 @@ impl<'a> Output<'a> {
     }
 
     /// Adds `--home`, if given, to the commands in `text` so that they can be pasted.
-    fn addressed<'t>(&self, text: &'t str) -> Cow<'t, str> {
+    fn with_home_flag<'t>(&self, text: &'t str) -> Cow<'t, str> {
         self.home.as_deref().map_or(Cow::Borrowed(text), |home| {
-            Cow::Owned(commands_for(text, home, self.grammar))
+            Cow::Owned(insert_home_flag(text, home, self.grammar))
         })
     }
 
     /// Writes a JSON document, such as a schema.
-    pub(super) fn json(&mut self, value: &impl Serialize) -> Written {
+    pub(super) fn json(&mut self, value: &impl Serialize) -> WriteResult {
         let text = if self.is_terminal {
             serde_json::to_string_pretty(value)
         } else {
             serde_json::to_string(value)
         };
         let text =
-            text.map_err(|error| Failure::internal(format!("writing the answer: {error}")))?;
+            text.map_err(|error| Failure::internal(format!("serialising the response: {error}")))?;
         write_out(self.stdout, &format!("{}\n", terminal::escape_json(&text)))
     }
 
     /// Writes a line to stderr, unless `--quiet` is set.
-    pub(super) fn say(&mut self, text: &str) {
+    pub(super) fn note(&mut self, text: &str) {
         if !self.quiet {
-            let text = fit::lines(&self.addressed(text), self.widths.stderr);
+            let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
             // If stderr is closed, there is nowhere to report the error.
             let _ = writeln!(self.stderr, "{text}");
         }
@@ -190,10 +191,10 @@ impl<'a> Output<'a> {
 
     /// Writes an error in the selected format.
     pub(super) fn failure(&mut self, failure: &Failure) {
-        let written = match self.form {
+        let written = match self.format {
             OutputFormat::Text => {
                 let text = failure_text(failure, self.language, self.accessible);
-                let text = fit::lines(&self.addressed(&text), self.widths.stderr);
+                let text = fit::lines(&self.with_home_flag(&text), self.widths.stderr);
                 let text = kreisnetz_node::daemon::as_journal_error(&text).unwrap_or(text);
                 let _ = self.stderr.write_all(text.as_bytes());
                 return;
@@ -207,7 +208,7 @@ impl<'a> Output<'a> {
         drop(written);
     }
 
-    fn events(&mut self, mut value: Value, warnings: Vec<Warning>) -> Written {
+    fn events(&mut self, mut value: Value, warnings: Vec<Warning>) -> WriteResult {
         for warning in warnings {
             self.event(&Event::Warning {
                 at: self.now,
@@ -221,76 +222,76 @@ impl<'a> Output<'a> {
     }
 
     /// Writes one event as a JSON line.
-    pub(super) fn event(&mut self, event: &Event) -> Written {
+    pub(super) fn event(&mut self, event: &Event) -> WriteResult {
         let text = serde_json::to_string(event)
             .map_err(|error| Failure::internal(format!("writing an event: {error}")))?;
         write_out(self.stdout, &format!("{}\n", terminal::escape_json(&text)))
     }
 
-    pub(super) fn notes(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {
+    pub(super) fn print_warnings(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {
         if source == Source::Store {
             let as_of = kreisnetz_api::i18n::instant(self.language, as_of, self.now);
             let note = self.language.text("note-store", &args!["as_of" => as_of]);
-            self.say(&note);
+            self.note(&note);
         }
         for warning in warnings {
             let note = self
                 .language
                 .text("note-line", &args!["text" => warning.text(self.language)]);
-            self.say(&note);
+            self.note(&note);
         }
     }
 }
 
 /// Inserts `--home` into each `kreisnetz` command in `text`, except `help`.
-fn commands_for(text: &str, home: &str, grammar: &clap::Command) -> String {
+fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) -> String {
     const PROGRAM: &str = "kreisnetz ";
-    let mut addressed = String::with_capacity(text.len());
+    let mut result = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(place) = rest.find(PROGRAM) {
-        let (before, command) = rest.split_at(place + PROGRAM.len());
-        addressed.push_str(before);
+    while let Some(index) = rest.find(PROGRAM) {
+        let (before, command) = rest.split_at(index + PROGRAM.len());
+        result.push_str(before);
         let word = command
-            .split(|letter: char| !letter.is_lowercase())
+            .split(|c: char| !c.is_lowercase())
             .next()
             .unwrap_or_default();
         if grammar
-            .find_subcommand(slug_of(word))
+            .find_subcommand(slugify(word))
             .is_some_and(|command| command.get_name() != "help")
         {
-            addressed.push_str(&format!("--home {home} "));
+            result.push_str(&format!("--home {home} "));
         }
         rest = command;
     }
-    addressed + rest
+    result + rest
 }
 
 /// Result of writing output. A broken pipe is an error that makes the program exit silently.
-pub(super) type Written = Result<(), Failure>;
+pub(super) type WriteResult = Result<(), Failure>;
 
 /// Returns whether `failure` is a broken pipe.
-pub(super) fn is_closed(failure: &Failure) -> bool {
-    failure.slug() == ErrorCode::Internal && failure.context().contains_key(CLOSED)
+pub(super) fn is_broken_pipe(failure: &Failure) -> bool {
+    failure.code() == ErrorCode::Internal && failure.context().contains_key(BROKEN_PIPE_KEY)
 }
 
-fn to_value(answer: &impl Serialize) -> Result<Value, Failure> {
-    serde_json::to_value(answer)
-        .map_err(|error| Failure::internal(format!("writing the answer: {error}")))
+fn to_value(response: &impl Serialize) -> Result<Value, Failure> {
+    serde_json::to_value(response)
+        .map_err(|error| Failure::internal(format!("serialising the response: {error}")))
 }
 
-fn not_written(error: &io::Error) -> Failure {
+fn write_failure(error: &io::Error) -> Failure {
     match error.kind() {
-        ErrorKind::BrokenPipe => Failure::new(ErrorCode::Internal).with(CLOSED, true),
+        ErrorKind::BrokenPipe => Failure::new(ErrorCode::Internal).with(BROKEN_PIPE_KEY, true),
         ErrorKind::StorageFull => Failure::new(ErrorCode::DiskFull),
         _ => Failure::internal(format!("writing to stdout: {error}")),
     }
 }
 
-fn write_out(stdout: &mut dyn Write, text: &str) -> Written {
+fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
     stdout
         .write_all(text.as_bytes())
         .and_then(|()| stdout.flush())
-        .map_err(|error| not_written(&error))
+        .map_err(|error| write_failure(&error))
 }
 
 /// Formats an error as human-readable text.
@@ -320,10 +321,10 @@ pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bo
             language.text("failure-hint", &args!["text" => hint])
         ));
     }
-    let help = language.text("failure-help", &args!["topic" => failure.help()]);
+    let help = language.text("failure-help", &args!["topic" => failure.help_topic()]);
     let code = language.text(
         "failure-code",
-        &args!["slug" => failure.slug().as_str(), "exit" => failure.exit().to_string()],
+        &args!["slug" => failure.code().as_str(), "exit" => failure.exit_code().to_string()],
     );
     text.push_str(&format!("  {help:<45} {code}\n"));
     text
@@ -331,7 +332,7 @@ pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bo
 
 /// Formats a problem as `! file:line:column: key: sentence`.
 pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bool) -> String {
-    let (sign, word) = match problem.level {
+    let (symbol, word) = match problem.level {
         ProblemLevel::Error => ("✗", "mark-error"),
         ProblemLevel::Warning => ("!", "mark-warning"),
         ProblemLevel::Note => ("·", "mark-note"),
@@ -339,40 +340,40 @@ pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bo
     let mark = if accessible {
         language.say(word)
     } else {
-        sign.to_owned()
+        symbol.to_owned()
     };
-    let mut place = terminal::line(&problem.file);
+    let mut location = terminal::line(&problem.file);
     for number in [problem.line, problem.column].into_iter().flatten() {
-        place.push_str(&format!(":{number}"));
+        location.push_str(&format!(":{number}"));
     }
     let sentence = problem.text(language);
-    let is_said = |key: &str| {
+    let is_mentioned = |key: &str| {
         sentence.contains(&format!("\"{key}\"")) || sentence.contains(&format!("„{key}“"))
     };
     let key = problem
         .key
         .as_deref()
         .map(terminal::line)
-        .filter(|key| !key.is_empty() && !is_said(key));
+        .filter(|key| !key.is_empty() && !is_mentioned(key));
     match key {
-        Some(key) => format!("{mark} {place}: {key}: {sentence}"),
-        None => format!("{mark} {place}: {sentence}"),
+        Some(key) => format!("{mark} {location}: {key}: {sentence}"),
+        None => format!("{mark} {location}: {sentence}"),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::commands_for;
+    use super::insert_home_flag;
 
     #[test]
     fn adds_home_to_suggested_commands() {
-        let told = commands_for(
+        let text = insert_home_flag(
             "hint: kreisnetz peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz run",
             "/srv/u",
             &crate::commands::GRAMMAR,
         );
         assert_eq!(
-            told,
+            text,
             "hint: kreisnetz --home /srv/u peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz --home /srv/u run"
         );
     }

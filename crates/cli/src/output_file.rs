@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::{Answer, DerivedData, Source, Warning};
+use kreisnetz_api::{ApiResponse, DerivedData, Source, Warning};
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
 use kreisnetz_present::sheet::Sheet;
 
@@ -30,11 +30,11 @@ impl Format {
     /// # Errors
     ///
     /// `usage` for an unknown extension, since the associated application would reject CSV.
-    pub(crate) fn of(file: Option<&Path>) -> Result<Self, Failure> {
-        let ending = file
+    pub(crate) fn from_path(file: Option<&Path>) -> Result<Self, Failure> {
+        let extension = file
             .and_then(Path::extension)
-            .map(|ending| ending.to_string_lossy().to_ascii_lowercase());
-        match ending.as_deref() {
+            .map(|extension| extension.to_string_lossy().to_ascii_lowercase());
+        match extension.as_deref() {
             Some("xlsx") => Ok(Self::Workbook),
             Some("csv") => Ok(Self::Csv),
             None | Some("txt") => Ok(Self::Plain),
@@ -53,10 +53,10 @@ pub(crate) fn write_table(
     sheet: &Sheet,
 ) -> Result<u8, Failure> {
     let language = session.output.language;
-    let (bytes, format) = match Format::of(file.as_deref())? {
+    let (bytes, format) = match Format::from_path(file.as_deref())? {
         Format::Plain | Format::Csv => (sheet.csv(language).into_bytes(), "csv"),
         Format::Workbook => (
-            workbook::bytes(sheet, language).map_err(Failure::internal)?,
+            workbook::encode(sheet, language).map_err(Failure::internal)?,
             "xlsx",
         ),
     };
@@ -86,7 +86,7 @@ pub(crate) fn write(
         }
     };
     let file = file.map(|path| path.display().to_string());
-    let mut answer = Answer::new(
+    let mut response = ApiResponse::new(
         DerivedData {
             dry_run,
             file,
@@ -97,32 +97,36 @@ pub(crate) fn write(
         session.output.now,
         source,
     );
-    answer.warnings.extend(warning);
+    response.warnings.extend(warning);
     let language = session.output.language;
-    let only = &session.global.fields;
-    if let (OutputFormat::Text, true, Some(content)) =
-        (session.output.form, only.is_empty(), &answer.data.content)
-    {
-        session.output.content(&answer, content)?;
+    let selected_fields = &session.global.fields;
+    if let (OutputFormat::Text, true, Some(content)) = (
+        session.output.format,
+        selected_fields.is_empty(),
+        &response.data.content,
+    ) {
+        session.output.content(&response, content)?;
         return Ok(0);
     }
-    session.output.answer(&answer, only, || {
-        let key = if dry_run {
-            "derived-would"
-        } else {
-            "derived-done"
-        };
-        let file = answer.data.file.as_deref().unwrap_or_default();
-        let told = language.text(
-            key,
-            &args!["file" => file, "size" => size(language, size_bytes)],
-        );
-        if format == "html" && !dry_run {
-            format!("{told}\n{}", language.say("paper-written"))
-        } else {
-            told
-        }
-    })?;
+    session
+        .output
+        .write_response(&response, selected_fields, || {
+            let key = if dry_run {
+                "derived-would"
+            } else {
+                "derived-done"
+            };
+            let file = response.data.file.as_deref().unwrap_or_default();
+            let message = language.text(
+                key,
+                &args!["file" => file, "size" => size(language, size_bytes)],
+            );
+            if format == "html" && !dry_run {
+                format!("{message}\n{}", language.say("paper-written"))
+            } else {
+                message
+            }
+        })?;
     Ok(0)
 }
 
@@ -133,18 +137,21 @@ mod tests {
 
     #[test]
     fn extension_selects_format() {
-        let of = |name: &str| Format::of(Some(Path::new(name)));
-        assert_eq!(of("Treffer Uelzen.XLSX").unwrap(), Format::Workbook);
+        let format_for = |name: &str| Format::from_path(Some(Path::new(name)));
+        assert_eq!(format_for("Treffer Uelzen.XLSX").unwrap(), Format::Workbook);
         assert_eq!(
             (
-                of("treffer.csv").unwrap(),
-                of("treffer").unwrap(),
-                Format::of(None).unwrap()
+                format_for("treffer.csv").unwrap(),
+                format_for("treffer").unwrap(),
+                Format::from_path(None).unwrap()
             ),
             (Format::Csv, Format::Plain, Format::Plain)
         );
         for name in ["treffer.ods", "treffer.pdf", "treffer.html"] {
-            assert_eq!(of(name).unwrap_err().context()["detail"], "table_ending");
+            assert_eq!(
+                format_for(name).unwrap_err().context()["detail"],
+                "table_ending"
+            );
         }
     }
 }

@@ -6,17 +6,17 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::nearest;
 
-use crate::commands::{GRAMMAR, command_of};
+use crate::commands::{GRAMMAR, find_command};
 
 /// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
-    let command = command_of(words);
+    let command = find_command(words);
     let failure = match error.kind() {
         ErrorKind::InvalidSubcommand => {
             return unknown_command(&invalid_command(error, words), command);
         }
         ErrorKind::UnknownArgument => {
-            return unknown_argument(&text(error, ContextKind::InvalidArg), command);
+            return unknown_argument(&context_text(error, ContextKind::InvalidArg), command);
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             missing("COMMAND")
@@ -43,7 +43,7 @@ pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
     matches!(
         error.kind(),
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
-    ) && command_of(words).is_none()
+    ) && find_command(words).is_none()
 }
 
 fn usage(detail: &str) -> Failure {
@@ -59,7 +59,7 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     let action = command.map(|command| format!("{command} {name}"));
     let candidates: Vec<String> = match command {
         Some(command) => actions(command),
-        None => names_below(&GRAMMAR),
+        None => subcommand_names(&GRAMMAR),
     };
     let failure =
         Failure::new(ErrorCode::UnknownCommand).with("command", action.as_deref().unwrap_or(name));
@@ -104,11 +104,11 @@ fn invalid_value(error: &clap::Error) -> Failure {
     {
         return failure.clone();
     }
-    let (flag, value) = (flag(error), text(error, ContextKind::InvalidValue));
+    let (flag, value) = (flag(error), context_text(error, ContextKind::InvalidValue));
     if value.is_empty() {
         return usage("no_value").with("flag", flag);
     }
-    let allowed = text(error, ContextKind::ValidValue);
+    let allowed = context_text(error, ContextKind::ValidValue);
     let failure = usage(if allowed.is_empty() {
         "value"
     } else {
@@ -116,21 +116,21 @@ fn invalid_value(error: &clap::Error) -> Failure {
     })
     .with("flag", flag)
     .with("value", &value);
-    let near =
-        nearest(&value, allowed.split(", ").map(str::to_owned)).filter(|near| !near.is_empty());
+    let suggestion = nearest(&value, allowed.split(", ").map(str::to_owned))
+        .filter(|suggestion| !suggestion.is_empty());
     let failure = if allowed.is_empty() {
         failure
     } else {
         failure.with("allowed", allowed)
     };
-    match near {
-        Some(near) => failure.hint("nearest").with("nearest", near),
+    match suggestion {
+        Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
         None => failure,
     }
 }
 
 fn conflict(error: &clap::Error) -> Failure {
-    let (flag, other) = (flag(error), text(error, ContextKind::PriorArg));
+    let (flag, other) = (flag(error), context_text(error, ContextKind::PriorArg));
     let other = other.split_whitespace().next().unwrap_or_default();
     if other.is_empty() || other == flag {
         return usage("repeated").with("flag", flag);
@@ -140,42 +140,42 @@ fn conflict(error: &clap::Error) -> Failure {
 
 /// Returns the flag or argument that `error` refers to, without its value.
 fn flag(error: &clap::Error) -> String {
-    let text = text(error, ContextKind::InvalidArg);
+    let text = context_text(error, ContextKind::InvalidArg);
     text.split_whitespace()
         .next()
         .unwrap_or_default()
         .to_owned()
 }
 
-fn text(error: &clap::Error, kind: ContextKind) -> String {
+fn context_text(error: &clap::Error, kind: ContextKind) -> String {
     match error.get(kind) {
-        Some(ContextValue::String(text)) => text.clone(),
+        Some(ContextValue::String(value)) => value.clone(),
         Some(ContextValue::Strings(texts)) => texts.join(", "),
         _ => String::new(),
     }
 }
 
 fn invalid_command(error: &clap::Error, words: &[String]) -> String {
-    let named = text(error, ContextKind::InvalidSubcommand);
-    if named.is_empty() {
+    let name = context_text(error, ContextKind::InvalidSubcommand);
+    if name.is_empty() {
         words.first().cloned().unwrap_or_default()
     } else {
-        named
+        name
     }
 }
 
 fn actions(command: &str) -> Vec<String> {
     GRAMMAR
         .find_subcommand(command)
-        .map(names_below)
+        .map(subcommand_names)
         .unwrap_or_default()
 }
 
 /// Returns the names and aliases of the subcommands.
-fn names_below(command: &clap::Command) -> Vec<String> {
+fn subcommand_names(command: &clap::Command) -> Vec<String> {
     command
         .get_subcommands()
-        .flat_map(|below| below.get_all_aliases().chain([below.get_name()]))
+        .flat_map(|subcommand| subcommand.get_all_aliases().chain([subcommand.get_name()]))
         .map(str::to_owned)
         .collect()
 }

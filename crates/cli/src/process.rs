@@ -10,11 +10,11 @@ use kreisnetz_home::config::{HomeLocation, Sources, find_home};
 /// Process state used by an invocation. Tests construct their own.
 pub struct Process<'a> {
     /// Arguments, excluding the program name.
-    pub words: Vec<String>,
+    pub args: Vec<String>,
     /// Environment variables.
-    pub variables: BTreeMap<String, String>,
+    pub env: BTreeMap<String, String>,
     /// Folder containing the system-wide settings.
-    pub system: PathBuf,
+    pub system_dir: PathBuf,
     /// Used for prompts and for the file name `-`.
     pub stdin: &'a mut dyn BufRead,
     /// Used for data.
@@ -23,7 +23,7 @@ pub struct Process<'a> {
     pub stderr: &'a mut dyn Write,
     pub terminals: Terminals,
     /// Path of the controlling terminal, which is unaffected by redirection. See tty(4).
-    pub terminal: PathBuf,
+    pub tty_path: PathBuf,
     /// Terminal width, if known.
     pub columns: Option<u16>,
     /// Terminal height, if known.
@@ -44,7 +44,7 @@ pub struct Terminals {
 impl Terminals {
     /// Inspects the streams of the current process.
     #[must_use]
-    pub fn of_process() -> Self {
+    pub fn detect() -> Self {
         Self {
             stdin: std::io::stdin().is_terminal(),
             stdout: std::io::stdout().is_terminal(),
@@ -55,25 +55,25 @@ impl Terminals {
 
 impl Process<'_> {
     pub(super) fn sources(&self, home: Option<&Path>) -> Sources {
-        let place: HomeLocation = find_home(home, &self.variables, &self.system);
+        let location: HomeLocation = find_home(home, &self.env, &self.system_dir);
         Sources {
-            place,
-            system: self.system.clone(),
-            variables: self.variables.clone(),
+            location,
+            system: self.system_dir.clone(),
+            variables: self.env.clone(),
         }
     }
 
     /// Returns an environment variable, treating an empty value as unset.
-    pub(super) fn variable(&self, name: &str) -> Option<&str> {
-        self.variables
+    pub(super) fn env_var(&self, name: &str) -> Option<&str> {
+        self.env
             .get(name)
             .map(String::as_str)
             .filter(|value| !value.is_empty())
     }
 
     /// Returns whether any of `wanted` appears in the arguments before `--`.
-    pub(super) fn has_word(&self, wanted: &[&str]) -> bool {
-        self.words
+    pub(super) fn has_arg(&self, wanted: &[&str]) -> bool {
+        self.args
             .iter()
             .take_while(|word| *word != "--")
             .any(|word| wanted.contains(&word.as_str()))

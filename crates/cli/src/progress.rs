@@ -7,19 +7,19 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, args, size, whole};
+use kreisnetz_api::i18n::{Args, Language, args, integer, size};
 use kreisnetz_api::{Event, Moment, Unit};
 
-use super::output::{Output, OutputFormat, Written};
+use super::output::{Output, OutputFormat, WriteResult};
 
 /// Interval for polling the progress counter.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Delay before any progress is shown.
-const PATIENCE: Duration = Duration::from_millis(300);
+const INITIAL_DELAY: Duration = Duration::from_millis(300);
 /// Minimum interval between progress events.
-const EVENTS_EVERY: Duration = Duration::from_millis(500);
+const EVENT_INTERVAL: Duration = Duration::from_millis(500);
 /// Minimum interval between progress lines, which are used if no bar can be drawn.
-const LINES_EVERY: Duration = Duration::from_secs(10);
+const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The progress of one phase of a command.
 pub(super) struct Progress {
@@ -29,46 +29,45 @@ pub(super) struct Progress {
     total: Option<u64>,
     started: Instant,
     bar: Option<ProgressBar>,
-    told: Option<Instant>,
-    tenth: u64,
+    last_report: Option<Instant>,
+    decile: u64,
 }
 
-/// Progress snapshot.
-struct Figures {
+struct Snapshot {
     done: u64,
     total: Option<u64>,
     rate: Option<u64>,
-    left: Option<u64>,
+    eta_secs: Option<u64>,
 }
 
 impl Progress {
     /// Starts a phase. `total` is the amount of work, if known.
-    pub(super) fn begin(phase: &'static str, unit: Unit, total: Option<u64>) -> Self {
+    pub(super) fn start(phase: &'static str, unit: Unit, total: Option<u64>) -> Self {
         Self {
             phase,
             unit,
             total,
             started: Instant::now(),
             bar: None,
-            told: None,
-            tenth: 0,
+            last_report: None,
+            decile: 0,
         }
     }
 
     /// Reports that `done` units are complete.
-    pub(super) fn show(&mut self, output: &mut Output<'_>, done: u64) -> Written {
-        if self.started.elapsed() < PATIENCE {
+    pub(super) fn update(&mut self, output: &mut Output<'_>, done: u64) -> WriteResult {
+        if self.started.elapsed() < INITIAL_DELAY {
             return Ok(());
         }
-        let standing = self.standing(done);
-        match output.form {
-            OutputFormat::Events if self.is_due(EVENTS_EVERY) => self.event(output, &standing),
-            OutputFormat::Text if output.draws_bars => {
-                self.draw(output.language, &standing);
+        let snapshot = self.snapshot(done);
+        match output.format {
+            OutputFormat::Events if self.is_due(EVENT_INTERVAL) => self.event(output, &snapshot),
+            OutputFormat::Text if output.show_progress_bars => {
+                self.draw(output.language, &snapshot);
                 Ok(())
             }
             OutputFormat::Text => {
-                self.line(output, &standing);
+                self.line(output, &snapshot);
                 Ok(())
             }
             OutputFormat::Events | OutputFormat::Json => Ok(()),
@@ -76,12 +75,12 @@ impl Progress {
     }
 
     /// Ends the phase and clears the bar. Reports completion only if `is_done` is set.
-    pub(super) fn end(self, output: &mut Output<'_>, is_done: bool) {
+    pub(super) fn finish(self, output: &mut Output<'_>, is_done: bool) {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
-        } else if is_done && output.form == OutputFormat::Text && self.told.is_some() {
-            let told = args!["phase" => phase(output.language, self.phase), "seconds" => self.started.elapsed().as_secs()];
-            output.say(&output.language.text("progress-done", &told));
+        } else if is_done && output.format == OutputFormat::Text && self.last_report.is_some() {
+            let msg_args = args!["phase" => phase(output.language, self.phase), "seconds" => self.started.elapsed().as_secs()];
+            output.note(&output.language.text("progress-done", &msg_args));
         }
     }
 
@@ -89,91 +88,97 @@ impl Progress {
     ///
     /// # Errors
     ///
-    /// The error from `work`, `timeout` if `counter` stalls for longer than `idle_max`, or an
+    /// The error from `work`, `timeout` if `counter` stalls for longer than `stall_timeout`, or an
     /// output error.
-    pub(super) async fn follow<T>(
+    pub(super) async fn track<T>(
         mut self,
         work: impl Future<Output = Result<T, Failure>>,
         counter: &AtomicU64,
-        idle_max: Option<Duration>,
+        stall_timeout: Option<Duration>,
         output: &mut Output<'_>,
     ) -> Result<T, Failure> {
         let mut work = std::pin::pin!(work);
-        let (mut last, mut moved) = (0, Instant::now());
+        let (mut last, mut last_change) = (0, Instant::now());
         let done = loop {
             tokio::select! {
                 done = &mut work => break done,
-                () = tokio::time::sleep(LOOK_EVERY) => {}
+                () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
             let now = counter.load(Ordering::Relaxed);
             if now != last {
-                (last, moved) = (now, Instant::now());
+                (last, last_change) = (now, Instant::now());
             }
-            if let Some(idle_max) = idle_max.filter(|idle_max| moved.elapsed() > *idle_max) {
-                return Err(Failure::new(ErrorCode::Timeout).with("seconds", idle_max.as_secs()));
+            if let Some(stall_timeout) =
+                stall_timeout.filter(|stall_timeout| last_change.elapsed() > *stall_timeout)
+            {
+                return Err(
+                    Failure::new(ErrorCode::Timeout).with("seconds", stall_timeout.as_secs())
+                );
             }
-            self.show(output, now)?;
+            self.update(output, now)?;
         };
-        self.end(output, done.is_ok());
+        self.finish(output, done.is_ok());
         done
     }
 
-    fn standing(&self, done: u64) -> Figures {
+    fn snapshot(&self, done: u64) -> Snapshot {
         let seconds = self.started.elapsed().as_secs_f64();
         let total = self.total.map(|total| total.max(done));
         let rate = (seconds > 0.0)
             .then(|| (done as f64 / seconds) as u64)
             .filter(|rate| *rate > 0);
-        let left = total.zip(rate).map(|(total, rate)| (total - done) / rate);
-        Figures {
+        let eta_secs = total.zip(rate).map(|(total, rate)| (total - done) / rate);
+        Snapshot {
             done,
             total,
             rate,
-            left,
+            eta_secs,
         }
     }
 
-    fn is_due(&mut self, every: Duration) -> bool {
-        let is_due = self.told.is_none_or(|told| told.elapsed() >= every);
+    fn is_due(&mut self, interval: Duration) -> bool {
+        let is_due = self
+            .last_report
+            .is_none_or(|last| last.elapsed() >= interval);
         if is_due {
-            self.told = Some(Instant::now());
+            self.last_report = Some(Instant::now());
         }
         is_due
     }
 
-    fn event(&self, output: &mut Output<'_>, standing: &Figures) -> Written {
+    fn event(&self, output: &mut Output<'_>, snapshot: &Snapshot) -> WriteResult {
         output.event(&Event::Progress {
             at: Moment::now(),
             phase: self.phase.to_owned(),
-            done: standing.done,
-            total: standing.total,
+            done: snapshot.done,
+            total: snapshot.total,
             unit: self.unit,
-            rate: standing.rate,
-            eta_s: standing.left,
+            rate: snapshot.rate,
+            eta_s: snapshot.eta_secs,
             sources: None,
         })
     }
 
-    fn draw(&mut self, language: Language, standing: &Figures) {
+    fn draw(&mut self, language: Language, snapshot: &Snapshot) {
         let bar = self
             .bar
             .get_or_insert_with(|| new_bar(self.total, phase(language, self.phase)));
-        bar.set_position(standing.done);
-        bar.set_message(figures(language, self.unit, standing));
+        bar.set_position(snapshot.done);
+        bar.set_message(format_snapshot(language, self.unit, snapshot));
     }
 
     /// Prints a line at the start, then at most one per 10% of progress.
-    fn line(&mut self, output: &mut Output<'_>, standing: &Figures) {
-        let tenth = standing
+    fn line(&mut self, output: &mut Output<'_>, snapshot: &Snapshot) {
+        let decile = snapshot
             .total
-            .map_or(0, |total| standing.done * 10 / total.max(1));
-        if self.told.is_some() && (tenth <= self.tenth || !self.is_due(LINES_EVERY)) {
+            .map_or(0, |total| snapshot.done * 10 / total.max(1));
+        if self.last_report.is_some() && (decile <= self.decile || !self.is_due(LINE_INTERVAL)) {
             return;
         }
-        (self.told, self.tenth) = (Some(Instant::now()), tenth);
+        (self.last_report, self.decile) = (Some(Instant::now()), decile);
         let language = output.language;
-        let told = args!["phase" => phase(language, self.phase), "figures" => figures(language, self.unit, standing)];
-        output.say(&language.text("progress-line", &told));
+        let msg_args = args!["phase" => phase(language, self.phase), "figures" => format_snapshot(language, self.unit, snapshot)];
+        output.note(&language.text("progress-line", &msg_args));
     }
 }
 
@@ -195,28 +200,28 @@ fn phase(language: Language, phase: &str) -> String {
     language.say(&format!("progress-{phase}"))
 }
 
-fn figures(language: Language, unit: Unit, standing: &Figures) -> String {
-    let shown = |number| {
+fn format_snapshot(language: Language, unit: Unit, snapshot: &Snapshot) -> String {
+    let format_amount = |number| {
         if unit == Unit::Bytes {
             size(language, number)
         } else {
-            whole(language, number)
+            integer(language, number)
         }
     };
-    let rate = shown(standing.rate.unwrap_or_default());
-    let (Some(total), Some(left)) = (standing.total, standing.left) else {
+    let rate = format_amount(snapshot.rate.unwrap_or_default());
+    let (Some(total), Some(eta_secs)) = (snapshot.total, snapshot.eta_secs) else {
         return language.text(
             "progress-figures-open",
-            &args!["done" => shown(standing.done), "rate" => rate],
+            &args!["done" => format_amount(snapshot.done), "rate" => rate],
         );
     };
-    let mut told = Args::default();
-    told.set("share", standing.done * 100 / total.max(1));
-    told.set("done", shown(standing.done));
-    told.set("total", shown(total));
-    told.set("rate", rate);
-    told.set("seconds", left);
-    language.text("progress-figures", &told)
+    let mut msg_args = Args::default();
+    msg_args.set("share", snapshot.done * 100 / total.max(1));
+    msg_args.set("done", format_amount(snapshot.done));
+    msg_args.set("total", format_amount(total));
+    msg_args.set("rate", rate);
+    msg_args.set("seconds", eta_secs);
+    language.text("progress-figures", &msg_args)
 }
 
 #[cfg(test)]
@@ -224,14 +229,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formats_figures_in_both_languages() {
-        let standing = Figures {
+    fn formats_progress_in_both_languages() {
+        let snapshot = Snapshot {
             done: 120_000_000,
             total: Some(148_000_000),
             rate: Some(9_000_000),
-            left: Some(3),
+            eta_secs: Some(3),
         };
-        let text = |language| figures(language, Unit::Bytes, &standing);
+        let text = |language| format_snapshot(language, Unit::Bytes, &snapshot);
         assert_eq!(
             text(Language::English),
             "81 %  120 MB/148 MB  9 MB/s  3 s left"
@@ -244,7 +249,7 @@ mod tests {
 
     #[test]
     fn total_grows_when_exceeded() {
-        let progress = Progress::begin("import", Unit::Bytes, Some(10));
-        assert_eq!(progress.standing(12).total, Some(12));
+        let progress = Progress::start("import", Unit::Bytes, Some(10));
+        assert_eq!(progress.snapshot(12).total, Some(12));
     }
 }

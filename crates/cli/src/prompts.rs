@@ -9,7 +9,7 @@ use crate::output::OutputFormat;
 use crate::session::Session;
 
 /// Maximum number of attempts at a prompt.
-pub(super) const TRIES_MAX: usize = 3;
+pub(super) const ATTEMPTS_MAX: usize = 3;
 
 impl Session<'_> {
     pub(crate) const fn is_interactive(&self) -> bool {
@@ -26,20 +26,20 @@ impl Session<'_> {
     /// # Errors
     ///
     /// `declined`, or `missing_input` with a hint to pass `--yes` if the session is not interactive.
-    pub(crate) fn confirm(&mut self, question: &str) -> Result<(), Failure> {
-        self.confirm_or(false, question)
+    pub(crate) fn confirm(&mut self, prompt_key: &str) -> Result<(), Failure> {
+        self.confirm_or(false, prompt_key)
     }
 
     /// Like [`confirm`](Self::confirm), but defaults to yes.
-    pub(crate) fn confirm_by_default(&mut self, question: &str) -> Result<(), Failure> {
-        self.confirm_or(true, question)
+    pub(crate) fn confirm_default_yes(&mut self, prompt_key: &str) -> Result<(), Failure> {
+        self.confirm_or(true, prompt_key)
     }
 
     /// Shows the data to be signed and asks for confirmation. Programs that read JSON are not
     /// shown the plan.
-    pub(crate) fn confirm_plan(&mut self, plan: &str, question: &str) -> Result<(), Failure> {
-        let is_shown = self.is_interactive() || self.output.form == OutputFormat::Text;
-        self.confirm_statement(if is_shown { plan } else { "" }, question)
+    pub(crate) fn confirm_plan(&mut self, plan: &str, prompt_key: &str) -> Result<(), Failure> {
+        let is_shown = self.is_interactive() || self.output.format == OutputFormat::Text;
+        self.confirm_statement(if is_shown { plan } else { "" }, prompt_key)
     }
 
     /// Shows `statement` and asks for confirmation. The statement is printed even without a
@@ -47,17 +47,17 @@ impl Session<'_> {
     pub(crate) fn confirm_statement(
         &mut self,
         statement: &str,
-        question: &str,
+        prompt_key: &str,
     ) -> Result<(), Failure> {
         let _ = write!(self.output.stderr, "{statement}");
-        self.confirm(question)
+        self.confirm(prompt_key)
     }
 
-    fn confirm_or(&mut self, default: bool, question: &str) -> Result<(), Failure> {
+    fn confirm_or(&mut self, default: bool, prompt_key: &str) -> Result<(), Failure> {
         if !self.is_interactive() {
             return Err(missing("--yes"));
         }
-        match self.prompt(question)?.to_lowercase().as_str() {
+        match self.prompt(prompt_key)?.to_lowercase().as_str() {
             "" if default => Ok(()),
             "y" | "yes" | "j" | "ja" => Ok(()),
             _ => Err(Failure::new(ErrorCode::Declined)),
@@ -69,14 +69,14 @@ impl Session<'_> {
         &mut self,
         value: Option<String>,
         flag: &str,
-        question: &str,
+        prompt_key: &str,
     ) -> Result<String, Failure> {
         if let Some(value) = value {
             return Ok(value);
         }
         if self.is_interactive() {
-            for _ in 0..TRIES_MAX {
-                let line = self.prompt(question)?;
+            for _ in 0..ATTEMPTS_MAX {
+                let line = self.prompt(prompt_key)?;
                 if !line.is_empty() {
                     return Ok(line);
                 }
@@ -94,10 +94,10 @@ impl Session<'_> {
         let _ = writeln!(self.output.stderr, "{text}");
     }
 
-    /// Prints the message `question` and reads one line.
-    pub(crate) fn prompt(&mut self, question: &str) -> Result<String, Failure> {
+    /// Prints the message `prompt_key` and reads one line.
+    pub(crate) fn prompt(&mut self, prompt_key: &str) -> Result<String, Failure> {
         let language = self.screen.language;
-        let text = language.text("prompt", &args!["text" => language.say(question)]);
+        let text = language.text("prompt", &args!["text" => language.say(prompt_key)]);
         let text = fit::lines(&text, self.output.widths.stderr);
         let _ = write!(self.output.stderr, "{text} ").and_then(|()| self.output.stderr.flush());
         let mut line = String::new();

@@ -10,15 +10,15 @@ use kreisnetz_home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
 /// Lifetime of remembered rows, in seconds.
-const KEPT_S: i64 = 600;
+const TTL_SECS: i64 = 600;
 /// Read limit for the rows file, which has up to `ROWS_MAX` rows.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of rows in a list.
 const ROWS_MAX: usize = 1000;
 /// Programs that run a command as another user, often in a new session.
-const GO_BETWEENS: [&str; 3] = ["sudo", "doas", "su"];
+const WRAPPERS: [&str; 3] = ["sudo", "doas", "su"];
 /// Maximum number of such wrapper processes to skip when looking up the session.
-const GO_BETWEENS_MAX: usize = 8;
+const WRAPPERS_MAX: usize = 8;
 
 /// Words that users may type between references.
 const CONJUNCTIONS: [&str; 6] = ["und", "mit", "and", "with", "vs", "+"];
@@ -40,27 +40,27 @@ pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>
     }) else {
         return;
     };
-    forget_old(home);
+    remove_expired(home);
     let _ = replace(&path(home), SECRET_MODE, text.as_bytes());
 }
 
 /// A reference, given directly or as a row number.
 #[derive(Debug, Eq, PartialEq)]
-pub(super) struct Meant {
+pub(super) struct Resolved {
     pub(super) reference: String,
     /// The command that printed the list, if a row number was used.
     pub(super) list: Option<String>,
 }
 
 /// Splits arguments such as `1,2` or `1 und 2` into row numbers and names.
-pub(super) fn listed(words: &[String]) -> impl Iterator<Item = &str> {
+pub(super) fn split_references(words: &[String]) -> impl Iterator<Item = &str> {
     words
         .iter()
         .flat_map(|word| {
             // The name of a county may contain a comma.
             let is_county = county::find(word).is_ok();
             word.trim_end_matches(',')
-                .split(move |sign| sign == ',' && !is_county)
+                .split(move |c| c == ',' && !is_county)
         })
         .map(str::trim)
         .filter(|name| !name.is_empty() && !CONJUNCTIONS.contains(&name.to_lowercase().as_str()))
@@ -73,14 +73,14 @@ pub(super) fn resolve(
     now: Moment,
     is_terminal: bool,
     text: &str,
-) -> Result<Meant, Failure> {
+) -> Result<Resolved, Failure> {
     // `03360` and `3360` are county keys (AGS), not row numbers.
     let row = text
         .parse::<usize>()
         .ok()
         .filter(|row| !text.starts_with('0') && *row <= ROWS_MAX);
     let Some(row) = row else {
-        return Ok(Meant {
+        return Ok(Resolved {
             reference: text.to_owned(),
             list: None,
         });
@@ -94,15 +94,15 @@ pub(super) fn resolve(
     let rows = read_text(&path(home), BYTES_MAX)
         .ok()
         .and_then(|text| serde_json::from_str::<Rows>(&text).ok());
-    let fresh = rows.filter(|rows| (0..=KEPT_S).contains(&(now.unix() - rows.at.unix())));
-    let meant = fresh.and_then(|rows| {
+    let fresh = rows.filter(|rows| (0..=TTL_SECS).contains(&(now.unix() - rows.at.unix())));
+    let resolved = fresh.and_then(|rows| {
         let reference = rows.refs.into_iter().nth(row.checked_sub(1)?)?;
-        Some(Meant {
+        Some(Resolved {
             reference,
             list: Some(rows.list),
         })
     });
-    meant.ok_or_else(|| {
+    resolved.ok_or_else(|| {
         Failure::new(ErrorCode::Usage)
             .detail("row")
             .with("row", row)
@@ -112,23 +112,26 @@ pub(super) fn resolve(
 
 /// Uses one file per terminal session, since several users may share a node.
 fn path(home: &Path) -> PathBuf {
-    home.join(format!("run/rows-{}.json", session().unwrap_or_default()))
+    home.join(format!(
+        "run/rows-{}.json",
+        session_id().unwrap_or_default()
+    ))
 }
 
 /// Returns the caller's session ID (credentials(7)), skipping wrappers such as `sudo`.
-fn session() -> Option<u32> {
+fn session_id() -> Option<u32> {
     let mut process = std::os::unix::process::parent_id();
-    for _ in 0..GO_BETWEENS_MAX {
+    for _ in 0..WRAPPERS_MAX {
         // `PID (NAME) STATE PARENT GROUP SESSION …`, proc(5).
         let stat = read_text(Path::new(&format!("/proc/{process}/stat")), BYTES_MAX).ok()?;
         let (start, fields) = stat.rsplit_once(')')?;
         let mut fields = fields.split_whitespace().skip(1);
-        let (parent, session) = (fields.next()?.parse().ok()?, fields.nth(1)?.parse().ok()?);
+        let (parent, sid) = (fields.next()?.parse().ok()?, fields.nth(1)?.parse().ok()?);
         if !start
             .split_once('(')
-            .is_some_and(|(_, name)| GO_BETWEENS.contains(&name))
+            .is_some_and(|(_, name)| WRAPPERS.contains(&name))
         {
-            return Some(session);
+            return Some(sid);
         }
         process = parent;
     }
@@ -136,18 +139,18 @@ fn session() -> Option<u32> {
 }
 
 /// Deletes expired row files.
-fn forget_old(home: &Path) {
+fn remove_expired(home: &Path) {
     let Ok(files) = std::fs::read_dir(home.join("run")) else {
         return;
     };
     let is_old = |file: &std::fs::DirEntry| {
         let age = file
             .metadata()
-            .and_then(|found| found.modified())
+            .and_then(|metadata| metadata.modified())
             .ok()
-            .and_then(|changed| changed.elapsed().ok());
+            .and_then(|modified| modified.elapsed().ok());
         file.file_name().to_string_lossy().starts_with("rows-")
-            && age.is_some_and(|age| age.as_secs() > KEPT_S.unsigned_abs())
+            && age.is_some_and(|age| age.as_secs() > TTL_SECS.unsigned_abs())
     };
     for file in files.flatten().filter(is_old) {
         let _ = std::fs::remove_file(file.path());
@@ -163,7 +166,11 @@ mod tests {
     fn accepts_commas_and_conjunctions() {
         for typed in ["1 2", "1,2", "1, 2", "1 , 2", "1 und 2", "1 MIT 2"] {
             let words: Vec<_> = typed.split(' ').map(str::to_owned).collect();
-            assert_eq!(listed(&words).collect::<Vec<_>>(), ["1", "2"], "{typed}");
+            assert_eq!(
+                split_references(&words).collect::<Vec<_>>(),
+                ["1", "2"],
+                "{typed}"
+            );
         }
     }
 
@@ -186,31 +193,31 @@ mod tests {
                 row,
             )
         };
-        let row = Meant {
+        let row = Resolved {
             reference: "coesfeld/landraeume".into(),
             list: Some("search coworking".into()),
         };
         assert_eq!(at(600, "2").unwrap(), row);
         assert_eq!(
             at(0, "kuubu").unwrap(),
-            Meant {
+            Resolved {
                 reference: "kuubu".into(),
                 list: None
             }
         );
-        assert_eq!(at(601, "2").unwrap_err().slug(), ErrorCode::Usage);
+        assert_eq!(at(601, "2").unwrap_err().code(), ErrorCode::Usage);
         assert_eq!(
             at(0, "03360").unwrap().reference,
             "03360",
-            "the key of a county"
+            "an AGS is not a row number"
         );
-        assert_eq!(at(0, "3").unwrap_err().slug(), ErrorCode::Usage);
+        assert_eq!(at(0, "3").unwrap_err().code(), ErrorCode::Usage);
         assert!(
             resolve(home.path(), now, false, "1").is_err(),
-            "a script says what it means"
+            "row numbers need a terminal"
         );
         // The session ID is zero if the session began outside the PID namespace, as in many
         // containers.
-        assert!(session().is_some() && path(home.path()).exists());
+        assert!(session_id().is_some() && path(home.path()).exists());
     }
 }

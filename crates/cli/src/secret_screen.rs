@@ -7,8 +7,8 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kreisnetz_admin::init::Custodian;
-use kreisnetz_admin::sheet::{NewSheet, mistyped};
+use kreisnetz_admin::init::SheetPresenter;
+use kreisnetz_admin::sheet::{NewSheet, key_failure};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_identity::RecoveryKey;
@@ -16,12 +16,12 @@ use rustix::termios::{QueueSelector, tcflush, tcgetattr};
 use zeroize::Zeroizing;
 
 use crate::interrupt;
-use crate::prompts::TRIES_MAX;
+use crate::prompts::ATTEMPTS_MAX;
 use crate::session::Session;
 
 /// Time after showing the sheet during which input is discarded, so that pressing Enter twice does
 /// not dismiss it.
-const PAUSE: Duration = Duration::from_millis(500);
+const INPUT_DISCARD_DELAY: Duration = Duration::from_millis(500);
 
 pub(crate) struct SecretScreen {
     /// `None` in non-interactive use.
@@ -45,16 +45,16 @@ impl SecretScreen {
             .language
             .text("recover-key", &args!["number" => number]);
         let mut terminal = self.open()?;
-        self.hidden(&mut terminal, |terminal| {
-            let mut tries = 1;
+        self.with_alternate_screen(&mut terminal, |terminal| {
+            let mut attempts = 1;
             loop {
-                match terminal.ask(&question)?.parse().map_err(mistyped) {
-                    Err(failure) if tries < TRIES_MAX => {
+                match terminal.prompt(&question)?.parse().map_err(key_failure) {
+                    Err(failure) if attempts < ATTEMPTS_MAX => {
                         terminal.write(&format!("{}\n", failure.message(self.language)))?;
                     }
                     key => return Ok(key),
                 }
-                tries += 1;
+                attempts += 1;
             }
         })?
     }
@@ -76,44 +76,44 @@ impl SecretScreen {
     }
 
     /// Runs a dialogue on xterm's alternate screen (DECSET 1049), and erases it afterwards.
-    fn hidden<T>(
+    fn with_alternate_screen<T>(
         &self,
         terminal: &mut Terminal,
         dialogue: impl FnOnce(&mut Terminal) -> io::Result<T>,
     ) -> Result<T, Failure> {
-        let (begin, end) = if self.has_alternate_screen {
+        let (enter, leave) = if self.has_alternate_screen {
             ("\u{1b}[?1049h\u{1b}[H", "\u{1b}[2J\u{1b}[?1049l")
         } else {
             ("", "")
         };
-        interrupt::shows_secret(self.has_alternate_screen);
-        let result = terminal.write(begin).and_then(|()| dialogue(terminal));
-        let ended = terminal.write(end);
-        interrupt::shows_secret(false);
-        ended.and(result).map_err(|_| ErrorCode::Declined.into())
+        interrupt::set_secret_visible(self.has_alternate_screen);
+        let result = terminal.write(enter).and_then(|()| dialogue(terminal));
+        let cleanup = terminal.write(leave);
+        interrupt::set_secret_visible(false);
+        cleanup.and(result).map_err(|_| ErrorCode::Declined.into())
     }
 }
 
-impl Custodian for SecretScreen {
+impl SheetPresenter for SecretScreen {
     fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure> {
         let mut terminal = self.open()?;
-        for _ in 0..TRIES_MAX {
-            self.hidden(&mut terminal, |terminal| {
+        for _ in 0..ATTEMPTS_MAX {
+            self.with_alternate_screen(&mut terminal, |terminal| {
                 terminal.write(&sheet.for_screen())?;
-                std::thread::sleep(PAUSE);
+                std::thread::sleep(INPUT_DISCARD_DELAY);
                 tcflush(terminal.0.get_ref(), QueueSelector::IFlush)?;
-                terminal.ask(&format!("\n\n{}", self.language.say("init-copied")))
+                terminal.prompt(&format!("\n\n{}", self.language.say("init-copied")))
             })?;
             let group = usize::from(std::process::id().to_le_bytes()[0]) % RecoveryKey::GROUPS + 1;
             let question = self.language.text("init-group", &args!["group" => group]);
-            let is_right = self.hidden(&mut terminal, |terminal| {
-                let is_right = sheet.key.has_group(group, &terminal.ask(&question)?);
-                if !is_right {
-                    terminal.ask(&self.language.say("init-group-wrong"))?;
+            let is_correct = self.with_alternate_screen(&mut terminal, |terminal| {
+                let is_correct = sheet.key.matches_group(group, &terminal.prompt(&question)?);
+                if !is_correct {
+                    terminal.prompt(&self.language.say("init-group-wrong"))?;
                 }
-                Ok(is_right)
+                Ok(is_correct)
             })?;
-            if is_right {
+            if is_correct {
                 return Ok(());
             }
         }
@@ -124,7 +124,7 @@ impl Custodian for SecretScreen {
 struct Terminal(BufReader<File>);
 
 impl Terminal {
-    fn ask(&mut self, question: &str) -> io::Result<Zeroizing<String>> {
+    fn prompt(&mut self, question: &str) -> io::Result<Zeroizing<String>> {
         self.write(&format!("{question} "))?;
         let mut line = Zeroizing::new(String::with_capacity(128));
         match self.0.read_line(&mut line)? {

@@ -6,28 +6,28 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, Document};
+use kreisnetz_api::{ApiResponse, Document};
 use kreisnetz_authoring::drafts::DraftsFolder;
-use kreisnetz_home::config::{Config, Loaded};
+use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::{DASH, io_failure, read_beginning};
+use kreisnetz_home::{DASH, io_failure, read_prefix};
 use serde::Serialize;
 
 use crate::args::Global;
 use crate::client::Client;
-use crate::output::{Output, OutputFormat, Written};
+use crate::output::{Output, OutputFormat, WriteResult};
 use crate::process::Process;
 use crate::render::command_names;
 use crate::render::screen::Screen;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 use crate::{row_numbers, style};
 
 /// Default response timeout, overridden by `--timeout`.
-const TIMEOUT: Duration = Duration::from_secs(30);
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Context passed to every command.
 pub(super) struct Session<'a> {
-    pub(super) loaded: &'a Loaded,
+    pub(super) loaded: &'a LoadedConfig,
     pub(super) global: &'a Global,
     pub(super) screen: &'a Screen,
     pub(super) output: Output<'a>,
@@ -39,29 +39,29 @@ pub(super) struct Session<'a> {
 
 impl<'a> Session<'a> {
     pub(super) fn new(
-        loaded: &'a Loaded,
+        loaded: &'a LoadedConfig,
         global: &'a Global,
         screen: &'a Screen,
         process: &'a mut Process<'_>,
         grammar: &'static clap::Command,
     ) -> Self {
-        let term = process.variable("TERM");
+        let term = process.env_var("TERM");
         let has_alternate_screen = term.is_some_and(|term| term != "dumb") && !screen.accessible;
-        let draws_bars =
+        let show_progress_bars =
             process.terminals.stderr && !screen.accessible && !global.quiet && term != Some("dumb");
         let output = Output {
-            form: OutputFormat::new(global.json, global.jsonl),
+            format: OutputFormat::new(global.json, global.jsonl),
             language: screen.language,
             is_terminal: process.terminals.stdout,
             home: global
                 .home
                 .as_ref()
-                .map(|home| shell_word(&home.display().to_string())),
+                .map(|home| shell_quote(&home.display().to_string())),
             grammar,
             quiet: global.quiet,
             widths: style::widths(process, screen.accessible),
             accessible: screen.accessible,
-            draws_bars,
+            show_progress_bars,
             now: process.now,
             stdout: process.stdout,
             stderr: process.stderr,
@@ -73,7 +73,7 @@ impl<'a> Session<'a> {
             output,
             stdin: process.stdin,
             terminal: (process.terminals.stdin && !global.no_input)
-                .then(|| process.terminal.clone()),
+                .then(|| process.tty_path.clone()),
             has_alternate_screen,
         }
     }
@@ -81,12 +81,12 @@ impl<'a> Session<'a> {
     /// Prints a response in the selected format. `render` produces the text form.
     pub(super) fn print<T: Document + Serialize>(
         &mut self,
-        answer: &Answer<T>,
-        render: impl FnOnce(&Answer<T>, &Screen) -> String,
-    ) -> Written {
+        response: &ApiResponse<T>,
+        render: impl FnOnce(&ApiResponse<T>, &Screen) -> String,
+    ) -> WriteResult {
         let screen = self.screen;
         self.output
-            .answer(answer, &self.global.fields, || render(answer, screen))
+            .write_response(response, &self.global.fields, || render(response, screen))
     }
 
     /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
@@ -99,7 +99,7 @@ impl<'a> Session<'a> {
                 .read_to_end(&mut bytes)
                 .map(|_| bytes)
         } else {
-            read_beginning(path, limit + 1)
+            read_prefix(path, limit + 1)
         };
         read.map_err(|error| io_failure(path, &error))
     }
@@ -107,7 +107,7 @@ impl<'a> Session<'a> {
     pub(super) fn drafts(&self) -> Result<DraftsFolder<'a>, Failure> {
         Ok(DraftsFolder {
             loaded: self.loaded,
-            clock: Clock::of_environment()?,
+            clock: Clock::from_env()?,
         })
     }
 
@@ -120,7 +120,10 @@ impl<'a> Session<'a> {
     }
 
     pub(super) fn timeout(&self) -> Option<Duration> {
-        let timeout = self.global.timeout.map_or(TIMEOUT, |span| span.duration());
+        let timeout = self
+            .global
+            .timeout
+            .map_or(DEFAULT_TIMEOUT, |span| span.duration());
         (!timeout.is_zero()).then_some(timeout)
     }
 
@@ -151,27 +154,27 @@ impl<'a> Session<'a> {
     }
 
     pub(super) fn reference(&mut self, text: &str) -> Result<String, Failure> {
-        let meant =
+        let resolved =
             row_numbers::resolve(self.home(), self.output.now, self.output.is_terminal, text)?;
-        if let Some(list) = &meant.list {
+        if let Some(list) = &resolved.list {
             let note = self.output.language.text(
                 "note-row",
-                &args!["row" => text, "list" => command_names::translated(self.output.language, list), "ref" => &meant.reference],
+                &args!["row" => text, "list" => command_names::translate(self.output.language, list), "ref" => &resolved.reference],
             );
-            self.output.say(&note);
+            self.output.note(&note);
         }
-        Ok(meant.reference)
+        Ok(resolved.reference)
     }
 
     /// Resolves a list of references, which may contain commas and conjunctions: `1,2 und 3`.
     pub(super) fn references(&mut self, words: &[String]) -> Result<Vec<String>, Failure> {
-        row_numbers::listed(words)
+        row_numbers::split_references(words)
             .map(|name| self.reference(name))
             .collect()
     }
 
     /// Remembers the rows of a list that the command printed.
-    pub(super) fn remember(&self, list: &str, refs: impl Iterator<Item = String>) {
+    pub(super) fn remember_rows(&self, list: &str, refs: impl Iterator<Item = String>) {
         if self.output.is_terminal && !self.global.json && !self.global.jsonl {
             row_numbers::remember(
                 self.home(),

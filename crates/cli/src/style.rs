@@ -10,7 +10,7 @@ use super::process::Process;
 use crate::render::screen::Screen;
 
 /// Default terminal width.
-const COLUMNS: u16 = 80;
+const DEFAULT_COLUMNS: u16 = 80;
 
 /// Wrap width of each stream. `usize::MAX` disables wrapping.
 #[derive(Clone, Copy)]
@@ -30,35 +30,39 @@ pub(super) fn language(
     let locale = || {
         ["LC_ALL", "LC_MESSAGES", "LANG"]
             .iter()
-            .find_map(|name| process.variable(name))
+            .find_map(|name| process.env_var(name))
             .and_then(Language::from_locale)
     };
     flag.or_else(setting).or_else(locale).unwrap_or_default()
 }
 
 /// Selects the language on a best-effort basis, for when the arguments or settings fail to parse.
-pub(super) fn language_of_words(process: &Process<'_>) -> Language {
-    let flag = value_of("--lang", process).and_then(|value| value.parse().ok());
-    let setting = || config::language(&process.sources(value_of("--home", process).map(Path::new)));
+pub(super) fn fallback_language(process: &Process<'_>) -> Language {
+    let flag = flag_value("--lang", process).and_then(|value| value.parse().ok());
+    let setting =
+        || config::language(&process.sources(flag_value("--home", process).map(Path::new)));
     flag.or_else(setting)
         .unwrap_or_else(|| language(process, None, None))
 }
 
 /// Returns the value of the last occurrence of `flag`.
-pub(super) fn value_of<'a>(flag: &str, process: &'a Process<'_>) -> Option<&'a str> {
-    let next = process.words.iter().skip(1).map(Some).chain([None]);
-    let values = process.words.iter().zip(next).filter_map(|(word, next)| {
-        match word.strip_prefix(flag)? {
-            "" => next.map(String::as_str),
-            value => value.strip_prefix('='),
-        }
-    });
+pub(super) fn flag_value<'a>(flag: &str, process: &'a Process<'_>) -> Option<&'a str> {
+    let next = process.args.iter().skip(1).map(Some).chain([None]);
+    let values =
+        process
+            .args
+            .iter()
+            .zip(next)
+            .filter_map(|(word, next)| match word.strip_prefix(flag)? {
+                "" => next.map(String::as_str),
+                value => value.strip_prefix('='),
+            });
     values.last()
 }
 
 /// Builds the `Screen` for stdout.
 pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) -> Screen {
-    let accessible = config.ui.accessible || is_on(process.variable("ACCESSIBLE"));
+    let accessible = config.ui.accessible || is_enabled(process.env_var("ACCESSIBLE"));
     let is_terminal = process.terminals.stdout;
     Screen {
         language: language(process, global.lang, Some(config)),
@@ -74,7 +78,7 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
 /// Returns the wrap widths of stdout and stderr. Output for pipes and screen readers is not
 /// wrapped.
 pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {
-    let of = |is_terminal: bool| {
+    let width_for = |is_terminal: bool| {
         if is_terminal && !accessible {
             usize::from(columns(process))
         } else {
@@ -82,28 +86,28 @@ pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {
         }
     };
     Widths {
-        stdout: of(process.terminals.stdout),
-        stderr: of(process.terminals.stderr),
+        stdout: width_for(process.terminals.stdout),
+        stderr: width_for(process.terminals.stderr),
     }
 }
 
 /// Returns the terminal height, or `None` if it is unknown or stdout is not a terminal.
 pub(super) fn height(process: &Process<'_>) -> Option<usize> {
-    let named = process.variable("LINES").and_then(|rows| rows.parse().ok());
-    named
+    let from_env = process.env_var("LINES").and_then(|rows| rows.parse().ok());
+    from_env
         .or(process.rows)
         .filter(|rows| *rows > 0 && process.terminals.stdout)
         .map(usize::from)
 }
 
 fn columns(process: &Process<'_>) -> u16 {
-    let named = process
-        .variable("COLUMNS")
+    let from_env = process
+        .env_var("COLUMNS")
         .and_then(|columns| columns.parse().ok());
-    named
+    from_env
         .or(process.columns)
         .filter(|columns| *columns >= 20)
-        .unwrap_or(COLUMNS)
+        .unwrap_or(DEFAULT_COLUMNS)
 }
 
 fn color(process: &Process<'_>, global: &Global, config: &Config) -> bool {
@@ -117,12 +121,12 @@ fn color(process: &Process<'_>, global: &Global, config: &Config) -> bool {
         Color::Never => false,
         Color::Auto => {
             process.terminals.stdout
-                && process.variable("NO_COLOR").is_none()
-                && process.variable("TERM") != Some("dumb")
+                && process.env_var("NO_COLOR").is_none()
+                && process.env_var("TERM") != Some("dumb")
         }
     }
 }
 
-fn is_on(value: Option<&str>) -> bool {
+fn is_enabled(value: Option<&str>) -> bool {
     value.is_some_and(|value| value != "0")
 }

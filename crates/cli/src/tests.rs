@@ -9,14 +9,14 @@ use std::path::Path;
 use insta::assert_snapshot;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Answer, CompareData, InboxData, Moment, Source};
+use kreisnetz_api::{ApiResponse, CompareData, InboxData, Moment, Source};
 use serde::Serialize;
 use serde_json::{from_value, json};
 use tempfile::TempDir;
 
-use super::{Process, Terminals, call};
+use super::{Process, Terminals, run_process};
 use crate::commands::parse;
-use crate::render::command_names::translated;
+use crate::render::command_names::translate;
 
 fn now() -> Moment {
     "2026-11-23T13:05:11Z".parse().unwrap()
@@ -67,11 +67,11 @@ fn respond(uri: &str) -> String {
                 json!({"key": "licence", "cells": ["EUPL-1.2", "=MIT, or so"], "differs": true});
             let data: CompareData =
                 from_value(json!({"items": [], "rows": [row], "equal": 0})).unwrap();
-            (200, document(&Answer::new(data, now(), Source::Node)))
+            (200, document(&ApiResponse::new(data, now(), Source::Node)))
         }
         "/v1/inbox" => {
             let data: InboxData = from_value(json!({"items": [], "unread": 0, "read": 3})).unwrap();
-            (200, document(&Answer::new(data, now(), Source::Node)))
+            (200, document(&ApiResponse::new(data, now(), Source::Node)))
         }
         "/v1/status" => (503, document(&Failure::new(ErrorCode::NotReady))),
         _ => {
@@ -91,24 +91,24 @@ fn respond(uri: &str) -> String {
 
 /// Exit code and output of an invocation.
 #[derive(Debug)]
-struct Called {
+struct RunOutput {
     exit: u8,
     out: String,
     err: String,
 }
 
-fn called(words: &[&str], variables: &[(&str, &str)], input: &str, is_terminal: bool) -> Called {
+fn invoke(words: &[&str], variables: &[(&str, &str)], input: &str, is_terminal: bool) -> RunOutput {
     let home = tempfile::tempdir().unwrap();
-    called_in(home.path(), words, variables, input, is_terminal)
+    invoke_in(home.path(), words, variables, input, is_terminal)
 }
 
-fn called_in(
+fn invoke_in(
     home: &Path,
     words: &[&str],
     variables: &[(&str, &str)],
     input: &str,
     is_terminal: bool,
-) -> Called {
+) -> RunOutput {
     let (mut stdin, mut out, mut err) = (input.as_bytes(), Vec::new(), Vec::new());
     let named = [("KREISNETZ_HOME", home.to_str().unwrap()), ("TZ", "UTC")];
     let variables = named
@@ -117,9 +117,9 @@ fn called_in(
         .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
         .collect();
     let mut process = Process {
-        words: words.iter().map(|word| (*word).to_owned()).collect(),
-        variables,
-        system: home.join("etc"),
+        args: words.iter().map(|word| (*word).to_owned()).collect(),
+        env: variables,
+        system_dir: home.join("etc"),
         stdin: &mut stdin,
         stdout: &mut out,
         stderr: &mut err,
@@ -128,42 +128,42 @@ fn called_in(
             stdout: is_terminal,
             stderr: is_terminal,
         },
-        terminal: home.join("no-terminal"),
+        tty_path: home.join("no-terminal"),
         columns: Some(80),
         rows: None,
         owns_signals: false,
         now: now(),
     };
-    let exit = call(&mut process);
-    Called {
+    let exit = run_process(&mut process);
+    RunOutput {
         exit,
         out: String::from_utf8(out).unwrap(),
         err: String::from_utf8(err).unwrap(),
     }
 }
 
-fn piped(words: &[&str]) -> Called {
-    called(words, &[], "", false)
+fn piped(words: &[&str]) -> RunOutput {
+    invoke(words, &[], "", false)
 }
 
-fn piped_in(home: &TempDir, words: &[&str]) -> Called {
-    called_in(home.path(), words, &[], "", false)
+fn piped_in(home: &TempDir, words: &[&str]) -> RunOutput {
+    invoke_in(home.path(), words, &[], "", false)
 }
 
-fn slug_of(words: &[&str]) -> (String, u8) {
-    slug_in(&tempfile::tempdir().unwrap(), words)
+fn error_code(words: &[&str]) -> (String, u8) {
+    error_code_in(&tempfile::tempdir().unwrap(), words)
 }
 
-fn slug_in(home: &TempDir, words: &[&str]) -> (String, u8) {
+fn error_code_in(home: &TempDir, words: &[&str]) -> (String, u8) {
     let words: Vec<&str> = words.iter().copied().chain(["--json"]).collect();
-    let called = piped_in(home, &words);
-    let document: serde_json::Value = serde_json::from_str(&called.out).unwrap();
-    assert_eq!(document["schema"], "kreisnetz.error/1", "{}", called.out);
-    assert_eq!(document["error"]["exit"], u64::from(called.exit));
-    assert!(called.err.is_empty(), "{}", called.err);
+    let output = piped_in(home, &words);
+    let document: serde_json::Value = serde_json::from_str(&output.out).unwrap();
+    assert_eq!(document["schema"], "kreisnetz.error/1", "{}", output.out);
+    assert_eq!(document["error"]["exit"], u64::from(output.exit));
+    assert!(output.err.is_empty(), "{}", output.err);
     (
         document["error"]["slug"].as_str().unwrap().to_owned(),
-        called.exit,
+        output.exit,
     )
 }
 
@@ -172,7 +172,7 @@ fn rejects_unknown_command() {
     let english = piped(&["pubish"]);
     assert_eq!((english.exit, english.out.as_str()), (2, ""));
     assert_snapshot!("unknown_command_en", english.err);
-    let german = called(&["pubish"], &[("LANG", "de_DE.UTF-8")], "", false);
+    let german = invoke(&["pubish"], &[("LANG", "de_DE.UTF-8")], "", false);
     assert_snapshot!("unknown_command_de", german.err);
 }
 
@@ -180,9 +180,9 @@ fn rejects_unknown_command() {
 fn reports_node_not_running() {
     let home = stopped_home();
     for language in ["en", "de"] {
-        let called = piped_in(&home, &["--lang", language, "peers"]);
-        assert_eq!(called.exit, 11);
-        let text = called
+        let output = piped_in(&home, &["--lang", language, "peers"]);
+        assert_eq!(output.exit, 11);
+        let text = output
             .err
             .replace(&format!("{}/", home.path().display()), "");
         assert_snapshot!(format!("node_not_running_{language}"), text);
@@ -192,20 +192,20 @@ fn reports_node_not_running() {
 #[test]
 fn falls_back_to_store_and_reports_age() {
     let home = stopped_home();
-    let called = called_in(
+    let output = invoke_in(
         home.path(),
         &["suche", "ehrenamt"],
         &[("LC_ALL", "de_DE.UTF-8")],
         "",
         false,
     );
-    assert_eq!(called.exit, 0);
+    assert_eq!(output.exit, 0);
     assert!(
-        called
+        output
             .err
             .starts_with("Hinweis: Der Knoten läuft nicht; Stand der Daten: "),
         "{}",
-        called.err
+        output.err
     );
 }
 
@@ -223,10 +223,10 @@ fn import_asks_before_including_images() {
             .chain(flags.iter().copied())
             .collect();
         let home = stopped_home();
-        let called = called_in(home.path(), &words, &[], input, is_terminal);
-        assert_eq!(called.exit, 0, "{}", called.err);
+        let output = invoke_in(home.path(), &words, &[], input, is_terminal);
+        assert_eq!(output.exit, 0, "{}", output.err);
         (
-            called.err.contains("img/logo.svg"),
+            output.err.contains("img/logo.svg"),
             home.path().join("drafts/kuubu/img/logo.svg").exists(),
         )
     };
@@ -258,14 +258,14 @@ fn rejects_ineffective_flags() {
         "peers dial /ip4/203.0.113.10/tcp/4480 --dry-run",
     ] {
         let words: Vec<&str> = line.split(' ').collect();
-        assert_eq!(slug_of(&words), ("usage".to_owned(), 2), "{line}");
+        assert_eq!(error_code(&words), ("usage".to_owned(), 2), "{line}");
     }
 }
 
 #[test]
 fn unimplemented_commands_are_unknown() {
     for words in [&["evaluate", "uelzen/kuubu"][..], &["peers", "ban", "x"]] {
-        assert_eq!(slug_of(words), ("unknown_command".to_owned(), 2));
+        assert_eq!(error_code(words), ("unknown_command".to_owned(), 2));
     }
 }
 
@@ -281,9 +281,9 @@ fn monitoring_format_applies_to_errors() {
     assert_eq!(
         (checkmk.exit, checkmk.out.as_str()),
         (0, "2 \"kreisnetz\" - the node cannot do its work\n"),
-        "the agent drops other codes"
+        "the Checkmk agent discards output on a nonzero exit"
     );
-    let unset = called(
+    let unset = invoke(
         &["status", "--format", "nagios"],
         &[("KREISNETZ_NODE__COUNTRY", "x")],
         "",
@@ -298,7 +298,7 @@ fn monitoring_format_applies_to_errors() {
 
 #[test]
 fn suggests_nearest_name() {
-    let near: &[(&[&str], &str, &str)] = &[
+    let cases: &[(&[&str], &str, &str)] = &[
         (&["serch", "x"], "unknown_command", "search"),
         (&["draft", "lnit"], "unknown_command", "lint"),
         (&["config", "chek"], "unknown_command", "check"),
@@ -310,8 +310,8 @@ fn suggests_nearest_name() {
             "operation",
         ),
     ];
-    for (words, slug, nearest) in near {
-        assert_eq!(slug_of(words), ((*slug).to_owned(), 2), "{words:?}");
+    for (words, slug, nearest) in cases {
+        assert_eq!(error_code(words), ((*slug).to_owned(), 2), "{words:?}");
         assert!(
             piped(words)
                 .err
@@ -324,7 +324,7 @@ fn suggests_nearest_name() {
 
 #[test]
 fn invalid_values_are_usage_errors() {
-    let wrong: &[&[&str]] = &[
+    let cases: &[&[&str]] = &[
         &["search", "--limit", "0"],
         &["search", "--min-adopters", "many"],
         &["publish", "--expect"],
@@ -339,18 +339,18 @@ fn invalid_values_are_usage_errors() {
         &["--json"],
         &["show", "1"],
     ];
-    for words in wrong {
-        let called = piped(words);
-        assert_eq!(called.exit, 2, "{words:?}: {}{}", called.out, called.err);
+    for words in cases {
+        let output = piped(words);
+        assert_eq!(output.exit, 2, "{words:?}: {}{}", output.out, output.err);
         assert!(
-            called.err.contains("[usage, exit 2]") || called.out.contains("\"usage\""),
+            output.err.contains("[usage, exit 2]") || output.out.contains("\"usage\""),
             "{words:?}: {}",
-            called.err
+            output.err
         );
         assert!(
-            !called.err.contains("error-") && !called.err.contains("hint-"),
+            !output.err.contains("error-") && !output.err.contains("hint-"),
             "{}",
-            called.err
+            output.err
         );
     }
 }
@@ -358,19 +358,19 @@ fn invalid_values_are_usage_errors() {
 #[test]
 fn accepts_flags_before_or_after_command() {
     for words in [["--json", "version"], ["version", "--json"]] {
-        let called = piped(&words);
-        assert_eq!(called.exit, 0);
+        let output = piped(&words);
+        assert_eq!(output.exit, 0);
         assert!(
-            called
+            output
                 .out
                 .starts_with("{\"schema\":\"kreisnetz.version/1\",\"data\":{"),
             "{}",
-            called.out
+            output.out
         );
-        assert_eq!(called.out.lines().count(), 1, "one line in a pipe");
+        assert_eq!(output.out.lines().count(), 1, "one line in a pipe");
     }
     assert!(
-        called(&["version", "--json"], &[], "", true)
+        invoke(&["version", "--json"], &[], "", true)
             .out
             .lines()
             .count()
@@ -409,7 +409,7 @@ fn sanitises_content_only_for_terminals() {
         "<urn:x> a <urn:self> . # \x1b[31mred"
     );
     assert_eq!(
-        called_in(home.path(), &["export", "dcat"], &[], "", true).out,
+        invoke_in(home.path(), &["export", "dcat"], &[], "", true).out,
         "<urn:x> a <urn:self> . # [31mred\n"
     );
 }
@@ -430,10 +430,10 @@ fn dcat_export_defaults_to_own_catalog() {
 #[test]
 fn dcat_export_warns_without_export_url() {
     let home = mock_node();
-    let told = piped_in(&home, &["export", "dcat"]).err;
+    let stderr = piped_in(&home, &["export", "dcat"]).err;
     assert!(
-        told.contains("export_url") && told.contains(": 1;"),
-        "{told}"
+        stderr.contains("export_url") && stderr.contains(": 1;"),
+        "{stderr}"
     );
     assert!(
         !piped_in(&home, &["export", "dcat", "--all"])
@@ -446,14 +446,14 @@ fn dcat_export_warns_without_export_url() {
 fn unknown_publisher_is_not_found() {
     let home = stopped_home();
     assert_eq!(
-        slug_in(&home, &["publisher", "show", "uelzn"]),
+        error_code_in(&home, &["publisher", "show", "uelzn"]),
         ("not_found".to_owned(), 4)
     );
-    let called = piped_in(&home, &["publisher", "shwo", "uelzen"]);
+    let output = piped_in(&home, &["publisher", "shwo", "uelzen"]);
     assert!(
-        called.err.contains("did you mean \"show\"?"),
+        output.err.contains("did you mean \"show\"?"),
         "{}",
-        called.err
+        output.err
     );
 }
 
@@ -462,11 +462,11 @@ fn no_hits_fails_only_with_fail_empty() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
-        slug_in(&home, &["search", "gibtesnicht", "--fail-empty"]),
+        error_code_in(&home, &["search", "gibtesnicht", "--fail-empty"]),
         ("no_hits".to_owned(), 4)
     );
     assert_eq!(
-        slug_in(&home, &["export", "csv", "gibtesnicht", "--fail-empty"]),
+        error_code_in(&home, &["export", "csv", "gibtesnicht", "--fail-empty"]),
         ("no_hits".to_owned(), 4)
     );
 }
@@ -478,13 +478,13 @@ fn missing_input_names_its_flag() {
         (vec!["init", "--county", "03360"], "--contact"),
         (vec!["withdraw", "kuubu"], "--reason"),
     ] {
-        let called = called(&[&words[..], &["--no-input"]].concat(), &[], "", true);
-        assert_eq!(called.exit, 2);
+        let output = invoke(&[&words[..], &["--no-input"]].concat(), &[], "", true);
+        assert_eq!(output.exit, 2);
         assert!(
-            called.err.contains(&format!("{flag} is missing"))
-                && called.err.contains("[missing_input, exit 2]"),
+            output.err.contains(&format!("{flag} is missing"))
+                && output.err.contains("[missing_input, exit 2]"),
             "{}",
-            called.err
+            output.err
         );
     }
 }
@@ -495,7 +495,7 @@ fn init_asks_for_missing_answers() {
     let sheet = media.path().join("sheet.html").display().to_string();
     let answered = |consent: &str| {
         let input = format!("Uelzen\ndigital@x.example\n\n{consent}\n");
-        called(&["init", "--sheet", &sheet], &[], &input, true)
+        invoke(&["init", "--sheet", &sheet], &[], &input, true)
     };
     assert_eq!(answered("n").exit, 6);
     let done = answered("y");
@@ -507,7 +507,7 @@ fn recover_needs_a_valid_sheet() {
     let bare = piped(&["recover"]).err;
     assert!(bare.contains("--network is missing"), "{bare}");
     assert!(bare.contains("--sheet"), "{bare}");
-    let mistyped = called(&["recover", "--sheet", "-"], &[], "0000U 00000\n", false);
+    let mistyped = invoke(&["recover", "--sheet", "-"], &[], "0000U 00000\n", false);
     assert!(
         mistyped.exit == 7 && mistyped.err.contains("group 1"),
         "{mistyped:?}"
@@ -518,30 +518,30 @@ fn recover_needs_a_valid_sheet() {
 fn lint_errors_exit_with_code_seven() {
     let home = stopped_home();
     std::fs::write(home.path().join("drafts/broken.toml"), "kind = 1").unwrap();
-    let called = piped_in(&home, &["draft", "lint", "--json"]);
-    assert_eq!(called.exit, 7);
-    assert!(called.out.contains("\"schema\":\"kreisnetz.lint/1\""));
+    let output = piped_in(&home, &["draft", "lint", "--json"]);
+    assert_eq!(output.exit, 7);
+    assert!(output.out.contains("\"schema\":\"kreisnetz.lint/1\""));
 }
 
 #[test]
 fn config_error_shows_location_and_nearest_key() {
     let home = tempfile::tempdir().unwrap();
     std::fs::write(home.path().join("config.toml"), "[network]\nlisen = []\n").unwrap();
-    let called = called_in(home.path(), &["config", "check"], &[], "", false);
-    assert_eq!(called.exit, 13);
+    let output = invoke_in(home.path(), &["config", "check"], &[], "", false);
+    assert_eq!(output.exit, 13);
     assert!(
-        called.err.contains(
+        output.err.contains(
             "config.toml:2: unknown key \"network.lisen\"; did you mean \"network.listen\"?"
         ),
         "{}",
-        called.err
+        output.err
     );
 }
 
 #[test]
 fn config_set_and_get() {
     let home = tempfile::tempdir().unwrap();
-    let set = called_in(
+    let set = invoke_in(
         home.path(),
         &["config", "set", "backup.keep", "9"],
         &[],
@@ -554,7 +554,7 @@ fn config_set_and_get() {
         "{set:?}"
     );
     assert_eq!(
-        called_in(
+        invoke_in(
             home.path(),
             &["config", "get", "backup.keep"],
             &[],
@@ -565,7 +565,7 @@ fn config_set_and_get() {
         "9\n"
     );
     assert_eq!(
-        called_in(
+        invoke_in(
             home.path(),
             &["config", "get", "search.limt"],
             &[],
@@ -604,26 +604,26 @@ fn uses_configured_language_despite_invalid_settings() {
         "[ui]\nlang = \"de\"\n[network]\nlisen = []\n",
     )
     .unwrap();
-    let called = |words: &[&str]| called_in(home.path(), words, &[("LANG", "C")], "", false);
+    let output = |words: &[&str]| invoke_in(home.path(), words, &[("LANG", "C")], "", false);
     assert!(
-        called(&["help", "search"])
+        output(&["help", "search"])
             .out
             .starts_with("kreisnetz suche")
     );
-    assert!(called(&["pubish"]).err.starts_with("Fehler: "));
+    assert!(output(&["pubish"]).err.starts_with("Fehler: "));
     assert!(
-        called(&["status"]).err.starts_with("Fehler: "),
+        output(&["status"]).err.starts_with("Fehler: "),
         "{}",
-        called(&["status"]).err
+        output(&["status"]).err
     );
     assert!(
-        called(&["help", "search", "--lang=en"])
+        output(&["help", "search", "--lang=en"])
             .out
             .starts_with("kreisnetz search")
     );
     let named = home.path().to_str().unwrap();
     assert!(
-        called_in(
+        invoke_in(
             &home.path().join("none"),
             &["help", "search", "--home", named],
             &[],
@@ -637,7 +637,7 @@ fn uses_configured_language_despite_invalid_settings() {
 
 #[test]
 fn missing_argument_names_are_localised() {
-    let german = |words: &[&str]| called(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
+    let german = |words: &[&str]| invoke(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
         ("verify", "Die Datei"),
@@ -653,8 +653,8 @@ fn missing_argument_names_are_localised() {
 
 #[test]
 fn closed_pipe_exits_silently() {
-    struct Gone;
-    impl std::io::Write for Gone {
+    struct ClosedPipe;
+    impl std::io::Write for ClosedPipe {
         fn write(&mut self, _: &[u8]) -> std::io::Result<usize> {
             Err(std::io::ErrorKind::BrokenPipe.into())
         }
@@ -665,38 +665,38 @@ fn closed_pipe_exits_silently() {
     let home = tempfile::tempdir().unwrap();
     let (mut stdin, mut err) = ("".as_bytes(), Vec::new());
     let mut process = Process {
-        words: vec!["version".to_owned()],
-        variables: BTreeMap::from([(
+        args: vec!["version".to_owned()],
+        env: BTreeMap::from([(
             "KREISNETZ_HOME".to_owned(),
             home.path().display().to_string(),
         )]),
-        system: home.path().join("etc"),
+        system_dir: home.path().join("etc"),
         stdin: &mut stdin,
-        stdout: &mut Gone,
+        stdout: &mut ClosedPipe,
         stderr: &mut err,
         terminals: Terminals::default(),
-        terminal: home.path().join("no-terminal"),
+        tty_path: home.path().join("no-terminal"),
         columns: None,
         rows: None,
         owns_signals: false,
         now: now(),
     };
-    assert_eq!(call(&mut process), 0);
+    assert_eq!(run_process(&mut process), 0);
     assert!(err.is_empty());
 }
 
 #[test]
 fn comparison_csv_escapes_formulas() {
     let home = mock_node();
-    let called = piped_in(
+    let output = piped_in(
         &home,
         &["compare", "uelzen/kuubu", "coesfeld/hilfe", "--csv"],
     );
     assert_eq!(
-        (called.exit, called.out.as_str()),
+        (output.exit, output.out.as_str()),
         (0, "row\r\nlicence,EUPL-1.2,\"'=MIT, or so\"\r\n"),
         "{}",
-        called.err
+        output.err
     );
     assert_eq!(
         piped_in(
@@ -730,8 +730,8 @@ fn xlsx_extension_writes_workbook() {
             ],
         )
     };
-    let called = named("vergleich.xlsx");
-    assert_eq!(called.exit, 0, "{}", called.err);
+    let output = named("vergleich.xlsx");
+    assert_eq!(output.exit, 0, "{}", output.err);
     assert!(
         std::fs::read(folder.path().join("vergleich.xlsx"))
             .unwrap()
@@ -745,7 +745,7 @@ fn xlsx_extension_writes_workbook() {
 #[test]
 fn empty_inbox_counts_read_messages() {
     let home = mock_node();
-    let out = |words: &[&str]| called_in(home.path(), words, &[], "", true).out;
+    let out = |words: &[&str]| invoke_in(home.path(), words, &[], "", true).out;
     assert!(out(&["inbox"]).contains("Nothing new. 3 messages were read."));
     assert!(
         out(&["posteingang", "--lang", "de"])
@@ -764,7 +764,7 @@ fn only_inbox_listing_works_without_node() {
 #[test]
 fn translates_every_command_of_a_chain() {
     assert_eq!(
-        translated(
+        translate(
             Language::German,
             "kreisnetz draft lint a && kreisnetz show b"
         ),
@@ -782,9 +782,9 @@ fn translated_commands_parse_identically() {
         let actions = command.get_subcommands().map(clap::Command::get_name);
         for action in actions.chain(["kuubu"]) {
             let english = format!("{} {action}", command.get_name());
-            let german = translated(Language::German, &english);
+            let german = translate(Language::German, &english);
             assert_eq!(parsed(&german), parsed(&english), "{german}");
-            assert_eq!(translated(Language::English, &english), english);
+            assert_eq!(translate(Language::English, &english), english);
         }
     }
 }

@@ -14,51 +14,53 @@ use crate::county::{self, County};
 use crate::text::is_latin;
 
 /// Counties, indexed by the skeletons of their slug, name and full name.
-static LOOKS: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
-    let mut looks = HashMap::new();
+static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|| {
+    let mut by_skeleton = HashMap::new();
     for county in county::all() {
         for name in [
             county.slug().to_owned(),
             county.name().to_owned(),
             county.full_name(),
         ] {
-            for spelled in [german(&name), name] {
-                looks.entry(look(&spelled)).or_insert(county);
+            for spelling in [transliterate(&name), name] {
+                by_skeleton
+                    .entry(folded_skeleton(&spelling))
+                    .or_insert(county);
             }
         }
     }
-    looks
+    by_skeleton
 });
 
 /// Returns the county that `name` could be mistaken for, if any.
 ///
 /// Compares skeletons, ignoring case, accents, spaces and punctuation. `ä` equals `ae`.
 #[must_use]
-pub fn county_alike(name: &str) -> Option<&'static County> {
-    [look(name), look(&german(name))]
+pub fn confusable_county(name: &str) -> Option<&'static County> {
+    [folded_skeleton(name), folded_skeleton(&transliterate(name))]
         .iter()
-        .find_map(|look| LOOKS.get(look).copied())
+        .find_map(|key| BY_SKELETON.get(key).copied())
 }
 
 /// Replaces every non-Latin character with its code point: `Mün⟨U+0441⟩hen`.
 #[must_use]
-pub fn spelled_out(name: &str) -> String {
+pub fn escape_non_latin(name: &str) -> String {
     if is_latin(name) {
         return name.to_owned();
     }
-    let mut spelled = String::with_capacity(name.len());
+    let mut escaped = String::with_capacity(name.len());
     for c in name.chars() {
         if is_latin(c.encode_utf8(&mut [0; 4])) {
-            spelled.push(c);
+            escaped.push(c);
         } else {
-            spelled.push_str(&format!("⟨U+{:04X}⟩", u32::from(c)));
+            escaped.push_str(&format!("⟨U+{:04X}⟩", u32::from(c)));
         }
     }
-    spelled
+    escaped
 }
 
 /// Returns the lowercase skeleton of `name`, keeping only letters and digits.
-fn look(name: &str) -> String {
+fn folded_skeleton(name: &str) -> String {
     // Two passes, because the skeleton of a lowercase letter can be an uppercase letter, whose
     // lowercase form has a different skeleton.
     let once: String = skeleton(&name.to_lowercase()).collect();
@@ -67,18 +69,18 @@ fn look(name: &str) -> String {
 }
 
 /// Lowercases `name` and transliterates umlauts and `ß`.
-fn german(name: &str) -> String {
-    let mut spelled = String::with_capacity(name.len());
+fn transliterate(name: &str) -> String {
+    let mut out = String::with_capacity(name.len());
     for c in name.nfc().flat_map(char::to_lowercase) {
         match c {
-            'ä' => spelled.push_str("ae"),
-            'ö' => spelled.push_str("oe"),
-            'ü' => spelled.push_str("ue"),
-            'ß' => spelled.push_str("ss"),
-            c => spelled.push(c),
+            'ä' => out.push_str("ae"),
+            'ö' => out.push_str("oe"),
+            'ü' => out.push_str("ue"),
+            'ß' => out.push_str("ss"),
+            c => out.push(c),
         }
     }
-    spelled
+    out
 }
 
 #[cfg(test)]
@@ -89,7 +91,7 @@ mod tests {
     #[test]
     fn detects_homoglyphs() {
         // Cyrillic, Greek and mathematical homoglyphs of Latin letters.
-        let twins = [
+        let homoglyphs = [
             ('a', 'а'),
             ('c', 'с'),
             ('e', 'е'),
@@ -107,12 +109,12 @@ mod tests {
         ];
         let mut tried = 0;
         for county in county::all() {
-            for (latin, twin) in twins {
-                let name = county.name().replacen(latin, &twin.to_string(), 1);
+            for (latin, homoglyph) in homoglyphs {
+                let name = county.name().replacen(latin, &homoglyph.to_string(), 1);
                 if name == county.name() {
                     continue;
                 }
-                let found = county_alike(&name);
+                let found = confusable_county(&name);
                 assert_eq!(
                     found.map(|found| found.name()),
                     Some(county.name()),
@@ -120,8 +122,8 @@ mod tests {
                 );
                 let is_same_script = is_latin(&name);
                 assert!(
-                    is_same_script || spelled_out(&name).contains("⟨U+"),
-                    "{name} is shown as it is"
+                    is_same_script || escape_non_latin(&name).contains("⟨U+"),
+                    "{name} is not escaped"
                 );
                 tried += 1;
             }
@@ -143,7 +145,7 @@ mod tests {
             ("Ueỉzen", "uelzen"),
         ] {
             // The last name has `ỉ` in place of `l`, which is not close enough to match.
-            let found = county_alike(name).map(County::slug);
+            let found = confusable_county(name).map(County::slug);
             assert_eq!(found, Some(slug).filter(|_| name != "Ueỉzen"), "{name}");
         }
     }
@@ -157,8 +159,8 @@ mod tests {
             "Suderburg",
             "Café Müller e. V.",
         ] {
-            assert_eq!(county_alike(name).map(County::slug), None, "{name}");
-            assert_eq!(spelled_out(name), name);
+            assert_eq!(confusable_county(name).map(County::slug), None, "{name}");
+            assert_eq!(escape_non_latin(name), name);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The official list of the 401 German counties and independent cities.
 //!
 //! Names, keys and sizes come from the embedded list (`data/counties.csv`, described in
-//! `data/SOURCE.md`) or from a newer one ([`use_list`]), never from a publisher's own claims. This
+//! `data/SOURCE.md`) or from a newer one ([`set_list`]), never from a publisher's own claims. This
 //! module does not know which counties run a node.
 
 use std::collections::BTreeMap;
@@ -11,7 +11,7 @@ use kreisnetz_identity::Ags;
 use serde::Deserialize;
 
 use crate::scalar;
-use crate::text::slug_of;
+use crate::text::slugify;
 
 const COUNTIES_CSV: &str = include_str!("../data/counties.csv");
 
@@ -70,21 +70,21 @@ static LIST: OnceLock<List> = OnceLock::new();
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ListError {
     /// The first line is not `#` followed by the date of the list.
-    #[error("the first line is not `# ` and the day of the list, such as `# 2026-07-01`")]
-    NoDate,
+    #[error("first line must be the date of the list, such as `# 2026-07-01`")]
+    MissingDate,
     /// A line is malformed.
-    #[error("line {line}: {why}")]
+    #[error("line {line}: {reason}")]
     Line {
         /// Line number, starting at 1.
         line: u64,
         /// Description of the error.
-        why: String,
+        reason: String,
     },
     /// The AGS appears in more than one row.
-    #[error("the key {0} stands there twice")]
-    Twice(Ags),
+    #[error("duplicate AGS {0}")]
+    Duplicate(Ags),
     /// The list has no rows.
-    #[error("no county stands there")]
+    #[error("county list is empty")]
     Empty,
 }
 
@@ -92,13 +92,13 @@ pub enum ListError {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CountyError {
     /// No county matches.
-    #[error("no county is called so")]
+    #[error("unknown county")]
     NotFound {
         /// The most similar slug, if any is close.
         nearest: Option<&'static str>,
     },
     /// More than one county matches.
-    #[error("several counties are called so: {}", slugs.join(", "))]
+    #[error("ambiguous county name: {}", slugs.join(", "))]
     Ambiguous {
         /// Slugs of the matching counties, sorted alphabetically.
         slugs: Vec<&'static str>,
@@ -203,17 +203,17 @@ impl County {
 /// # Errors
 ///
 /// Returns [`ListError`] if `text` is malformed. The current list is kept.
-pub fn use_list(text: &str) -> Result<(), ListError> {
-    let day = text
+pub fn set_list(text: &str) -> Result<(), ListError> {
+    let date_text = text
         .lines()
         .next()
         .and_then(|line| line.strip_prefix("# "))
         .map(str::trim);
-    let date = day
-        .filter(|day| scalar::date(day).is_some())
-        .ok_or(ListError::NoDate)?;
+    let date = date_text
+        .filter(|date_text| scalar::date(date_text).is_some())
+        .ok_or(ListError::MissingDate)?;
     let list = List {
-        counties: read(text)?,
+        counties: parse_list(text)?,
         date: date.to_owned(),
     };
     LIST.get_or_init(|| list);
@@ -222,8 +222,7 @@ pub fn use_list(text: &str) -> Result<(), ListError> {
 
 fn list() -> &'static List {
     LIST.get_or_init(|| List {
-        counties: read(COUNTIES_CSV)
-            .expect("the embedded list is part of the program and read by a test"),
+        counties: parse_list(COUNTIES_CSV).expect("embedded county list is valid"),
         date: EMBEDDED_DATE.to_owned(),
     })
 }
@@ -247,7 +246,7 @@ pub fn by_ags(ags: Ags) -> Option<&'static County> {
     all()
         .binary_search_by_key(&wanted, County::ags)
         .ok()
-        .map(|place| &all()[place])
+        .map(|index| &all()[index])
 }
 
 #[must_use]
@@ -259,18 +258,20 @@ pub fn by_slug(slug: &str) -> Option<&'static County> {
 ///
 /// `03360`, `03360000` and `3360` are the same county; `3360025` is one of its municipalities.
 #[must_use]
-pub fn official_key(text: &str) -> Option<Ags> {
+pub fn parse_ags(text: &str) -> Option<Ags> {
     let text = text.trim();
-    if !text.bytes().all(|letter| letter.is_ascii_digit()) {
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
-    let whole = if matches!(text.len(), 4 | 7) {
+    let padded = if matches!(text.len(), 4 | 7) {
         format!("0{text}")
     } else {
         text.to_owned()
     };
-    let county = whole.strip_suffix("000").filter(|county| county.len() == 5);
-    county.unwrap_or(&whole).parse().ok()
+    let county = padded
+        .strip_suffix("000")
+        .filter(|county| county.len() == 5);
+    county.unwrap_or(&padded).parse().ok()
 }
 
 /// Looks up a county by slug, AGS, name or full name. A municipality's AGS does not match.
@@ -280,28 +281,28 @@ pub fn official_key(text: &str) -> Option<Ags> {
 /// Returns [`CountyError::Ambiguous`] if a rural county and a city share the name, and
 /// [`CountyError::NotFound`] if nothing matches.
 pub fn find(text: &str) -> Result<&'static County, CountyError> {
-    if let Some(ags) = official_key(text) {
+    if let Some(ags) = parse_ags(text) {
         return by_ags(ags)
             .filter(|county| county.ags() == ags)
             .ok_or(CountyError::NotFound { nearest: None });
     }
-    let wanted = slug_of(text);
+    let wanted = slugify(text);
     if let Some(county) = by_slug(&wanted) {
         return Ok(county);
     }
     let full: Vec<_> = all()
         .iter()
-        .filter(|county| slug_of(&county.full_name()) == wanted)
+        .filter(|county| slugify(&county.full_name()) == wanted)
         .collect();
     let named = if full.is_empty() {
         all()
             .iter()
-            .filter(|county| slug_of(county.name()) == wanted)
+            .filter(|county| slugify(county.name()) == wanted)
             .collect()
     } else {
         full
     };
-    one_of(named, &wanted)
+    expect_one(named, &wanted)
 }
 
 /// Like [`find`], but also reports a name as ambiguous if it is the short form of another name.
@@ -312,19 +313,21 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
 /// # Errors
 ///
 /// Same as [`find`].
-pub fn find_without_doubt(text: &str) -> Result<&'static County, CountyError> {
-    let wanted = slug_of(text);
-    match alike(&wanted) {
-        several if several.len() > 1 && official_key(text).is_none() => one_of(several, &wanted),
+pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
+    let wanted = slugify(text);
+    match by_short_name(&wanted) {
+        candidates if candidates.len() > 1 && parse_ags(text).is_none() => {
+            expect_one(candidates, &wanted)
+        }
         _ => find(text),
     }
 }
 
 /// Returns all counties whose short name has the slug `wanted`.
-fn alike(wanted: &str) -> Vec<&'static County> {
+fn by_short_name(wanted: &str) -> Vec<&'static County> {
     all()
         .iter()
-        .filter(|county| slug_of(short_name(county.name())) == wanted)
+        .filter(|county| slugify(short_name(county.name())) == wanted)
         .collect()
 }
 
@@ -333,7 +336,7 @@ fn alike(wanted: &str) -> Vec<&'static County> {
 fn short_name(name: &str) -> &str {
     let name = ["Region ", "Städteregion ", "Regionalverband "]
         .iter()
-        .find_map(|before| name.strip_prefix(before))
+        .find_map(|prefix| name.strip_prefix(prefix))
         .unwrap_or(name);
     let ends = [
         " (", ", ", " am ", " an ", " im ", " in ", " a.d.", " i.d.", " a. d.", " i. d.",
@@ -350,20 +353,23 @@ fn short_name(name: &str) -> &str {
 /// # Errors
 ///
 /// Same as [`find`]. A prefix that matches several counties yields [`CountyError::Ambiguous`].
-pub fn find_by_beginning(text: &str) -> Result<&'static County, CountyError> {
+pub fn find_by_prefix(text: &str) -> Result<&'static County, CountyError> {
     match find(text) {
         Err(CountyError::NotFound { .. }) => {}
         other => return other,
     }
-    let wanted = slug_of(text);
-    let begins = |county: &&County| {
+    let wanted = slugify(text);
+    let has_prefix = |county: &&County| {
         !wanted.is_empty()
             && (county.slug.starts_with(&wanted) || county.row.ags.starts_with(&wanted))
     };
-    one_of(all().iter().filter(begins).collect(), &wanted)
+    expect_one(all().iter().filter(has_prefix).collect(), &wanted)
 }
 
-fn one_of(mut found: Vec<&'static County>, wanted: &str) -> Result<&'static County, CountyError> {
+fn expect_one(
+    mut found: Vec<&'static County>,
+    wanted: &str,
+) -> Result<&'static County, CountyError> {
     match found.as_slice() {
         [] => Err(CountyError::NotFound {
             nearest: nearest(wanted),
@@ -379,7 +385,7 @@ fn one_of(mut found: Vec<&'static County>, wanted: &str) -> Result<&'static Coun
 }
 
 fn nearest(wanted: &str) -> Option<&'static str> {
-    alike(wanted)
+    by_short_name(wanted)
         .first()
         .map(|county| county.slug())
         .or_else(|| crate::vocabulary::nearest(wanted, all().iter().map(County::slug)))
@@ -387,7 +393,7 @@ fn nearest(wanted: &str) -> Option<&'static str> {
 
 /// Parses a county list and assigns slugs. If a county and a city share a name, their slugs get the
 /// suffixes `-land` and `-stadt`.
-fn read(text: &str) -> Result<Vec<County>, ListError> {
+fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
     let mut reader = csv::ReaderBuilder::new()
         .comment(Some(b'#'))
         .from_reader(text.as_bytes());
@@ -397,13 +403,13 @@ fn read(text: &str) -> Result<Vec<County>, ListError> {
             let line = error.position().map_or(1, csv::Position::line);
             ListError::Line {
                 line,
-                why: error.to_string(),
+                reason: error.to_string(),
             }
         })?;
         let line = rows.len() as u64 + 3;
         let ags: Ags = row.ags.parse().map_err(|_| ListError::Line {
             line,
-            why: format!("{:?} is no key", row.ags),
+            reason: format!("invalid AGS {:?}", row.ags),
         })?;
         rows.push((ags, row));
     }
@@ -411,16 +417,16 @@ fn read(text: &str) -> Result<Vec<County>, ListError> {
     if rows.is_empty() {
         return Err(ListError::Empty);
     }
-    if let Some(twice) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-        return Err(ListError::Twice(twice[0].0));
+    if let Some(duplicate) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
+        return Err(ListError::Duplicate(duplicate[0].0));
     }
-    let mut uses: BTreeMap<String, usize> = BTreeMap::new();
+    let mut slug_counts: BTreeMap<String, usize> = BTreeMap::new();
     for (_, row) in &rows {
-        *uses.entry(slug_of(&row.name)).or_default() += 1;
+        *slug_counts.entry(slugify(&row.name)).or_default() += 1;
     }
-    let named = |(ags, row): (Ags, Row)| {
-        let mut slug = slug_of(&row.name);
-        if uses.get(&slug).is_some_and(|count| *count > 1) {
+    let to_county = |(ags, row): (Ags, Row)| {
+        let mut slug = slugify(&row.name);
+        if slug_counts.get(&slug).is_some_and(|count| *count > 1) {
             slug.push_str(if row.kind == "kreisfreie_stadt" {
                 "-stadt"
             } else {
@@ -429,7 +435,7 @@ fn read(text: &str) -> Result<Vec<County>, ListError> {
         }
         County { ags, slug, row }
     };
-    Ok(rows.into_iter().map(named).collect())
+    Ok(rows.into_iter().map(to_county).collect())
 }
 
 #[cfg(test)]
@@ -443,9 +449,9 @@ mod tests {
     fn slugs_are_unique() {
         let slugs: BTreeSet<_> = all().iter().map(County::slug).collect();
         assert_eq!((all().len(), slugs.len()), (401, 401));
-        let doubled = |county: &&County| county.slug() != slug_of(county.name());
+        let has_suffix = |county: &&County| county.slug() != slugify(county.name());
         assert_eq!(
-            all().iter().filter(doubled).count(),
+            all().iter().filter(has_suffix).count(),
             44,
             "22 names belong to a county and a city"
         );
@@ -462,13 +468,14 @@ mod tests {
     #[test]
     fn parses_and_validates_newer_list() {
         let [head, flensburg, kiel] =
-            [0, 1, 2].map(|place| COUNTIES_CSV.lines().nth(place).unwrap());
-        let list = |rows: &[&str]| read(&format!("# 2026-07-01\n{head}\n{}\n", rows.join("\n")));
+            [0, 1, 2].map(|index| COUNTIES_CSV.lines().nth(index).unwrap());
+        let list =
+            |rows: &[&str]| parse_list(&format!("# 2026-07-01\n{head}\n{}\n", rows.join("\n")));
         let merged = flensburg.replace("01001,Flensburg", "01064,Fördekreis");
         assert_eq!(list(&[kiel, &merged]).unwrap()[1].slug(), "foerdekreis");
         assert_eq!(
             list(&[kiel, kiel]),
-            Err(ListError::Twice("01002".parse().unwrap()))
+            Err(ListError::Duplicate("01002".parse().unwrap()))
         );
         assert!(matches!(
             list(&[kiel, "01064,Fördekreis"]),
@@ -480,7 +487,7 @@ mod tests {
         ));
         assert_eq!(list(&[]), Err(ListError::Empty));
         for undated in [COUNTIES_CSV, "# gestern\n", ""] {
-            assert_eq!(use_list(undated), Err(ListError::NoDate));
+            assert_eq!(set_list(undated), Err(ListError::MissingDate));
         }
         assert_eq!(list_date(), EMBEDDED_DATE);
     }
@@ -543,25 +550,23 @@ mod tests {
     fn parses_ags_spellings() {
         for text in ["03360", "03360000", "3360", " 3360000 "] {
             assert_eq!(
-                official_key(text).map(|ags| ags.to_string()).as_deref(),
+                parse_ags(text).map(|ags| ags.to_string()).as_deref(),
                 Some("03360"),
                 "{text}"
             );
         }
         assert_eq!(
-            official_key("3360025")
-                .map(|ags| ags.to_string())
-                .as_deref(),
+            parse_ags("3360025").map(|ags| ags.to_string()).as_deref(),
             Some("03360025")
         );
-        assert_eq!(official_key("").or(official_key("12a45")), None);
+        assert_eq!(parse_ags("").or(parse_ags("12a45")), None);
     }
 
     #[test]
     fn strict_lookup_rejects_short_names() {
         assert_eq!(find("Oldenburg").unwrap().ags().as_str(), "03458");
         assert_eq!(
-            find_without_doubt("Oldenburg"),
+            find_strict("Oldenburg"),
             Err(CountyError::Ambiguous {
                 slugs: vec!["oldenburg", "oldenburg-oldb"]
             })
@@ -572,14 +577,10 @@ mod tests {
             ("Oldenburg (Oldb)", "03403"),
             ("Uelzen", "03360"),
         ] {
-            assert_eq!(
-                find_without_doubt(text).unwrap().ags().as_str(),
-                ags,
-                "{text}"
-            );
+            assert_eq!(find_strict(text).unwrap().ags().as_str(), ags, "{text}");
         }
         assert!(matches!(
-            find_without_doubt("Frankfurt"),
+            find_strict("Frankfurt"),
             Err(CountyError::Ambiguous { .. })
         ));
         for (text, slug) in [("Hannover", "region-hannover"), ("Halle", "halle-saale")] {
@@ -603,14 +604,14 @@ mod tests {
         );
         assert!(find("lüchow").is_err());
         assert_eq!(
-            find_by_beginning("lüchow").unwrap().slug(),
+            find_by_prefix("lüchow").unwrap().slug(),
             "luechow-dannenberg"
         );
         assert!(matches!(
-            find_by_beginning("neu"),
+            find_by_prefix("neu"),
             Err(CountyError::Ambiguous { .. })
         ));
-        assert!(find_by_beginning("").is_err());
+        assert!(find_by_prefix("").is_err());
     }
 
     #[test]

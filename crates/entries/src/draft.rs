@@ -5,27 +5,27 @@
 //! all problems, each with its line and column. This module does no I/O.
 
 mod context;
+mod exclude;
 mod files;
 mod lower;
 mod order;
 mod source;
-mod unmeant;
 
 use std::collections::BTreeMap;
 
-pub use context::{Context, FilesError, Found, RefError};
+pub use context::{Context, FileListing, FilesError, RefError};
+pub use exclude::{contains_secret, is_excluded, is_secret_name};
 use jiff::civil::Date;
 pub use order::order;
 use source::{Source, SourcePosition};
-pub use unmeant::{holds_secret, is_left_out, is_secret_name};
 
 use crate::{
-    ENTRY_BYTES_MAX, Slug, ThisNode,
+    ENTRY_BYTES_MAX, LocalNode, Slug,
     entry::{Entry, EntryRef},
     kind::{Kind, KindError},
     manifest::Manifest,
     reference::Reference,
-    schema::{self, Fault, Known, Level, Path, Schema, slug},
+    schema::{self, Issue, Level, Path, Schema, ValidationContext, slug},
     tree::{Tree, TreeMap},
 };
 use lower::{Lowered, Lowering};
@@ -96,10 +96,10 @@ impl Resolved {
 }
 
 /// The result of checking a draft: the possibly incomplete entry tree and all problems found.
-struct Judged {
+struct Checked {
     root: TreeMap,
     manifest: Option<Manifest>,
-    floating: Vec<Path>,
+    unpinned: Vec<Path>,
     problems: Vec<Problem>,
 }
 
@@ -121,7 +121,7 @@ impl Draft {
             Ok(slug) if problems.is_empty() => Ok(Self { slug, source }),
             Ok(_) => Err(problems),
             Err(_) => {
-                problems.push(source.problem(&Fault::new(
+                problems.push(source.problem(&Issue::new(
                     Path::default(),
                     slug::FILE_NAME,
                     [("actual", stem.to_owned())],
@@ -174,7 +174,7 @@ impl Draft {
     /// reported as notes.
     #[must_use]
     pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
-        self.judge(context, false).problems
+        self.check(context, false).problems
     }
 
     /// Converts the draft into an entry.
@@ -186,44 +186,44 @@ impl Draft {
     ///
     /// If any problem is an error, returns all problems, including warnings.
     pub fn resolve(&self, context: &dyn Context) -> Result<Resolved, Vec<Problem>> {
-        let judged = self.judge(context, true);
-        if judged
+        let checked = self.check(context, true);
+        if checked
             .problems
             .iter()
             .any(|problem| problem.level == Level::Error)
         {
-            return Err(judged.problems);
+            return Err(checked.problems);
         }
         let previous = context.previous(&self.slug);
         let unchanged =
-            previous.filter(|previous| says_the_same(&judged.root, &judged.floating, previous));
+            previous.filter(|previous| is_unchanged(&checked.root, &checked.unpinned, previous));
         let changed = unchanged.is_none();
         let entry = match unchanged {
             Some(previous) => Ok(previous),
-            None => Entry::parse(&Tree::Map(judged.root).encode()),
+            None => Entry::parse(&Tree::Map(checked.root).encode()),
         };
         // The check passed, so parsing should succeed. If it does not, report that instead of
         // signing invalid bytes.
-        let not_an_entry = |error: crate::entry::NotWellFormed| {
-            vec![self.source.problem(&Fault::new(
+        let to_problems = |error: crate::entry::EntryParseError| {
+            vec![self.source.problem(&Issue::new(
                 Path::default(),
                 slug::TOML_SYNTAX,
                 [("detail", error.to_string())],
             ))]
         };
         Ok(Resolved {
-            entry: entry.map_err(not_an_entry)?,
-            manifest: judged.manifest,
+            entry: entry.map_err(to_problems)?,
+            manifest: checked.manifest,
             changed,
-            warnings: judged.problems,
+            warnings: checked.problems,
         })
     }
 
-    fn judge(&self, context: &dyn Context, strict: bool) -> Judged {
+    fn check(&self, context: &dyn Context, strict: bool) -> Checked {
         let kind = match self.source.text("kind").map(Kind::by_label) {
             Some(Ok(kind)) => kind,
             other => {
-                return Judged::only(self.source.problem(&kind_fault(
+                return Checked::from_problem(self.source.problem(&kind_issue(
                     self.source.text("kind"),
                     other.and_then(Result::err),
                 )));
@@ -233,7 +233,7 @@ impl Draft {
         let mut older_version = None;
         let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
             let found = context.resolve_ref(reference, kinds);
-            let is_adopted = kind == Kind::Adoption && *path == Path::of("about");
+            let is_adopted = kind == Kind::Adoption && *path == Path::from_key("about");
             match (found, reference.pin()) {
                 // A county may run a version that is no longer offered. In that case, do the same
                 // as `adopt`: refer to the current entry, and store the older version in the
@@ -247,15 +247,15 @@ impl Draft {
                             .is_none_or(|stated| stated == pin.version()) =>
                 {
                     older_version = Some(Tree::from(pin.version()));
-                    let present = Reference::new(
+                    let current = Reference::new(
                         reference.publisher().map(str::to_owned),
                         reference.slug().clone(),
                     );
-                    context.resolve_ref(&present, kinds)
+                    context.resolve_ref(&current, kinds)
                 }
                 // The target of `continues` may have been withdrawn or deleted. Fall back to the
                 // reference in this entry's previous version.
-                (Err(error), _) if *path == Path::of("continues") => context
+                (Err(error), _) if *path == Path::from_key("continues") => context
                     .previous(&self.slug)
                     .and_then(|previous| previous.continues())
                     .filter(|continued| continued.slug() == reference.slug())
@@ -265,13 +265,13 @@ impl Draft {
         };
         let Lowered {
             mut root,
-            mut faults,
+            mut issues,
             failed,
-            mut floating,
+            mut unpinned,
         } = Lowering::new(&mut resolve, strict).entry(&self.source, schema);
         if let (Some(version), Some(Tree::Map(body))) = (older_version, root.get_mut("body")) {
             body.insert("version", version);
-            floating.push(Path::of("body").key("about"));
+            unpinned.push(Path::from_key("body").key("about"));
         }
         let previous = context.previous(&self.slug);
         set_envelope(
@@ -281,55 +281,55 @@ impl Draft {
             previous.as_ref(),
             context.today(),
         );
-        if let Some(node) = context.this_node().filter(|_| kind == Kind::Node) {
-            faults.extend(add_this_node(&mut root, node));
+        if let Some(node) = context.local_node().filter(|_| kind == Kind::Node) {
+            issues.extend(add_local_node(&mut root, node));
         }
-        let manifest = files::add_manifest(&mut root, &self.slug, context, strict, &mut faults);
-        faults.extend(files::unnamed(&root, &self.slug, context));
+        let manifest = files::add_manifest(&mut root, &self.slug, context, strict, &mut issues);
+        issues.extend(files::unlisted(&root, &self.slug, context));
         let author = context.author();
-        let known = Known::default()
+        let context_info = ValidationContext::default()
             .with_author(&author)
             .with_predecessors(context.predecessors());
-        let checked = schema::check(schema, &root, known);
-        faults.extend(
-            checked
+        let schema_faults = schema::check(schema, &root, context_info);
+        issues.extend(
+            schema_faults
                 .into_iter()
-                .filter(|fault| !failed.iter().any(|path| fault.path().is_within(path))),
+                .filter(|issue| !failed.iter().any(|path| issue.path().is_within(path))),
         );
         if let Some(previous) = previous {
-            faults.extend(transition(schema, &root, &previous));
-            let none = TreeMap::default();
+            issues.extend(check_transition(schema, &root, &previous));
+            let empty = TreeMap::default();
             let [body, before] =
-                [root.map("body"), previous.body()].map(|body| body.unwrap_or(&none));
-            faults.extend((schema.change_rules)(body, before));
+                [root.map("body"), previous.body()].map(|body| body.unwrap_or(&empty));
+            issues.extend((schema.change_rules)(body, before));
         }
-        faults.extend(too_large(&root));
-        let mut problems: Vec<Problem> = faults
+        issues.extend(check_size(&root));
+        let mut problems: Vec<Problem> = issues
             .iter()
-            .map(|fault| self.source.problem(fault))
+            .map(|issue| self.source.problem(issue))
             .collect();
         problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
-        Judged {
+        Checked {
             root,
             manifest,
-            floating,
+            unpinned,
             problems,
         }
     }
 }
 
-impl Judged {
-    fn only(problem: Problem) -> Self {
+impl Checked {
+    fn from_problem(problem: Problem) -> Self {
         Self {
             root: TreeMap::default(),
             manifest: None,
-            floating: Vec::new(),
+            unpinned: Vec::new(),
             problems: vec![problem],
         }
     }
 }
 
-fn kind_fault(given: Option<&str>, error: Option<KindError>) -> Fault {
+fn kind_issue(given: Option<&str>, error: Option<KindError>) -> Issue {
     let allowed = || {
         Kind::ALL
             .iter()
@@ -338,18 +338,18 @@ fn kind_fault(given: Option<&str>, error: Option<KindError>) -> Fault {
             .join(", ")
     };
     let actual = ("actual", given.unwrap_or_default().to_owned());
-    let path = Path::of("kind");
+    let path = Path::from_key("kind");
     match error {
-        None => Fault::new(path, slug::MISSING, []),
+        None => Issue::new(path, slug::MISSING, []),
         Some(KindError::Unknown {
             nearest: Some(nearest),
-        }) => Fault::new(
+        }) => Issue::new(
             path,
             slug::UNKNOWN_KIND_NEAREST,
             [("nearest", nearest.to_owned()), actual],
         ),
         Some(KindError::Unknown { nearest: None }) => {
-            Fault::new(path, slug::UNKNOWN_KIND, [("allowed", allowed()), actual])
+            Issue::new(path, slug::UNKNOWN_KIND, [("allowed", allowed()), actual])
         }
     }
 }
@@ -374,22 +374,22 @@ fn set_envelope(
 
 /// Writes the local node's current peer id and addresses into the entry. Returns a diagnostic if
 /// the draft lists different addresses.
-fn add_this_node(root: &mut TreeMap, node: &ThisNode) -> Option<Fault> {
+fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     if root.get("body").is_none() {
         root.insert("body", Tree::Map(TreeMap::default()));
     }
     let Some(Tree::Map(body)) = root.get_mut("body") else {
         return None;
     };
-    let place = node.place_in(body);
-    let drafted = body.items("nodes").get(place).and_then(Tree::as_map);
-    let is_other = drafted.is_some_and(|drafted| {
+    let index = node.index_in(body);
+    let drafted = body.items("nodes").get(index).and_then(Tree::as_map);
+    let differs = drafted.is_some_and(|drafted| {
         drafted.get("addresses").is_some() && !drafted.texts("addresses").eq(&node.addresses)
     });
-    node.put_into(body);
-    is_other.then(|| {
-        Fault::new(
-            Path::of("nodes").index(place).key("addresses"),
+    node.write_to(body);
+    differs.then(|| {
+        Issue::new(
+            Path::from_key("nodes").index(index).key("addresses"),
             slug::KEPT_ADDRESSES,
             [],
         )
@@ -398,25 +398,29 @@ fn add_this_node(root: &mut TreeMap, node: &ThisNode) -> Option<Fault> {
 
 /// Returns whether `root` equals the previous version, ignoring `issued`, `modified` and the target
 /// versions of unpinned references.
-fn says_the_same(root: &TreeMap, floating: &[Path], previous: &Entry) -> bool {
+fn is_unchanged(root: &TreeMap, unpinned: &[Path], previous: &Entry) -> bool {
     let mut root = root.clone();
-    for day in ["issued", "modified"] {
-        if let Some(before) = previous.root().get(day) {
-            root.insert(day, before.clone());
+    for key in ["issued", "modified"] {
+        if let Some(before) = previous.root().get(key) {
+            root.insert(key, before.clone());
         }
     }
     let mut tree = Tree::Map(root);
     let before = Tree::Map(previous.root().clone());
-    for path in floating {
-        let held = lower::at(&before, path).and_then(|tree| EntryRef::of(tree.as_map()?));
-        let now = lower::at_mut(&mut tree, path);
-        if let (Some(held), Some(now)) = (held, now) {
-            let same = now.as_map().and_then(EntryRef::of).is_some_and(|now| {
-                (now.publisher(), now.slug(), now.part())
-                    == (held.publisher(), held.slug(), held.part())
-            });
+    for path in unpinned {
+        let old_ref =
+            lower::get_path(&before, path).and_then(|tree| EntryRef::from_map(tree.as_map()?));
+        let current = lower::get_path_mut(&mut tree, path);
+        if let (Some(old_ref), Some(current)) = (old_ref, current) {
+            let same = current
+                .as_map()
+                .and_then(EntryRef::from_map)
+                .is_some_and(|current| {
+                    (current.publisher(), current.slug(), current.part())
+                        == (old_ref.publisher(), old_ref.slug(), old_ref.part())
+                });
             if same {
-                *now = held.to_tree();
+                *current = old_ref.to_tree();
             }
         }
     }
@@ -424,10 +428,10 @@ fn says_the_same(root: &TreeMap, floating: &[Path], previous: &Entry) -> bool {
 }
 
 /// Checks that the kind is unchanged and that the state transition is allowed.
-fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault> {
+fn check_transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Issue> {
     if previous.kind_name() != schema.name {
-        return Some(Fault::new(
-            Path::of("kind"),
+        return Some(Issue::new(
+            Path::from_key("kind"),
             slug::KIND_CHANGED,
             [("before", previous.kind_name().to_owned())],
         ));
@@ -436,28 +440,32 @@ fn transition(schema: &Schema, root: &TreeMap, previous: &Entry) -> Option<Fault
     if schema::mirror::is_mirrored(root) && previous.mirror().is_some() {
         return None;
     }
-    let life = schema.life?;
+    let lifecycle = schema.lifecycle?;
     let before = previous.state()?;
     let now = root
-        .text(life.key)
-        .or_else(|| root.map("body")?.text(life.key))?;
-    if !life.has(now) || !life.has(before) || life.permits(before, now) {
+        .text(lifecycle.key)
+        .or_else(|| root.map("body")?.text(lifecycle.key))?;
+    if !lifecycle.has(now) || !lifecycle.has(before) || lifecycle.permits(before, now) {
         return None;
     }
-    let allowed: Vec<_> = life
+    let allowed: Vec<_> = lifecycle
         .states()
-        .filter(|to| life.permits(before, to))
+        .filter(|to| lifecycle.permits(before, to))
         .collect();
     let args = [
         ("before", before.to_owned()),
         ("actual", now.to_owned()),
         ("allowed", allowed.join(", ")),
     ];
-    Some(Fault::new(Path::of(life.key), slug::BAD_TRANSITION, args))
+    Some(Issue::new(
+        Path::from_key(lifecycle.key),
+        slug::BAD_TRANSITION,
+        args,
+    ))
 }
 
 /// Checks the size limit. The error lists the three largest fields.
-fn too_large(root: &TreeMap) -> Option<Fault> {
+fn check_size(root: &TreeMap) -> Option<Issue> {
     let actual = Tree::Map(root.clone()).encode().len();
     if actual <= ENTRY_BYTES_MAX {
         return None;
@@ -476,29 +484,29 @@ fn too_large(root: &TreeMap) -> Option<Fault> {
         .collect();
     let path = sizes
         .first()
-        .map_or_else(Path::default, |(_, key)| Path::of(key));
+        .map_or_else(Path::default, |(_, key)| Path::from_key(key));
     let args = [
         ("limit", ENTRY_BYTES_MAX.to_string()),
         ("actual", actual.to_string()),
         ("largest", largest.join(", ")),
     ];
-    Some(Fault::new(path, slug::ENTRY_TOO_LARGE, args))
+    Some(Issue::new(path, slug::ENTRY_TOO_LARGE, args))
 }
 
 impl Source {
-    fn problem(&self, fault: &Fault) -> Problem {
-        let of_the_key = fault.slug().starts_with("unknown_key")
-            || fault.slug().starts_with("set_by")
-            || fault.slug() == slug::ONLY_WHEN;
-        let SourcePosition { line, column } = self.place(fault.path(), of_the_key);
+    fn problem(&self, issue: &Issue) -> Problem {
+        let at_key = issue.slug().starts_with("unknown_key")
+            || issue.slug().starts_with("set_by")
+            || issue.slug() == slug::ONLY_WHEN;
+        let SourcePosition { line, column } = self.position(issue.path(), at_key);
         Problem {
-            level: fault.level(),
+            level: issue.level(),
             file: self.file().to_owned(),
             line,
             column,
-            key: fault.path().to_string(),
-            slug: fault.slug(),
-            args: fault.args().clone(),
+            key: issue.path().to_string(),
+            slug: issue.slug(),
+            args: issue.args().clone(),
         }
     }
 }

@@ -9,19 +9,19 @@
 //! ([`Entry::conformance`]). Readers are more tolerant: [`Entry::read`] removes the fields they
 //! cannot use.
 
-mod judgement;
+mod assessment;
 mod prose;
 mod reading;
 mod views;
 
+pub use assessment::{EvaluationView, FeedbackView, Metric, PilotView};
 use jiff::civil::Date;
-pub use judgement::{EvaluationView, FeedbackView, Metric, PilotView};
 use kreisnetz_canonical::DecodeError;
 use kreisnetz_identity::Digest;
-pub use reading::{Reading, Status};
+pub use reading::{SanitisedEntry, Status};
 pub use views::{
     AdoptionView, AssetView, Contact, Cost, CountyView, FileView, Link, ManifestSummary,
-    MirrorView, NodeView, OnePeer, ServiceView,
+    MirrorView, NodeView, PeerView, ServiceView,
 };
 
 pub use crate::{
@@ -35,7 +35,7 @@ use crate::{
     kind::Kind,
     language::LangMap,
     scalar,
-    schema::{self, Fault, Known, Level, Schema},
+    schema::{self, Issue, Level, Schema, ValidationContext},
     tree::{Tree, TreeMap},
 };
 
@@ -51,15 +51,15 @@ pub struct Entry {
 
 /// Error parsing an entry. A catalog that contains such an entry is rejected.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum NotWellFormed {
+pub enum EntryParseError {
     /// The input exceeds [`ENTRY_BYTES_MAX`] or is not deterministic CBOR.
-    #[error("no entry: {0}")]
+    #[error("malformed entry: {0}")]
     Encoding(#[from] DecodeError),
     /// The top-level value is not a map.
-    #[error("no entry: not a map")]
+    #[error("malformed entry: not a map")]
     NotAMap,
     /// `v`, `kind` or `slug` is missing or malformed.
-    #[error("no entry: `{0}` is missing or of another form")]
+    #[error("malformed entry: `{0}` is missing or invalid")]
     Envelope(&'static str),
 }
 
@@ -73,7 +73,7 @@ pub enum Conformance {
     /// The entry uses a newer format version.
     NewerVersion,
     /// The entry violates at least one rule.
-    Broken(Vec<Fault>),
+    Nonconforming(Vec<Issue>),
 }
 
 impl Entry {
@@ -81,24 +81,24 @@ impl Entry {
     ///
     /// # Errors
     ///
-    /// Returns [`NotWellFormed`] if the encoding or the envelope is invalid.
-    pub fn parse(bytes: &[u8]) -> Result<Self, NotWellFormed> {
+    /// Returns [`EntryParseError`] if the encoding or the envelope is invalid.
+    pub fn parse(bytes: &[u8]) -> Result<Self, EntryParseError> {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
-            return Err(NotWellFormed::NotAMap);
+            return Err(EntryParseError::NotAMap);
         };
         let version = root
             .uint("v")
             .filter(|version| *version > 0)
-            .ok_or(NotWellFormed::Envelope("v"))?;
+            .ok_or(EntryParseError::Envelope("v"))?;
         // Even future kinds must be valid slugs, because the kind appears in leaves and file names.
         let kind: Slug = root
             .text("kind")
             .and_then(|kind| kind.parse().ok())
-            .ok_or(NotWellFormed::Envelope("kind"))?;
+            .ok_or(EntryParseError::Envelope("kind"))?;
         let slug = root
             .text("slug")
             .and_then(|slug| slug.parse().ok())
-            .ok_or(NotWellFormed::Envelope("slug"))?;
+            .ok_or(EntryParseError::Envelope("slug"))?;
         Ok(Self {
             bytes: bytes.to_vec(),
             version,
@@ -123,26 +123,26 @@ impl Entry {
     /// Checks the entry against its schema, skipping rules that need external context.
     #[must_use]
     pub fn conformance(&self) -> Conformance {
-        self.conformance_given(Known::default())
+        self.conformance_with(ValidationContext::default())
     }
 
-    /// Checks the entry against its schema, using the author and merged counties in `known`.
+    /// Checks the entry against its schema, using the author and merged counties in `context`.
     ///
-    /// The result depends only on the entry and `known`, not on the current date.
+    /// The result depends only on the entry and `context`, not on the current date.
     #[must_use]
-    pub fn conformance_given(&self, known: Known<'_>) -> Conformance {
+    pub fn conformance_with(&self, context: ValidationContext<'_>) -> Conformance {
         if self.version > schema::VERSION {
             return Conformance::NewerVersion;
         }
         let Some(kind) = self.kind() else {
             return Conformance::UnknownKind;
         };
-        let mut faults = schema::check(schema::of(kind), &self.root, known);
-        faults.retain(|fault| fault.level() == Level::Error);
-        if faults.is_empty() {
+        let mut issues = schema::check(schema::of(kind), &self.root, context);
+        issues.retain(|issue| issue.level() == Level::Error);
+        if issues.is_empty() {
             Conformance::Conforming
         } else {
-            Conformance::Broken(faults)
+            Conformance::Nonconforming(issues)
         }
     }
 
@@ -182,22 +182,22 @@ impl Entry {
     /// Returns the title. Adoptions have none.
     #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
-        if self.schema().is_some_and(|schema| !schema.titled) {
+        if self.schema().is_some_and(|schema| !schema.has_title) {
             return None;
         }
-        self.root.get("title").and_then(LangMap::of)
+        self.root.get("title").and_then(LangMap::from_tree)
     }
 
     /// Returns the one-sentence summary.
     #[must_use]
     pub fn summary(&self) -> Option<LangMap<'_>> {
-        self.root.get("summary").and_then(LangMap::of)
+        self.root.get("summary").and_then(LangMap::from_tree)
     }
 
     /// Returns the description, in Markdown limited to paragraphs and lists.
     #[must_use]
     pub fn description(&self) -> Option<LangMap<'_>> {
-        self.root.get("description").and_then(LangMap::of)
+        self.root.get("description").and_then(LangMap::from_tree)
     }
 
     /// Returns the topics (vocabulary `topic`).
@@ -214,8 +214,8 @@ impl Entry {
     pub fn state(&self) -> Option<&str> {
         let key = self
             .schema()
-            .and_then(|schema| schema.life)
-            .map_or("state", |life| life.key);
+            .and_then(|schema| schema.lifecycle)
+            .map_or("state", |lifecycle| lifecycle.key);
         if key == "state" {
             self.root.text(key)
         } else {
@@ -234,7 +234,7 @@ impl Entry {
     }
 
     pub fn links(&self) -> impl Iterator<Item = Link<'_>> {
-        self.root.items("links").iter().filter_map(Link::of)
+        self.root.items("links").iter().filter_map(Link::from_tree)
     }
 
     /// Returns the origin of a mirrored entry.
@@ -246,12 +246,12 @@ impl Entry {
     /// Returns the manifest summary, regardless of the entry's kind and format version.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
-        ManifestSummary::of(self.body()?)
+        ManifestSummary::from_body(self.body()?)
     }
 
     #[must_use]
     pub fn contact(&self) -> Option<Contact<'_>> {
-        self.root.get("contact").and_then(Contact::of)
+        self.root.get("contact").and_then(Contact::from_tree)
     }
 
     /// Returns references to the funding programmes.
@@ -259,13 +259,13 @@ impl Entry {
         self.root
             .items("funding")
             .iter()
-            .filter_map(|item| EntryRef::of(item.as_map()?))
+            .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
     /// The entry of a predecessor county that this one claims to continue.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
-        EntryRef::of(self.root.map("continues")?)
+        EntryRef::from_map(self.root.map("continues")?)
     }
 
     /// Whether the publisher has discontinued this asset or service.
@@ -288,7 +288,7 @@ impl Entry {
 
     /// Returns the last day on which the entry is relevant to searches, if its kind expires.
     #[must_use]
-    pub fn last_day(&self) -> Option<Date> {
+    pub fn expiry_date(&self) -> Option<Date> {
         let expiry = self.schema()?.expiry?;
         if expiry.only_if_open && self.state() != Some("open") {
             return None;
@@ -299,16 +299,16 @@ impl Entry {
 
     /// Iterates over the search facets of the entry's kind, with their values. Values can repeat.
     pub fn facets(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
-        let known = self
+        let context = self
             .kind()
             .and_then(|kind| Some((schema::of(kind), self.body_of(kind)?)));
-        known.into_iter().flat_map(move |(schema, body)| {
+        context.into_iter().flat_map(move |(schema, body)| {
             let facets = schema.facets.iter();
             facets.map(move |facet| (facet.name, facet.extract(schema, body, self.state())))
         })
     }
 
-    /// Returns the files of assets that the entry names as its documents.
+    /// Returns references to the asset files that serve as this entry's documents.
     #[must_use]
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
@@ -319,7 +319,7 @@ impl Entry {
         let references = values
             .into_iter()
             .flatten()
-            .filter_map(|value| EntryRef::of(value.as_map()?));
+            .filter_map(|value| EntryRef::from_map(value.as_map()?));
         references.filter(|to| to.part().is_some()).collect()
     }
 
@@ -353,49 +353,49 @@ impl Entry {
     /// Returns a typed view if this is an adoption with a valid target and a stage.
     #[must_use]
     pub fn adoption(&self) -> Option<AdoptionView<'_>> {
-        AdoptionView::of(self.body_of(Kind::Adoption)?)
+        AdoptionView::from_body(self.body_of(Kind::Adoption)?)
     }
 
     /// Returns a typed view if this is an asset.
     #[must_use]
     pub fn asset(&self) -> Option<AssetView<'_>> {
-        AssetView::of(self.body_of(Kind::Asset)?)
+        AssetView::from_body(self.body_of(Kind::Asset)?)
     }
 
     /// Returns a typed view if this is a county profile.
     #[must_use]
     pub fn county(&self) -> Option<CountyView<'_>> {
-        CountyView::of(self.body_of(Kind::County)?)
+        CountyView::from_body(self.body_of(Kind::County)?)
     }
 
     /// Returns a typed view if this is a `node` entry.
     #[must_use]
     pub fn node(&self) -> Option<NodeView<'_>> {
-        NodeView::of(self.body_of(Kind::Node)?)
+        NodeView::from_body(self.body_of(Kind::Node)?)
     }
 
     /// Returns a typed view if this is an evaluation.
     #[must_use]
     pub fn evaluation(&self) -> Option<EvaluationView<'_>> {
-        EvaluationView::of(self.body_of(Kind::Evaluation)?)
+        EvaluationView::from_body(self.body_of(Kind::Evaluation)?)
     }
 
     /// Returns a typed view if this is a feedback entry.
     #[must_use]
     pub fn feedback(&self) -> Option<FeedbackView<'_>> {
-        FeedbackView::of(self.body_of(Kind::Feedback)?)
+        FeedbackView::from_body(self.body_of(Kind::Feedback)?)
     }
 
     /// Returns a typed view if this is a pilot.
     #[must_use]
     pub fn pilot(&self) -> Option<PilotView<'_>> {
-        PilotView::of(self.body_of(Kind::Pilot)?)
+        PilotView::from_body(self.body_of(Kind::Pilot)?)
     }
 
     /// Returns a typed view if this is a service.
     #[must_use]
     pub fn service(&self) -> Option<ServiceView<'_>> {
-        ServiceView::of(self.body_of(Kind::Service)?)
+        ServiceView::from_body(self.body_of(Kind::Service)?)
     }
 
     fn body_of(&self, kind: Kind) -> Option<&TreeMap> {

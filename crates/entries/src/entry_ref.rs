@@ -85,7 +85,7 @@ impl EntryRef {
 
     /// Parses a reference, returning `None` if the map is malformed.
     #[must_use]
-    pub fn of(map: &TreeMap) -> Option<Self> {
+    pub fn from_map(map: &TreeMap) -> Option<Self> {
         let is_part = |part: &str| {
             part.len() <= PART_BYTES_MAX && !part.chars().any(crate::text::is_forbidden)
         };
@@ -143,7 +143,7 @@ mod tests {
             reference.with_part(Some("docs/a.pdf".to_owned())),
         ] {
             assert_eq!(
-                EntryRef::of(reference.to_tree().as_map().unwrap()),
+                EntryRef::from_map(reference.to_tree().as_map().unwrap()),
                 Some(reference)
             );
         }
@@ -161,9 +161,9 @@ mod tests {
             unreachable!()
         };
         map.insert("seq", Tree::Uint(0));
-        assert_eq!(EntryRef::of(&map), None);
+        assert_eq!(EntryRef::from_map(&map), None);
         map.insert("seq", Tree::Uint(1));
         map.insert("digest", Tree::Bytes(vec![2; 31]));
-        assert_eq!(EntryRef::of(&map), None);
+        assert_eq!(EntryRef::from_map(&map), None);
     }
 }

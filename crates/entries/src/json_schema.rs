@@ -12,8 +12,8 @@ use serde_json::{Map, Value, json};
 use crate::kind::Kind;
 use crate::language::{LANGUAGES, MIRRORED_LANGUAGES};
 use crate::schema::value::{ORGANISATION, SCORE};
-use crate::schema::{self, Condition, Field, GivenBy, Need, Origin, Shape, mirror};
-use crate::text::slug_of;
+use crate::schema::{self, Condition, Field, Origin, Presence, SetBy, Shape, mirror};
+use crate::text::slugify;
 use crate::vocabulary::{Term, Vocabulary};
 
 /// Subfolder of the drafts folder that contains the schema files.
@@ -79,10 +79,7 @@ struct Rules {
 impl Rules {
     fn table(self, fields: &[Field], is_partial: impl Fn(&Field) -> bool) -> Value {
         let (mut properties, mut required, mut conditions) = (Map::new(), Vec::new(), Vec::new());
-        for field in fields
-            .iter()
-            .filter(|field| field.given_by == GivenBy::Author)
-        {
+        for field in fields.iter().filter(|field| field.set_by == SetBy::Author) {
             let partial = self.partial || is_partial(field);
             let mut value = Self { partial, ..self }.value(&field.shape);
             value["description"] = format!("{} / {}", field.de, field.en).into();
@@ -90,20 +87,23 @@ impl Rules {
             if partial {
                 continue;
             }
-            if field.need == Need::Required {
+            if field.presence == Presence::Required {
                 required.push(field.name);
             }
-            if let Need::RequiredWhen(condition) | Need::ExactlyWhen(condition) = field.need {
-                conditions.extend(when(
+            if let Presence::RequiredWhen(condition) | Presence::ExactlyWhen(condition) =
+                field.presence
+            {
+                conditions.extend(conditional(
                     fields,
                     condition,
                     true,
                     &json!({ "required": [field.name] }),
                 ));
             }
-            if let Need::OnlyWhen(condition) | Need::ExactlyWhen(condition) = field.need {
+            if let Presence::OnlyWhen(condition) | Presence::ExactlyWhen(condition) = field.presence
+            {
                 let forbidden = json!({ "properties": { field.name: false } });
-                conditions.extend(when(fields, condition, false, &forbidden));
+                conditions.extend(conditional(fields, condition, false, &forbidden));
             }
         }
         let mut table = json!({
@@ -148,7 +148,7 @@ impl Rules {
                 json!({ "type": ["number", "string"], "minimum": 0, "pattern": "[0-9]" })
             }
             // Editors pass TOML dates as strings.
-            Shape::Date | Shape::FactDate => {
+            Shape::Date | Shape::PastDate => {
                 matching("[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9][^/]*[^0-9/][0-9]{4}")
             }
             Shape::Bool => json!({
@@ -172,16 +172,16 @@ impl Rules {
             Shape::Leika => digits("[0-9]{14}"),
             Shape::Url => matching("://"),
             Shape::Email => matching("@"),
-            Shape::List { of, max } => json!({
+            Shape::List { element, max } => json!({
                 "type": "array",
-                "items": self.value(of),
+                "items": self.value(element),
                 "minItems": usize::from(!self.partial),
                 "maxItems": max,
                 "uniqueItems": !self.partial,
             }),
             Shape::Table(fields) => self.table(fields, |_| false),
             Shape::Org => self.table(ORGANISATION, |_| false),
-            Shape::DateOf(keys) => keyed(keys, &self.value(&Shape::FactDate)),
+            Shape::DateOf(keys) => keyed(keys, &self.value(&Shape::PastDate)),
             Shape::ScoreOf(keys) => keyed(keys, &self.value(SCORE)),
             _ => json!({ "type": "string", "minLength": 1 }),
         }
@@ -201,7 +201,7 @@ impl Rules {
     /// A German string, or a table of strings by language.
     fn multilingual(self, min: usize, max: usize) -> Value {
         let text = self.text(min, max);
-        let more = if self.mirrored {
+        let extra = if self.mirrored {
             MIRRORED_LANGUAGES
         } else {
             &[]
@@ -209,7 +209,7 @@ impl Rules {
         let mut value = text.clone();
         value["type"] = json!(["string", "object"]);
         value["properties"] = json!({ "de": text, "en": text });
-        value["propertyNames"] = json!({ "enum": ([LANGUAGES, more].concat()) });
+        value["propertyNames"] = json!({ "enum": ([LANGUAGES, extra].concat()) });
         value["additionalProperties"] = text;
         value
     }
@@ -219,16 +219,21 @@ impl Rules {
 fn terms(shape: &Shape) -> Vec<&'static Term> {
     match shape {
         Shape::Term(vocabulary) => vocabulary.terms.iter().collect(),
-        Shape::State(life) => life
+        Shape::State(lifecycle) => lifecycle
             .states()
-            .filter_map(|state| life.labels().term(state))
+            .filter_map(|state| lifecycle.labels().term(state))
             .collect(),
         _ => Vec::new(),
     }
 }
 
 /// Applies `then` if `condition` is known to have the given `outcome`.
-fn when(fields: &[Field], condition: Condition, outcome: bool, then: &Value) -> Option<Value> {
+fn conditional(
+    fields: &[Field],
+    condition: Condition,
+    outcome: bool,
+    then: &Value,
+) -> Option<Value> {
     let field = fields.iter().find(|field| field.name == condition.key)?;
     let mut terms = terms(&field.shape);
     terms.retain(|term| condition.any_of.contains(&term.value) == outcome);
@@ -256,13 +261,13 @@ fn keyed(keys: &'static Vocabulary, value: &Value) -> Value {
 fn term_pattern(shape: &Shape) -> String {
     let vocabulary = match *shape {
         Shape::Term(vocabulary) => vocabulary,
-        Shape::State(life) => life.labels(),
+        Shape::State(lifecycle) => lifecycle.labels(),
         _ => return String::new(),
     };
     pattern(
         terms(shape)
             .into_iter()
-            .flat_map(|term| vocabulary.wordings(term)),
+            .flat_map(|term| vocabulary.aliases(term)),
     )
 }
 
@@ -271,7 +276,7 @@ fn term_pattern(shape: &Shape) -> String {
 /// It also matches every string that is not ASCII, to avoid spelling out the transliterations.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
-    let slugs: BTreeSet<String> = words.into_iter().map(slug_of).collect();
+    let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();
     let mut choices = String::new();
     for c in Vec::from_iter(slugs).join("|").chars() {
         match c {

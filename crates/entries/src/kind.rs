@@ -8,14 +8,14 @@ use std::str::FromStr;
 
 use crate::schema;
 pub use crate::schema::Kind;
-use crate::text::slug_of;
+use crate::text::slugify;
 use crate::vocabulary::nearest;
 
 /// Error parsing a kind.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum KindError {
     /// The kind is unknown to this version.
-    #[error("there is no such kind")]
+    #[error("unknown kind")]
     Unknown {
         /// The most similar kind, if any is close.
         nearest: Option<&'static str>,
@@ -32,7 +32,7 @@ impl Kind {
     /// Returns the display name, in German if `language` is `de` and in English otherwise.
     #[must_use]
     pub fn label(self, language: &str) -> &'static str {
-        schema::of(self).label(language).one
+        schema::of(self).label(language).singular
     }
 
     /// Parses a kind from its name or its German or English label, ignoring case.
@@ -42,11 +42,11 @@ impl Kind {
     /// Returns [`KindError`] with the most similar name or label if nothing matches.
     pub fn by_label(text: &str) -> Result<Self, KindError> {
         let words = |kind: &Self| [kind.name(), kind.label("de"), kind.label("en")];
-        let wanted = slug_of(text);
+        let wanted = slugify(text);
         Self::ALL
             .iter()
             .copied()
-            .find(|kind| words(kind).iter().any(|word| slug_of(word) == wanted))
+            .find(|kind| words(kind).iter().any(|word| slugify(word) == wanted))
             .ok_or_else(|| KindError::Unknown {
                 nearest: nearest(text, Self::ALL.iter().flat_map(words)),
             })

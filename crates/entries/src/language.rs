@@ -48,7 +48,7 @@ pub struct LangMap<'a>(&'a TreeMap);
 impl<'a> LangMap<'a> {
     /// Wraps `tree`, or returns `None` if it is not a map.
     #[must_use]
-    pub fn of(tree: &'a Tree) -> Option<Self> {
+    pub fn from_tree(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
@@ -62,10 +62,10 @@ impl<'a> LangMap<'a> {
     /// English, then any other.
     #[must_use]
     pub fn best(&self, language: &str) -> Option<(&'a str, &'a str)> {
-        let given = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
-        given(language)
-            .or_else(|| given("de"))
-            .or_else(|| given("en"))
+        let lookup = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
+        lookup(language)
+            .or_else(|| lookup("de"))
+            .or_else(|| lookup("en"))
             .or_else(|| self.iter().find(|(language, _)| is_known(language)))
             .or_else(|| self.iter().find(|(language, _)| is_token(language)))
     }
@@ -90,7 +90,7 @@ mod tests {
                 .into_iter()
                 .collect(),
         );
-        let text = LangMap::of(&tree).unwrap();
+        let text = LangMap::from_tree(&tree).unwrap();
         assert_eq!(text.best("fr"), Some(("fr", "Carte")));
         assert_eq!(text.best("en"), Some(("de", "Karte")));
         assert_eq!(text.get("en"), None);

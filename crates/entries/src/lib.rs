@@ -18,7 +18,9 @@ mod entry_ref;
 pub mod json_schema;
 pub mod kind;
 pub mod language;
+pub mod lenient;
 pub mod lifecycle;
+mod local_node;
 pub mod manifest;
 pub mod naming;
 pub mod path;
@@ -30,16 +32,14 @@ pub mod similarity;
 mod slug;
 pub mod template;
 pub mod text;
-mod this_node;
 pub mod tree;
-pub mod typed;
 mod version;
 pub mod vocabulary;
 mod vouch;
 mod writer;
 
+pub use local_node::LocalNode;
 pub use slug::{Slug, SlugError};
-pub use this_node::ThisNode;
 pub use vouch::Vouch;
 
 /// Maximum size of an encoded entry in bytes. Larger content belongs in the files of an asset.

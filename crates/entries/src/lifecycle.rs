@@ -7,7 +7,7 @@ use crate::vocabulary::{STAGE, STATE, Vocabulary};
 
 /// The state machine of a kind.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Life {
+pub struct Lifecycle {
     /// Name of the field that stores the state: `state`, or `stage` for adoptions.
     pub key: &'static str,
     /// The regular sequence of states. Transitions may skip states.
@@ -18,7 +18,7 @@ pub struct Life {
     pub from_any: &'static [&'static str],
 }
 
-impl Life {
+impl Lifecycle {
     /// Returns the vocabulary that labels the states. Adoption stages have their own; all other
     /// kinds share one.
     pub(crate) fn labels(&self) -> &'static Vocabulary {
@@ -39,14 +39,14 @@ impl Life {
     /// Returns whether the transition is allowed. Staying in the same state always is.
     #[must_use]
     pub fn permits(&self, from: &str, to: &str) -> bool {
-        let place = |state: &str| self.forward.iter().position(|known| *known == state);
-        let onward = place(from)
-            .zip(place(to))
+        let position = |state: &str| self.forward.iter().position(|known| *known == state);
+        let is_forward = position(from)
+            .zip(position(to))
             .is_some_and(|(from, to)| from < to);
         let known = self.has(from) && self.has(to);
         known
             && (from == to
-                || onward
+                || is_forward
                 || self.from_any.contains(&to)
                 || self.extra.contains(&(from, to)))
     }
@@ -61,7 +61,7 @@ impl Life {
 }
 
 /// planned → trial → operation ⇄ suspended, any → discontinued.
-pub const SERVICE: Life = Life {
+pub const SERVICE: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "trial", "operation", "suspended"],
     extra: &[("suspended", "operation")],
@@ -69,7 +69,7 @@ pub const SERVICE: Life = Life {
 };
 
 /// idea → development ⇄ piloted ⇄ operation, any → discontinued.
-pub const ASSET: Life = Life {
+pub const ASSET: Lifecycle = Lifecycle {
     key: "state",
     forward: &["idea", "development", "piloted", "operation"],
     extra: &[("piloted", "development"), ("operation", "piloted")],
@@ -77,7 +77,7 @@ pub const ASSET: Life = Life {
 };
 
 /// planned → running → completed, any → aborted.
-pub const PILOT: Life = Life {
+pub const PILOT: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "running", "completed"],
     extra: &[],
@@ -85,7 +85,7 @@ pub const PILOT: Life = Life {
 };
 
 /// interim → final → superseded.
-pub const EVALUATION: Life = Life {
+pub const EVALUATION: Lifecycle = Lifecycle {
     key: "state",
     forward: &["interim", "final", "superseded"],
     extra: &[],
@@ -93,7 +93,7 @@ pub const EVALUATION: Life = Life {
 };
 
 /// interest → alignment → agreed → rollout ⇄ operation, any → ended → interest.
-pub const ADOPTION: Life = Life {
+pub const ADOPTION: Lifecycle = Lifecycle {
     key: "stage",
     forward: &["interest", "alignment", "agreed", "rollout", "operation"],
     extra: &[("operation", "rollout"), ("ended", "interest")],
@@ -101,7 +101,7 @@ pub const ADOPTION: Life = Life {
 };
 
 /// draft → approved → updated → updated, any → expired.
-pub const STRATEGY: Life = Life {
+pub const STRATEGY: Lifecycle = Lifecycle {
     key: "state",
     forward: &["draft", "approved", "updated"],
     extra: &[],
@@ -109,7 +109,7 @@ pub const STRATEGY: Life = Life {
 };
 
 /// planned → open → held → planned, any → archived.
-pub const TRAINING: Life = Life {
+pub const TRAINING: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "open", "held"],
     extra: &[("held", "planned")],
@@ -117,7 +117,7 @@ pub const TRAINING: Life = Life {
 };
 
 /// invited → active → left.
-pub const ACTOR: Life = Life {
+pub const ACTOR: Lifecycle = Lifecycle {
     key: "state",
     forward: &["invited", "active", "left"],
     extra: &[],
@@ -125,7 +125,7 @@ pub const ACTOR: Life = Life {
 };
 
 /// planned → open → closed → answered, any → cancelled.
-pub const PARTICIPATION: Life = Life {
+pub const PARTICIPATION: Lifecycle = Lifecycle {
     key: "state",
     forward: &["planned", "open", "closed", "answered"],
     extra: &[],
@@ -133,7 +133,7 @@ pub const PARTICIPATION: Life = Life {
 };
 
 /// open ⇄ paused, any → closed.
-pub const SUPPORT_OFFER: Life = Life {
+pub const SUPPORT_OFFER: Lifecycle = Lifecycle {
     key: "state",
     forward: &["open", "paused"],
     extra: &[("paused", "open")],
@@ -141,7 +141,7 @@ pub const SUPPORT_OFFER: Life = Life {
 };
 
 /// open → agreed → fulfilled, any → closed.
-pub const SUPPORT_REQUEST: Life = Life {
+pub const SUPPORT_REQUEST: Lifecycle = Lifecycle {
     key: "state",
     forward: &["open", "agreed", "fulfilled"],
     extra: &[],
@@ -149,7 +149,7 @@ pub const SUPPORT_REQUEST: Life = Life {
 };
 
 /// announced → open ⇄ closed → ended.
-pub const PROGRAMME: Life = Life {
+pub const PROGRAMME: Lifecycle = Lifecycle {
     key: "state",
     forward: &["announced", "open", "closed", "ended"],
     extra: &[("closed", "open")],
@@ -161,13 +161,19 @@ mod tests {
     use super::*;
 
     /// Asserts that `allowed` lists exactly the permitted transitions.
-    fn assert_exactly(life: &Life, allowed: &[(&str, &[&str])]) {
+    fn assert_exactly(lifecycle: &Lifecycle, allowed: &[(&str, &[&str])]) {
         for (from, next) in allowed {
-            assert_eq!(life.next(from), *next, "after {from}");
-            assert!(life.permits(from, from), "{from} may stay");
+            assert_eq!(lifecycle.next(from), *next, "after {from}");
+            assert!(
+                lifecycle.permits(from, from),
+                "staying in {from} must be allowed"
+            );
         }
-        assert_eq!(allowed.len(), life.states().count());
-        assert!(!life.permits("nonsense", allowed[0].0) && !life.permits(allowed[0].0, "nonsense"));
+        assert_eq!(allowed.len(), lifecycle.states().count());
+        assert!(
+            !lifecycle.permits("nonsense", allowed[0].0)
+                && !lifecycle.permits(allowed[0].0, "nonsense")
+        );
     }
 
     #[test]

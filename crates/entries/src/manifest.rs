@@ -86,15 +86,15 @@ pub struct Manifest {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestError {
     /// There are no files.
-    #[error("no file")]
+    #[error("no files")]
     Empty,
     /// There are more than [`FILES_MAX`] files.
     #[error("{0} files, at most {FILES_MAX} are allowed")]
     TooMany(usize),
     /// Two paths collide on a case-insensitive file system, or one path is both a file and a
     /// folder.
-    #[error("{0} is there twice, or a file and a folder")]
-    Twice(SafePath),
+    #[error("{0} collides with another path")]
+    PathCollision(SafePath),
     /// A file exceeds [`FILE_BYTES_MAX`].
     #[error("{path} has {size} bytes, at most {FILE_BYTES_MAX} are allowed")]
     FileTooLarge {
@@ -103,10 +103,10 @@ pub enum ManifestError {
         size: u64,
     },
     /// The total size exceeds [`ASSET_BYTES_MAX`].
-    #[error("{0} bytes in all, at most {ASSET_BYTES_MAX} are allowed")]
+    #[error("total size of {0} bytes exceeds the limit of {ASSET_BYTES_MAX}")]
     TooLarge(u64),
     /// The encoded manifest exceeds [`MANIFEST_BYTES_MAX`].
-    #[error("a list of {0} bytes, at most {MANIFEST_BYTES_MAX} are allowed")]
+    #[error("manifest of {0} bytes exceeds the limit of {MANIFEST_BYTES_MAX}")]
     DocumentTooLarge(usize),
 }
 
@@ -114,30 +114,30 @@ pub enum ManifestError {
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestDecodeError {
     /// The input is too long, is not deterministic CBOR, or has the wrong structure.
-    #[error("no manifest: {0}")]
+    #[error("invalid manifest: {0}")]
     Encoding(#[from] DecodeError),
     /// The format version is not supported.
-    #[error("a manifest of version {0}")]
+    #[error("unsupported manifest version {0}")]
     Version(u64),
     /// A path is not safe to write to disk.
-    #[error("no manifest: {0}")]
+    #[error("invalid manifest: {0}")]
     Path(#[from] crate::path::SafePathError),
     /// The files are not sorted by path.
-    #[error("no manifest: not sorted by path")]
-    Order,
+    #[error("invalid manifest: not sorted by path")]
+    Unsorted,
     /// The file list exceeds a limit, is empty, or has colliding paths.
-    #[error("no manifest: {0}")]
+    #[error("invalid manifest: {0}")]
     Files(#[from] ManifestError),
 }
 
 #[derive(Deserialize, Serialize)]
 struct Document {
     v: u64,
-    files: Vec<Line>,
+    files: Vec<FileRecord>,
 }
 
 #[derive(Deserialize, Serialize)]
-struct Line(String, u64, Digest, Digest);
+struct FileRecord(String, u64, Digest, Digest);
 
 impl Manifest {
     /// Creates a manifest from files in any order. Exact duplicates are removed.
@@ -176,9 +176,9 @@ impl Manifest {
         }
         let document: Document = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
         let extended = (kreisnetz_canonical::encode(&document) != bytes).then(|| bytes.to_vec());
-        let lines = document.files.into_iter();
-        let files: Vec<ManifestFile> = lines
-            .map(|Line(path, size, sha256, blake3)| {
+        let records = document.files.into_iter();
+        let files: Vec<ManifestFile> = records
+            .map(|FileRecord(path, size, sha256, blake3)| {
                 Ok(ManifestFile::new(
                     path.parse()?,
                     size,
@@ -188,7 +188,7 @@ impl Manifest {
             })
             .collect::<Result<_, ManifestDecodeError>>()?;
         if !files.is_sorted_by(|a, b| a.path < b.path) {
-            return Err(ManifestDecodeError::Order);
+            return Err(ManifestDecodeError::Unsorted);
         }
         let bytes = check(&files)?;
         Ok(Self {
@@ -204,8 +204,8 @@ impl Manifest {
         if let Some(document) = &self.extended {
             return document.clone();
         }
-        let line = |file: &ManifestFile| {
-            Line(
+        let record = |file: &ManifestFile| {
+            FileRecord(
                 file.path.to_string(),
                 file.size,
                 Digest::from_bytes(file.sha256),
@@ -214,7 +214,7 @@ impl Manifest {
         };
         kreisnetz_canonical::encode(&Document {
             v: VERSION,
-            files: self.files.iter().map(line).collect(),
+            files: self.files.iter().map(record).collect(),
         })
     }
 
@@ -286,13 +286,15 @@ fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
                 .map(|(at, _)| folded[..at].to_owned()),
         );
         if !names.insert(folded) {
-            return Err(ManifestError::Twice(file.path.clone()));
+            return Err(ManifestError::PathCollision(file.path.clone()));
         }
     }
     let clash = files
         .iter()
         .find(|file| folders.contains(&file.path.folded()));
-    clash.map_or(Ok(()), |file| Err(ManifestError::Twice(file.path.clone())))
+    clash.map_or(Ok(()), |file| {
+        Err(ManifestError::PathCollision(file.path.clone()))
+    })
 }
 
 #[cfg(test)]
@@ -324,13 +326,13 @@ mod tests {
     #[test]
     fn digest_covers_unknown_fields() {
         #[derive(Serialize)]
-        struct Later {
+        struct FutureDocument {
             v: u64,
             new: bool,
             files: [(&'static str, u64, Digest, Digest, &'static str); 1],
         }
         let files = [("a", 1, Digest::default(), Digest::default(), "mode")];
-        let bytes = kreisnetz_canonical::encode(&Later {
+        let bytes = kreisnetz_canonical::encode(&FutureDocument {
             v: 1,
             new: true,
             files,
@@ -353,7 +355,7 @@ mod tests {
             assert!(
                 matches!(
                     Manifest::new(vec![file(a, 1), file(b, 1)]),
-                    Err(ManifestError::Twice(_))
+                    Err(ManifestError::PathCollision(_))
                 ),
                 "{a} {b}"
             );
@@ -362,7 +364,7 @@ mod tests {
         assert!(
             matches!(
                 Manifest::new(vec![file("a", 1), other]),
-                Err(ManifestError::Twice(_))
+                Err(ManifestError::PathCollision(_))
             ),
             "one path, two contents"
         );
@@ -403,14 +405,20 @@ mod tests {
 
     #[test]
     fn rejects_invalid_documents() {
-        let line = |path: &str| Line(path.to_owned(), 1, Digest::default(), Digest::default());
-        let document = |lines| kreisnetz_canonical::encode(&Document { v: 1, files: lines });
+        let record =
+            |path: &str| FileRecord(path.to_owned(), 1, Digest::default(), Digest::default());
+        let document = |records| {
+            kreisnetz_canonical::encode(&Document {
+                v: 1,
+                files: records,
+            })
+        };
         assert_eq!(
-            Manifest::decode(&document(vec![line("b"), line("a")])),
-            Err(ManifestDecodeError::Order)
+            Manifest::decode(&document(vec![record("b"), record("a")])),
+            Err(ManifestDecodeError::Unsorted)
         );
         assert!(matches!(
-            Manifest::decode(&document(vec![line("../a")])),
+            Manifest::decode(&document(vec![record("../a")])),
             Err(ManifestDecodeError::Path(_))
         ));
         assert_eq!(
@@ -419,7 +427,7 @@ mod tests {
         );
         let newer = kreisnetz_canonical::encode(&Document {
             v: 2,
-            files: vec![line("a")],
+            files: vec![record("a")],
         });
         assert_eq!(
             Manifest::decode(&newer),

@@ -32,7 +32,7 @@ pub struct Claim<'a> {
 
 impl<'a> Claim<'a> {
     #[must_use]
-    pub fn of(identity: &'a Identity) -> Self {
+    pub fn from_identity(identity: &'a Identity) -> Self {
         Self {
             class: identity.class(),
             ags: identity.ags(),
@@ -69,7 +69,7 @@ impl<'a> Claim<'a> {
     /// `partner-tu-ilmenau-3e579776`.
     #[must_use]
     pub fn slug(&self, id: &PublisherId) -> String {
-        let (class, end) = match (self.class, self.ags) {
+        let (class, suffix) = match (self.class, self.ags) {
             (Class::County, Some(ags)) => {
                 return county::by_ags(ags)
                     .map_or_else(|| format!("kreis-{ags}"), |it| it.slug().to_owned());
@@ -77,22 +77,22 @@ impl<'a> Claim<'a> {
             (Class::Municipality, Some(ags)) => ("gemeinde", ags.to_string()),
             _ => ("partner", short_id(id)),
         };
-        let mut name = text::slug_of(self.name_without_class());
+        let mut name = text::slugify(self.name_without_class());
         name.truncate(SLUG_NAME_MAX);
-        text::slug_of(&format!("{class} {name} {end}"))
+        text::slugify(&format!("{class} {name} {suffix}"))
     }
 
-    /// Whether `typed` is accepted in place of the slug of this municipality or partner. Names that
+    /// Whether `input` is accepted in place of the slug of this municipality or partner. Names that
     /// resemble a county name or an AGS are never accepted.
     #[must_use]
-    pub fn is_short_name(&self, typed: &str) -> bool {
-        let slug = text::slug_of(typed);
-        let is_own = |name| text::slug_of(name) == slug;
+    pub fn is_short_name(&self, input: &str) -> bool {
+        let slug = text::slugify(input);
+        let is_own = |name| text::slugify(name) == slug;
         self.class != Class::County
             && slug.contains(|c: char| c.is_ascii_alphabetic())
             && (is_own(self.name) || is_own(self.name_without_class()))
             && text::is_latin(self.name)
-            && confusable::county_alike(typed).is_none()
+            && confusable::confusable_county(input).is_none()
     }
 
     fn name_without_class(&self) -> &'a str {
@@ -114,7 +114,7 @@ fn county_name(ags: Ags) -> String {
 
 fn quoted(name: &str) -> String {
     let mut quoted = String::from('„');
-    for c in confusable::spelled_out(name).chars() {
+    for c in confusable::escape_non_latin(name).chars() {
         if QUOTES.contains(c) {
             quoted.push('\'');
         } else if text::is_forbidden(c) {

@@ -23,23 +23,23 @@ pub struct SafePath(String);
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SafePathError {
     /// The path is empty or has a leading, trailing or doubled `/`.
-    #[error("a path is relative and has no empty part")]
+    #[error("path must be relative and have no empty component")]
     EmptyPart,
     /// A component is `.` or `..`.
-    #[error("a path has no part `.` or `..`")]
+    #[error("path must not contain `.` or `..`")]
     Dots,
     /// The path contains `\`, `:`, `*`, a control character or another forbidden character.
-    #[error("a path has none of \\ : * and no control characters")]
+    #[error("path must not contain \\ : * or control characters")]
     Character,
     /// A name that Windows reserves for a device, such as `con` or `com1.txt`.
-    #[error("a part of the path is a device name on Windows")]
+    #[error("path contains a reserved Windows device name")]
     DeviceName,
     /// Not in Unicode normalisation form C.
-    #[error("a path is in Unicode form NFC")]
+    #[error("path must be in Unicode form NFC")]
     NotNormalised,
     /// The path exceeds [`PATH_BYTES_MAX`], [`PATH_PART_BYTES_MAX`] or [`PATH_PARTS_MAX`].
     #[error(
-        "a path has at most {PATH_PARTS_MAX} parts of {PATH_PART_BYTES_MAX} bytes, {PATH_BYTES_MAX} bytes in all"
+        "path exceeds {PATH_PARTS_MAX} components, {PATH_PART_BYTES_MAX} bytes each or {PATH_BYTES_MAX} bytes in total"
     )]
     TooLong,
 }
@@ -51,7 +51,7 @@ impl SafePath {
     /// # Errors
     ///
     /// Fails if the cleaned path is still invalid.
-    pub fn written(text: &str) -> Result<Self, SafePathError> {
+    pub fn parse_lenient(text: &str) -> Result<Self, SafePathError> {
         let path: String = text.trim().nfc().collect();
         path.strip_prefix("./").unwrap_or(&path).parse()
     }
@@ -171,7 +171,7 @@ mod tests {
     #[test]
     fn rejects_unsafe_paths() {
         use SafePathError as E;
-        for (path, why) in [
+        for (path, error) in [
             ("", E::EmptyPart),
             ("/etc/passwd", E::EmptyPart),
             ("a//b", E::EmptyPart),
@@ -188,19 +188,19 @@ mod tests {
             ("LPT³", E::DeviceName),
             ("a\u{0308}.txt", E::NotNormalised),
         ] {
-            assert_eq!(path.parse::<SafePath>(), Err(why), "{path:?}");
+            assert_eq!(path.parse::<SafePath>(), Err(error), "{path:?}");
         }
     }
 
     #[test]
     fn lenient_parsing_normalises() {
-        let written = |path: &str| SafePath::written(path).map(|path| path.as_str().to_owned());
+        let parse = |path: &str| SafePath::parse_lenient(path).map(|path| path.as_str().to_owned());
         assert_eq!(
-            written("./bildschirm/menu\u{308}.png").as_deref(),
+            parse("./bildschirm/menu\u{308}.png").as_deref(),
             Ok("bildschirm/menü.png")
         );
-        assert_eq!(written(" logo.svg ").as_deref(), Ok("logo.svg"));
-        assert_eq!(written("./../logo.svg"), Err(SafePathError::Dots));
+        assert_eq!(parse(" logo.svg ").as_deref(), Ok("logo.svg"));
+        assert_eq!(parse("./../logo.svg"), Err(SafePathError::Dots));
     }
 
     #[test]

@@ -11,37 +11,37 @@ mod telephone;
 
 pub use self::{
     in_text::name_in_text,
-    mailbox::{Owner, is_email, mail_addresses, owner},
+    mailbox::{Owner, find_emails, is_email, owner},
     name::{is_organisation, is_person_name},
-    telephone::{is_phone, numbers, significant_digits, telephone_numbers},
+    telephone::{find_digit_runs, find_phone_numbers, is_phone, significant_digits},
 };
 
 /// The reason an email address or role was classified as personal.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum PersonFound {
+pub enum PersonalDataError {
     /// The local part has the form `first.last` and contains no office keyword.
-    #[error("the mailbox {0} looks like a person's")]
+    #[error("{0} looks like a personal email address")]
     Mailbox(String),
     /// The domain belongs to a consumer email provider.
-    #[error("{0} is a provider of private mailboxes")]
+    #[error("{0} is a consumer email provider")]
     ConsumerDomain(String),
     /// The role contains an honorific, such as `Herr`, `Frau`, `Dr.` or `Prof.`.
-    #[error("{0} means a person, a role is asked for")]
-    Address(String),
+    #[error("expected a role, found the honorific {0}")]
+    Honorific(String),
 }
 
 /// Checks that an email address does not look personal.
 ///
 /// # Errors
 ///
-/// Returns [`PersonFound`] if it does.
-pub fn check_mailbox(address: &str) -> Result<(), PersonFound> {
+/// Returns [`PersonalDataError`] if it does.
+pub fn check_mailbox(address: &str) -> Result<(), PersonalDataError> {
     match owner(address) {
-        Owner::Person => Err(PersonFound::Mailbox(address.to_owned())),
-        Owner::Consumer => Err(PersonFound::ConsumerDomain(
+        Owner::Person => Err(PersonalDataError::Mailbox(address.to_owned())),
+        Owner::Consumer => Err(PersonalDataError::ConsumerDomain(
             address.rsplit('@').next().unwrap_or_default().to_owned(),
         )),
-        Owner::Role | Owner::Unclear => Ok(()),
+        Owner::Role | Owner::Unknown => Ok(()),
     }
 }
 
@@ -49,9 +49,11 @@ pub fn check_mailbox(address: &str) -> Result<(), PersonFound> {
 ///
 /// # Errors
 ///
-/// Returns [`PersonFound::Address`] if the role contains an honorific.
-pub fn check_role(role: &str) -> Result<(), PersonFound> {
-    name::honorific(role).map_or(Ok(()), |word| Err(PersonFound::Address(word.to_owned())))
+/// Returns [`PersonalDataError::Honorific`] if the role contains an honorific.
+pub fn check_role(role: &str) -> Result<(), PersonalDataError> {
+    name::honorific(role).map_or(Ok(()), |word| {
+        Err(PersonalDataError::Honorific(word.to_owned()))
+    })
 }
 
 #[cfg(test)]
@@ -63,11 +65,11 @@ mod tests {
         let mailbox = "max.muster@kreis.example";
         assert_eq!(
             check_mailbox(mailbox),
-            Err(PersonFound::Mailbox(mailbox.to_owned()))
+            Err(PersonalDataError::Mailbox(mailbox.to_owned()))
         );
         assert_eq!(
             check_mailbox("info@gmx.de"),
-            Err(PersonFound::ConsumerDomain("gmx.de".to_owned()))
+            Err(PersonalDataError::ConsumerDomain("gmx.de".to_owned()))
         );
         assert_eq!(check_mailbox("info@notgmx.de"), Ok(()));
     }

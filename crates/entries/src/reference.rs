@@ -50,16 +50,16 @@ impl Pin {
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ReferenceError {
     /// The text before `/` is empty, too long or contains forbidden characters.
-    #[error("the part before `/` names no publisher")]
+    #[error("invalid publisher before `/`")]
     Publisher,
     /// The slug is invalid.
-    #[error("a slug has 1 to 64 of a to z, 0 to 9 and single hyphens between them")]
+    #[error("slug must be 1 to 64 characters: a-z, 0-9 and single inner hyphens")]
     Slug,
     /// The text after `@` is neither a version nor a number.
-    #[error("what stands behind `@` is no version")]
+    #[error("invalid version after `@`")]
     Pin,
     /// The text after `#` is empty, too long or contains forbidden characters.
-    #[error("what stands behind `#` names no part")]
+    #[error("invalid part after `#`")]
     Part,
 }
 
@@ -103,8 +103,8 @@ impl FromStr for Reference {
     type Err = ReferenceError;
 
     fn from_str(text: &str) -> Result<Self, ReferenceError> {
-        let (rest, part) = cut(text, '#');
-        let (rest, pin) = cut(rest, '@');
+        let (rest, part) = split_suffix(text, '#');
+        let (rest, pin) = split_suffix(rest, '@');
         let (publisher, slug) = rest
             .rsplit_once('/')
             .map_or((None, rest), |(publisher, slug)| (Some(publisher), slug));
@@ -132,9 +132,9 @@ impl FromStr for Reference {
     }
 }
 
-fn cut(text: &str, sign: char) -> (&str, Option<&str>) {
-    text.split_once(sign)
-        .map_or((text, None), |(before, behind)| (before, Some(behind)))
+fn split_suffix(text: &str, separator: char) -> (&str, Option<&str>) {
+    text.split_once(separator)
+        .map_or((text, None), |(before, after)| (before, Some(after)))
 }
 
 fn is_publisher(text: &str) -> bool {
@@ -196,7 +196,7 @@ mod tests {
     #[test]
     fn rejects_malformed_references() {
         use ReferenceError as E;
-        for (text, why) in [
+        for (text, error) in [
             ("", E::Slug),
             ("/kuubu", E::Publisher),
             ("a/b/c", E::Publisher),
@@ -207,7 +207,7 @@ mod tests {
             ("kuubu@1@2", E::Pin),
             ("kuubu#", E::Part),
         ] {
-            assert_eq!(text.parse::<Reference>(), Err(why), "{text:?}");
+            assert_eq!(text.parse::<Reference>(), Err(error), "{text:?}");
         }
     }
 }

@@ -12,15 +12,15 @@ pub(crate) const CENTS_MAX: u64 = 1_000_000_000_000;
 /// Parses a date of the form `2026-03-01`. The year must be between 1990 and 2099.
 #[must_use]
 pub fn date(text: &str) -> Option<Date> {
-    let shaped = text.len() == 10
-        && text.bytes().enumerate().all(|(place, b)| {
-            if place == 4 || place == 7 {
+    let well_formed = text.len() == 10
+        && text.bytes().enumerate().all(|(index, b)| {
+            if index == 4 || index == 7 {
                 b == b'-'
             } else {
                 b.is_ascii_digit()
             }
         });
-    let date: Date = shaped.then(|| text.parse().ok())??;
+    let date: Date = well_formed.then(|| text.parse().ok())??;
     (1990..=2099).contains(&date.year()).then_some(date)
 }
 
@@ -30,39 +30,41 @@ pub(crate) fn decimal(text: &str) -> Option<String> {
     let (sign, digits) = text
         .strip_prefix('-')
         .map_or(("", text), |digits| ("-", digits));
-    let (whole, places) = digits
+    let (integer, fraction) = digits
         .split_once('.')
-        .map_or((digits, None), |(whole, places)| (whole, Some(places)));
-    let are_digits = |text: &str, most: usize| {
-        (1..=most).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit())
+        .map_or((digits, None), |(integer, fraction)| {
+            (integer, Some(fraction))
+        });
+    let are_digits = |text: &str, max_len: usize| {
+        (1..=max_len).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit())
     };
-    if !are_digits(whole, 12) || places.is_some_and(|places| !are_digits(places, 4)) {
+    if !are_digits(integer, 12) || fraction.is_some_and(|fraction| !are_digits(fraction, 4)) {
         return None;
     }
-    let whole = match whole.trim_start_matches('0') {
+    let integer = match integer.trim_start_matches('0') {
         "" => "0",
-        whole => whole,
+        integer => integer,
     };
-    let places = places.unwrap_or_default().trim_end_matches('0');
-    let point = if places.is_empty() { "" } else { "." };
-    let sign = if whole == "0" && places.is_empty() {
+    let fraction = fraction.unwrap_or_default().trim_end_matches('0');
+    let point = if fraction.is_empty() { "" } else { "." };
+    let sign = if integer == "0" && fraction.is_empty() {
         ""
     } else {
         sign
     };
-    Some(format!("{sign}{whole}{point}{places}"))
+    Some(format!("{sign}{integer}{point}{fraction}"))
 }
 
 /// Converts a euro amount with up to two fractional digits to cents.
 pub(crate) fn cents(text: &str) -> Option<u64> {
     let decimal = decimal(text)?;
-    let (euros, places) = decimal.split_once('.').unwrap_or((&decimal, ""));
-    let places = if places.len() <= 2 {
-        format!("{places:0<2}")
+    let (euros, fraction) = decimal.split_once('.').unwrap_or((&decimal, ""));
+    let fraction = if fraction.len() <= 2 {
+        format!("{fraction:0<2}")
     } else {
         return None;
     };
-    let cents = format!("{euros}{places}").parse().ok()?;
+    let cents = format!("{euros}{fraction}").parse().ok()?;
     (cents <= CENTS_MAX).then_some(cents)
 }
 
@@ -73,10 +75,12 @@ pub fn is_url(text: &str) -> bool {
         .strip_prefix("https://")
         .or_else(|| text.strip_prefix("http://"));
     let allowed = |b: u8| b.is_ascii_alphanumeric() || b"-._~:/?#[]@!$&'()*+,;=%".contains(&b);
-    text.len() <= URL_BYTES_MAX && text.bytes().all(allowed) && rest.is_some_and(is_rest_of_url)
+    text.len() <= URL_BYTES_MAX
+        && text.bytes().all(allowed)
+        && rest.is_some_and(has_valid_authority)
 }
 
-fn is_rest_of_url(rest: &str) -> bool {
+fn has_valid_authority(rest: &str) -> bool {
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let (host, port) = match authority.rsplit_once(':') {
         Some((host, port)) if !port.ends_with(']') => (host, Some(port)),
@@ -189,7 +193,7 @@ mod tests {
 
     #[test]
     fn canonicalises_decimals() {
-        for (given, text) in [
+        for (input, text) in [
             ("1462.59", "1462.59"),
             ("1462.5900", "1462.59"),
             ("007", "7"),
@@ -198,7 +202,7 @@ mod tests {
             ("0.0001", "0.0001"),
             ("123456789012", "123456789012"),
         ] {
-            assert_eq!(decimal(given).as_deref(), Some(text));
+            assert_eq!(decimal(input).as_deref(), Some(text));
         }
         for text in [
             "",

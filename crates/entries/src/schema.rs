@@ -15,11 +15,11 @@ mod county;
 mod envelope;
 mod evaluation;
 mod facet;
-mod fault;
 mod feedback;
 mod field;
+mod issue;
 pub mod licence;
-mod measured;
+mod metrics;
 pub mod mirror;
 pub(crate) mod node;
 mod participation;
@@ -42,12 +42,12 @@ pub(crate) use check::check;
 pub(crate) use envelope::draft_fields;
 pub use envelope::{VERSION, envelope};
 pub use facet::{Facet, FacetValues};
-pub use fault::{Fault, Path, PathStep};
-pub use field::{Condition, Field, GivenBy, Need, Shape, Targets};
+pub use field::{Condition, Field, Presence, SetBy, Shape, Targets};
+pub use issue::{Issue, Path, PathStep};
 pub(crate) use slugs::slug;
 pub use slugs::{Level, PROBLEM_SLUGS, problem_args};
 
-use crate::lifecycle::Life;
+use crate::lifecycle::Lifecycle;
 use crate::tree::TreeMap;
 use crate::writer::Writer;
 
@@ -117,7 +117,7 @@ pub fn all() -> impl Iterator<Item = &'static Schema> + Clone {
 
 /// Looks up a schema by the exact name of its kind.
 #[must_use]
-pub fn named(name: &str) -> Option<&'static Schema> {
+pub fn by_name(name: &str) -> Option<&'static Schema> {
     all().find(|schema| schema.name == name)
 }
 
@@ -144,26 +144,26 @@ pub struct Schema {
     /// Whether a catalog has only one such entry. Its slug is then the name of the kind.
     pub singleton: bool,
     /// The lifecycle, if the kind has states.
-    pub life: Option<&'static Life>,
+    pub lifecycle: Option<&'static Lifecycle>,
 
     /// Whether the envelope has a `title`.
-    pub titled: bool,
+    pub has_title: bool,
     /// Whether the envelope has `continues`, which links to an entry of a predecessor county.
     pub continuable: bool,
     /// Whether the envelope's `summary` is required.
-    pub summary: Need,
+    pub summary: Presence,
     /// Whether the envelope's `description` is required.
-    pub description: Need,
+    pub description: Presence,
     /// Whether the envelope's `topics` are required.
-    pub topics: Need,
+    pub topics: Presence,
     /// Whether the envelope's `contact` is required.
-    pub contact: Need,
+    pub contact: Presence,
     /// Kind-specific fields in display order. They are encoded under `body`.
     pub body: &'static [Field],
     /// Checks the cross-field rules.
     pub(crate) rules: fn(&mut check::Check<'_>),
     /// Checks a new body (first argument) against the body of the published version.
-    pub(crate) change_rules: fn(&TreeMap, &TreeMap) -> Vec<Fault>,
+    pub(crate) change_rules: fn(&TreeMap, &TreeMap) -> Vec<Issue>,
 
     /// Whether other publishers can adopt such an entry.
     pub adoptable: bool,
@@ -172,7 +172,7 @@ pub struct Schema {
     /// Whether the entry describes something that its publisher only lists and does not offer.
     pub third_party: bool,
     /// Whether the publisher is reminded of an entry that has not been confirmed for a year.
-    pub goes_stale: bool,
+    pub can_go_stale: bool,
     pub expiry: Option<Expiry>,
     pub listing: Listing,
     /// Search facets for this kind, in addition to the common ones.
@@ -190,23 +190,23 @@ impl Schema {
         name: "",
         de: Label::new("", ""),
         en: Label::new("", ""),
-        writers: EVERYONE,
+        writers: ALL_CLASSES,
         origin: Origin::Draft,
         singleton: false,
-        life: None,
-        titled: true,
+        lifecycle: None,
+        has_title: true,
         continuable: true,
-        summary: Need::Required,
-        description: Need::Optional,
-        topics: Need::Required,
-        contact: Need::Optional,
+        summary: Presence::Required,
+        description: Presence::Optional,
+        topics: Presence::Required,
+        contact: Presence::Optional,
         body: &[],
         rules: |_| {},
         change_rules: |_, _| Vec::new(),
         adoptable: false,
         solution: false,
         third_party: false,
-        goes_stale: true,
+        can_go_stale: true,
         expiry: None,
         listing: Listing::Publisher,
         facets: &[],
@@ -237,7 +237,7 @@ impl Schema {
                     return None;
                 };
                 match fields.iter().find(|field| field.name == key)?.shape {
-                    Shape::List { of, .. } => Some(*of),
+                    Shape::List { element, .. } => Some(*element),
                     shape => Some(shape),
                 }
             })
@@ -248,14 +248,14 @@ impl Schema {
 #[derive(Clone, Copy, Debug)]
 pub struct Label {
     /// Singular, as written inside a sentence.
-    pub one: &'static str,
+    pub singular: &'static str,
     /// Plural, as written in a heading.
-    pub many: &'static str,
+    pub plural: &'static str,
 }
 
 impl Label {
-    const fn new(one: &'static str, many: &'static str) -> Self {
-        Self { one, many }
+    const fn new(singular: &'static str, plural: &'static str) -> Self {
+        Self { singular, plural }
     }
 }
 
@@ -293,20 +293,20 @@ pub struct Expiry {
 }
 
 /// Every class of publisher.
-const EVERYONE: &[Class] = &[Class::County, Class::Municipality, Class::Partner];
+const ALL_CLASSES: &[Class] = &[Class::County, Class::Municipality, Class::Partner];
 /// Publishers with an AGS.
 const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
 
 /// Optional context for validation. Rules that need missing context are skipped.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Known<'a> {
+pub struct ValidationContext<'a> {
     author: Option<&'a Writer>,
     /// Accepts unknown terms, languages and licences, and skips the search for names of persons.
     is_reader: bool,
     predecessors: Option<&'a BTreeSet<Ags>>,
 }
 
-impl<'a> Known<'a> {
+impl<'a> ValidationContext<'a> {
     /// Sets the publisher of the entry.
     #[must_use]
     pub const fn with_author(self, author: &'a Writer) -> Self {
@@ -334,7 +334,12 @@ mod tests {
     fn tables_have_names_and_labels() {
         for schema in all() {
             assert!(schema.name.parse::<crate::Slug>().is_ok(), "{schema:?}");
-            let words = [schema.de.one, schema.de.many, schema.en.one, schema.en.many];
+            let words = [
+                schema.de.singular,
+                schema.de.plural,
+                schema.en.singular,
+                schema.en.plural,
+            ];
             assert!(!words.contains(&""), "{}", schema.name);
         }
     }

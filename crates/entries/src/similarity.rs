@@ -8,9 +8,9 @@ use crate::county::{County, CountyType};
 use crate::entry::CountyView;
 
 /// Distance added if the Länder differ.
-const OTHER_LAND: f64 = 0.25;
+const LAND_PENALTY: f64 = 0.25;
 /// Distance added if the rural types differ.
-const OTHER_RURAL_TYPE: f64 = 0.5;
+const RURAL_TYPE_PENALTY: f64 = 0.5;
 
 /// The attributes by which counties are compared.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,25 +40,25 @@ impl Profile {
     /// Builds a profile from a county's own entry. Returns `None` if population or area is missing
     /// or not positive.
     #[must_use]
-    pub fn of_entry(view: &CountyView<'_>) -> Option<Self> {
+    pub fn from_entry(view: &CountyView<'_>) -> Option<Self> {
         let population = view.population()?.0;
         let area = view.area_km2()?.parse().ok()?;
         let land = view.ags().map(|ags| ags.land().to_owned());
         let rural = view
             .rural_type()
             .map(|(scheme, code)| (scheme.to_owned(), code.to_owned()));
-        Self::of(view.level()?.to_owned(), land, population, area, rural)
+        Self::new(view.level()?.to_owned(), land, population, area, rural)
     }
 
     /// Builds a profile from the official list, which has no rural types.
     #[must_use]
-    pub fn of_list(county: &County) -> Option<Self> {
+    pub fn from_county(county: &County) -> Option<Self> {
         let level = match county.county_type() {
             CountyType::County => "county",
             CountyType::City => "city",
         };
         let land = Some(county.ags().land().to_owned());
-        Self::of(
+        Self::new(
             level.to_owned(),
             land,
             county.population(),
@@ -71,7 +71,7 @@ impl Profile {
         clippy::cast_precision_loss,
         reason = "fewer than 2⁵² people live in a county"
     )]
-    fn of(
+    fn new(
         level: String,
         land: Option<String>,
         population: u64,
@@ -111,7 +111,7 @@ impl Profile {
                 Some(if code == other_code {
                     0.0
                 } else {
-                    OTHER_RURAL_TYPE
+                    RURAL_TYPE_PENALTY
                 })
             }
             _ => None,
@@ -122,7 +122,7 @@ impl Profile {
             land: if self.land == other.land {
                 0.0
             } else {
-                OTHER_LAND
+                LAND_PENALTY
             },
             rural_type: rural,
         })
@@ -153,13 +153,13 @@ mod tests {
     /// Returns the five counties closest to `slug` with their distances. Ties are broken by AGS.
     fn nearest(slug: &str) -> Vec<(String, String)> {
         let own = county::by_slug(slug).unwrap();
-        let profile = Profile::of_list(own).unwrap();
+        let profile = Profile::from_county(own).unwrap();
         let mut others: Vec<(f64, String)> = county::all()
             .iter()
             .filter(|other| other.ags() != own.ags())
             .filter_map(|other| {
                 Some((
-                    profile.distance(&Profile::of_list(other)?)?.sum(),
+                    profile.distance(&Profile::from_county(other)?)?.sum(),
                     other.ags().to_string(),
                 ))
             })
@@ -199,28 +199,33 @@ mod tests {
 
     #[test]
     fn rural_type_needs_same_scheme() {
-        let of = |scheme: &str, code: &str| Profile {
+        let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
-            ..Profile::of_list(county::by_slug("uelzen").unwrap()).unwrap()
+            ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()
         };
-        let weak = of("thuenen", "very-rural-weak");
+        let weak = profile("thuenen", "very-rural-weak");
         assert_eq!(weak.distance(&weak).unwrap().sum(), 0.0);
         assert_eq!(weak.distance(&weak).unwrap().weight(), 1.0);
         assert_eq!(
-            weak.distance(&of("thuenen", "very-rural-strong"))
+            weak.distance(&profile("thuenen", "very-rural-strong"))
                 .unwrap()
                 .sum(),
             0.5
         );
         assert_eq!(
-            weak.distance(&of("bbsr", "bbsr-4")).unwrap().rural_type,
+            weak.distance(&profile("bbsr", "bbsr-4"))
+                .unwrap()
+                .rural_type,
             None
         );
     }
 
     #[test]
     fn different_levels_are_incomparable() {
-        let of = |slug: &str| Profile::of_list(county::by_slug(slug).unwrap()).unwrap();
-        assert_eq!(of("muenchen-land").distance(&of("muenchen-stadt")), None);
+        let profile = |slug: &str| Profile::from_county(county::by_slug(slug).unwrap()).unwrap();
+        assert_eq!(
+            profile("muenchen-land").distance(&profile("muenchen-stadt")),
+            None
+        );
     }
 }

@@ -18,21 +18,21 @@ pub struct Slug(String);
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SlugError {
     /// Empty, or longer than 64 characters.
-    #[error("a slug has 1 to {SLUG_LENGTH_MAX} characters")]
+    #[error("slug must have 1 to {SLUG_LENGTH_MAX} characters")]
     Length,
     /// Contains a character other than a-z, 0-9 and single inner hyphens.
-    #[error("a slug has lower-case letters, digits and single hyphens between them")]
+    #[error("slug may only contain a-z, 0-9 and single inner hyphens")]
     Character,
 }
 
 impl Slug {
-    /// Derives a slug from `name` with [`crate::text::slug_of`] and truncates it to the maximum
+    /// Derives a slug from `name` with [`crate::text::slugify`] and truncates it to the maximum
     /// length.
     ///
     /// Returns `None` if `name` contains no Latin letter or digit.
     #[must_use]
-    pub fn of_name(name: &str) -> Option<Self> {
-        let mut slug = crate::text::slug_of(name);
+    pub fn from_name(name: &str) -> Option<Self> {
+        let mut slug = crate::text::slugify(name);
         slug.truncate(SLUG_LENGTH_MAX);
         slug.trim_end_matches('-').parse().ok()
     }
@@ -83,8 +83,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_name_truncates_cleanly() {
-        let slug = |name: &str| Slug::of_name(name).map(|slug| slug.to_string());
+    fn from_name_truncates_cleanly() {
+        let slug = |name: &str| Slug::from_name(name).map(|slug| slug.to_string());
         assert_eq!(slug("aitema|Rats RIS").as_deref(), Some("aitema-rats-ris"));
         assert_eq!(
             slug(&format!("{} bc", "a".repeat(63))),

@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use crate::kind::Kind;
-use crate::schema::{self, Condition, Field, Need, Shape};
+use crate::schema::{self, Condition, Field, Presence, Shape};
 use crate::vocabulary::Vocabulary;
 use crate::{Slug, json_schema};
 
 /// Envelope fields that a template lists after the body.
-const LAST: [&str; 5] = ["continues", "contact", "keywords", "links", "funding"];
+const TRAILING_FIELDS: [&str; 5] = ["continues", "contact", "keywords", "links", "funding"];
 
 /// Builder for the text of a new draft.
 #[derive(Clone, Debug)]
@@ -49,7 +49,7 @@ impl Template {
     /// Uncomments a body field, using its placeholder unless a value is set. Other keys are
     /// ignored.
     #[must_use]
-    pub fn requiring(mut self, key: &str) -> Self {
+    pub fn uncomment(mut self, key: &str) -> Self {
         if let Some(field) = schema::of(self.kind)
             .body
             .iter()
@@ -79,20 +79,25 @@ impl Template {
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         let mut fields = schema::draft_fields(schema::of(self.kind));
         fields.retain(|field| field.name != "kind");
-        fields.sort_by_key(|field| LAST.contains(&field.name));
+        fields.sort_by_key(|field| TRAILING_FIELDS.contains(&field.name));
         for field in &fields {
-            self.line(&mut text, field);
+            self.write_field(&mut text, field);
         }
         text
     }
 
-    fn line(&self, text: &mut String, field: &Field) {
-        let given = self.values.get(field.name);
-        let active = given.is_some() || field.need == Need::Required;
-        let value = given.cloned().unwrap_or_else(|| placeholder(&field.shape));
+    fn write_field(&self, text: &mut String, field: &Field) {
+        let preset = self.values.get(field.name);
+        let active = preset.is_some() || field.presence == Presence::Required;
+        let value = preset.cloned().unwrap_or_else(|| placeholder(&field.shape));
         let mark = if active { "" } else { "# " };
         let _ = writeln!(text, "\n# {} / {}", field.de, field.en);
-        let _ = writeln!(text, "#   {}{}", need(field.need), describe(&field.shape));
+        let _ = writeln!(
+            text,
+            "#   {}{}",
+            presence_marker(field.presence),
+            describe(&field.shape)
+        );
         if let Some(labels) = german_labels(&field.shape) {
             let _ = writeln!(text, "#   oder: {}", labels.join(" | "));
         }
@@ -104,23 +109,23 @@ impl Template {
 fn german_labels(shape: &Shape) -> Option<Vec<&'static str>> {
     match shape {
         Shape::Term(vocabulary) => Some(vocabulary.terms.iter().map(|term| term.de).collect()),
-        Shape::State(life) => life
+        Shape::State(lifecycle) => lifecycle
             .states()
-            .map(|state| Some(life.labels().term(state)?.de))
+            .map(|state| Some(lifecycle.labels().term(state)?.de))
             .collect(),
-        Shape::List { of, .. } => german_labels(of),
+        Shape::List { element, .. } => german_labels(element),
         _ => None,
     }
 }
 
-fn need(need: Need) -> String {
+fn presence_marker(presence_marker: Presence) -> String {
     let when = |Condition { key, any_of }: Condition| format!("{key} = {}", any_of.join(" | "));
-    match need {
-        Need::Required => "! ".to_owned(),
-        Need::Optional => String::new(),
-        Need::RequiredWhen(condition) => format!("! {}: ", when(condition)),
-        Need::ExactlyWhen(condition) => format!("! {}: ", when(condition)),
-        Need::OnlyWhen(condition) => format!("? {}: ", when(condition)),
+    match presence_marker {
+        Presence::Required => "! ".to_owned(),
+        Presence::Optional => String::new(),
+        Presence::RequiredWhen(condition) => format!("! {}: ", when(condition)),
+        Presence::ExactlyWhen(condition) => format!("! {}: ", when(condition)),
+        Presence::OnlyWhen(condition) => format!("? {}: ", when(condition)),
     }
 }
 
@@ -129,12 +134,14 @@ fn placeholder(shape: &Shape) -> String {
         Shape::LangLine { .. } | Shape::LangText { .. } => "{ de = \"\" }".to_owned(),
         Shape::Uint { .. } | Shape::Decimal | Shape::Euro => "0".to_owned(),
         Shape::Bool => "false".to_owned(),
-        Shape::List { of, .. } => match **of {
-            Shape::Table(_) => format!("[{}]", placeholder(of)),
+        Shape::List { element, .. } => match **element {
+            Shape::Table(_) => format!("[{}]", placeholder(element)),
             _ => "[]".to_owned(),
         },
         Shape::Table(fields) => {
-            let required = fields.iter().filter(|field| field.need == Need::Required);
+            let required = fields
+                .iter()
+                .filter(|field| field.presence == Presence::Required);
             let pairs: Vec<String> = required
                 .map(|field| format!("{} = {}", field.name, placeholder(&field.shape)))
                 .collect();
@@ -155,10 +162,10 @@ fn describe(shape: &Shape) -> String {
         Shape::Uint { min, max } => format!("{min}..{max}"),
         Shape::Decimal => "1234.5678".to_owned(),
         Shape::Euro => "EUR 1234.56".to_owned(),
-        Shape::Date | Shape::FactDate => r#"2026-03-01 | "01.03.2026""#.to_owned(),
+        Shape::Date | Shape::PastDate => r#"2026-03-01 | "01.03.2026""#.to_owned(),
         Shape::Bool => "true | false".to_owned(),
         Shape::Term(vocabulary) => values(vocabulary),
-        Shape::State(life) => life.states().collect::<Vec<_>>().join(" | "),
+        Shape::State(lifecycle) => lifecycle.states().collect::<Vec<_>>().join(" | "),
         Shape::Ref(kinds) => format!("[county/]slug[@version] {}", kinds.names().join(" | "))
             .trim_end()
             .to_owned(),
@@ -186,10 +193,10 @@ fn describe(shape: &Shape) -> String {
         Shape::Address => "/ip4/203.0.113.10/udp/4480/quic-v1".to_owned(),
         Shape::Digest => "SHA-256".to_owned(),
         Shape::Signature => "Ed25519".to_owned(),
-        Shape::List { of, max } => format!("[1..{max}] {}", describe(of)),
+        Shape::List { element, max } => format!("[1..{max}] {}", describe(element)),
         Shape::Table(fields) => {
             let mark = |field: &Field| {
-                if field.need == Need::Required {
+                if field.presence == Presence::Required {
                     ""
                 } else {
                     "?"
@@ -215,7 +222,7 @@ fn values(vocabulary: &Vocabulary) -> String {
 mod tests {
     use super::*;
     use crate::draft::Draft;
-    use crate::schema::GivenBy;
+    use crate::schema::SetBy;
 
     #[test]
     fn templates_list_every_field() {
@@ -226,7 +233,7 @@ mod tests {
             for field in schema::of(*kind)
                 .body
                 .iter()
-                .filter(|field| field.given_by == GivenBy::Author)
+                .filter(|field| field.set_by == SetBy::Author)
             {
                 let line = format!("{} = ", field.name);
                 let active = text.lines().any(|text| text.starts_with(&line));
@@ -235,7 +242,10 @@ mod tests {
                     .any(|text| text.starts_with(&format!("# {line}")));
                 assert_eq!(
                     (active, comment),
-                    (field.need == Need::Required, field.need != Need::Required),
+                    (
+                        field.presence == Presence::Required,
+                        field.presence != Presence::Required
+                    ),
                     "{kind} {}",
                     field.name
                 );

@@ -11,7 +11,7 @@ pub const BYTES_PER_CLUSTER: usize = 4;
 
 /// Whether a text is one line or has paragraphs and lists.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Form {
+pub enum TextFormat {
     /// One line.
     Line,
     /// Paragraphs and lists in Markdown; no HTML, no image.
@@ -22,10 +22,10 @@ pub enum Form {
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum TextError {
     /// A line break in a single-line text.
-    #[error("a line break in a text of one line")]
+    #[error("line break in single-line text")]
     LineBreak,
     /// Leading or trailing whitespace.
-    #[error("white space at the beginning or end")]
+    #[error("leading or trailing whitespace")]
     NotTrimmed,
     /// Not in Unicode normalisation form C.
     #[error("not in Unicode form NFC")]
@@ -132,9 +132,9 @@ pub fn shorten(text: &str, n: usize) -> String {
 /// # Errors
 ///
 /// Returns the first rule violated.
-pub fn check(text: &str, form: Form) -> Result<(), TextError> {
-    let broken = |c: &char| is_forbidden(*c) && !(*c == '\n' && form == Form::Markdown);
-    match text.chars().find(broken) {
+pub fn check(text: &str, format: TextFormat) -> Result<(), TextError> {
+    let is_invalid = |c: &char| is_forbidden(*c) && !(*c == '\n' && format == TextFormat::Markdown);
+    match text.chars().find(is_invalid) {
         Some('\n') => return Err(TextError::LineBreak),
         Some(c) => return Err(TextError::Character(c)),
         None => {}
@@ -145,7 +145,7 @@ pub fn check(text: &str, form: Form) -> Result<(), TextError> {
     if !is_nfc(text) {
         return Err(TextError::NotNormalised);
     }
-    if form == Form::Markdown {
+    if format == TextFormat::Markdown {
         check_markdown(text)
     } else {
         Ok(())
@@ -156,12 +156,12 @@ fn check_markdown(text: &str) -> Result<(), TextError> {
     if text.contains("![") {
         return Err(TextError::Image);
     }
-    let opens = |(at, _)| {
+    let opens_tag = |(at, _)| {
         let after = &text[at + 1..];
         after.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?'))
             && !is_autolink(after)
     };
-    if text.match_indices('<').any(opens) {
+    if text.match_indices('<').any(opens_tag) {
         Err(TextError::Html)
     } else {
         Ok(())
@@ -205,7 +205,7 @@ const fn is_noncharacter(c: char) -> bool {
 
 /// Counts extended grapheme clusters (Unicode Standard Annex 29).
 #[must_use]
-pub fn clusters(text: &str) -> usize {
+pub fn grapheme_count(text: &str) -> usize {
     text.graphemes(true).count()
 }
 
@@ -213,7 +213,7 @@ pub fn clusters(text: &str) -> usize {
 #[must_use]
 pub fn fits(text: &str, n: usize) -> bool {
     // Check the byte length first to bound the cost of counting clusters.
-    text.len() <= n.saturating_mul(BYTES_PER_CLUSTER) && clusters(text) <= n
+    text.len() <= n.saturating_mul(BYTES_PER_CLUSTER) && grapheme_count(text) <= n
 }
 
 /// Returns whether `text` uses only the Latin script (Unicode Technical Standard 39). Names in
@@ -229,9 +229,9 @@ pub fn is_latin(text: &str) -> bool {
 ///
 /// Lowercases it, transliterates ä, ö, ü and ß, drops other accents, and replaces each run of other
 /// characters with a hyphen. The result is empty if `name` has no Latin letter or digit. Unlike
-/// [`crate::Slug::of_name`], this does not limit the length.
+/// [`crate::Slug::from_name`], this does not limit the length.
 #[must_use]
-pub fn slug_of(name: &str) -> String {
+pub fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
     for c in name.nfc().flat_map(char::to_lowercase) {
         match c {
@@ -257,9 +257,12 @@ mod tests {
 
     #[test]
     fn umlaut_is_one_cluster() {
-        assert_eq!((clusters("ä"), clusters("a\u{308}")), (1, 1));
+        assert_eq!((grapheme_count("ä"), grapheme_count("a\u{308}")), (1, 1));
         assert_eq!(normalise("  a\u{308}\r\nb "), "ä\nb");
-        assert_eq!(check("a\u{308}", Form::Line), Err(TextError::NotNormalised));
+        assert_eq!(
+            check("a\u{308}", TextFormat::Line),
+            Err(TextError::NotNormalised)
+        );
     }
 
     #[test]
@@ -267,10 +270,10 @@ mod tests {
         assert!(fits(&"👪".repeat(10), 10), "10 clusters, 40 bytes");
         assert!(!fits(&"👪".repeat(11), 10));
         let joined = "👨\u{200d}👩\u{200d}👧";
-        assert_eq!(clusters(joined), 1);
+        assert_eq!(grapheme_count(joined), 1);
         assert!(!fits(joined, 1), "18 bytes are more than 4");
         assert_eq!(
-            check(joined, Form::Line),
+            check(joined, TextFormat::Line),
             Err(TextError::Character('\u{200d}')),
             "its joiners are zero-width"
         );
@@ -297,7 +300,7 @@ mod tests {
             '\u{ffff}',
         ] {
             assert_eq!(
-                check(&format!("a{c}b"), Form::Markdown),
+                check(&format!("a{c}b"), TextFormat::Markdown),
                 Err(TextError::Character(c))
             );
         }
@@ -305,23 +308,32 @@ mod tests {
 
     #[test]
     fn enforces_line_and_markdown_rules() {
-        assert_eq!(check("a\nb", Form::Line), Err(TextError::LineBreak));
-        assert_eq!(check("a\n\n- b\n- 1 < 2 & c", Form::Markdown), Ok(()));
-        assert_eq!(check("a <b>x</b>", Form::Markdown), Err(TextError::Html));
-        assert_eq!(check("a <!-- x", Form::Markdown), Err(TextError::Html));
+        assert_eq!(check("a\nb", TextFormat::Line), Err(TextError::LineBreak));
+        assert_eq!(check("a\n\n- b\n- 1 < 2 & c", TextFormat::Markdown), Ok(()));
+        assert_eq!(
+            check("a <b>x</b>", TextFormat::Markdown),
+            Err(TextError::Html)
+        );
+        assert_eq!(
+            check("a <!-- x", TextFormat::Markdown),
+            Err(TextError::Html)
+        );
         assert_eq!(
             check(
                 "<https://www.uelzen.de> und <info@uelzen.de>",
-                Form::Markdown
+                TextFormat::Markdown
             ),
             Ok(())
         );
         assert_eq!(
-            check("<https://a b> <a@b>", Form::Markdown),
+            check("<https://a b> <a@b>", TextFormat::Markdown),
             Err(TextError::Html)
         );
-        assert_eq!(check("![x](y)", Form::Markdown), Err(TextError::Image));
-        assert_eq!(check(" a", Form::Line), Err(TextError::NotTrimmed));
+        assert_eq!(
+            check("![x](y)", TextFormat::Markdown),
+            Err(TextError::Image)
+        );
+        assert_eq!(check(" a", TextFormat::Line), Err(TextError::NotTrimmed));
     }
 
     #[test]
@@ -333,17 +345,17 @@ mod tests {
 
     #[test]
     fn slugs_follow_the_official_name() {
-        assert_eq!(slug_of("Lüchow-Dannenberg"), "luechow-dannenberg");
+        assert_eq!(slugify("Lüchow-Dannenberg"), "luechow-dannenberg");
         assert_eq!(
-            slug_of("Neustadt a.d.Aisch-Bad Windsheim"),
+            slugify("Neustadt a.d.Aisch-Bad Windsheim"),
             "neustadt-a-d-aisch-bad-windsheim"
         );
-        assert_eq!(slug_of("Rotenburg (Wümme)"), "rotenburg-wuemme");
-        assert_eq!(slug_of("Große Straße"), "grosse-strasse");
-        assert_eq!(slug_of("Café Ge. Fo.- Gestionale"), "cafe-ge-fo-gestionale");
-        assert_eq!(slug_of("A\u{308}mter"), "aemter");
+        assert_eq!(slugify("Rotenburg (Wümme)"), "rotenburg-wuemme");
+        assert_eq!(slugify("Große Straße"), "grosse-strasse");
+        assert_eq!(slugify("Café Ge. Fo.- Gestionale"), "cafe-ge-fo-gestionale");
+        assert_eq!(slugify("A\u{308}mter"), "aemter");
         assert_eq!(
-            (slug_of("…"), slug_of("Уездный")),
+            (slugify("…"), slugify("Уездный")),
             (String::new(), String::new())
         );
     }
@@ -365,7 +377,7 @@ mod tests {
         assert_eq!(
             clean_line("a\u{200B}\u{308}").text,
             "ä",
-            "what was removed stood between a letter and its accent"
+            "normalises after removing the character between letter and accent"
         );
         assert_eq!(
             clean_paragraphs("Eins  \r\nzwei\n\n\n\n- drei\n").text,
@@ -377,7 +389,7 @@ mod tests {
     fn shortens_only_above_limit() {
         for unit in ["ä", "a\u{308}", "é"] {
             assert_eq!(shorten(&unit.repeat(10), 10), unit.repeat(10));
-            assert_eq!(clusters(&shorten(&unit.repeat(11), 10)), 10);
+            assert_eq!(grapheme_count(&shorten(&unit.repeat(11), 10)), 10);
         }
         assert!(shorten(&format!("e{}", "\u{301}".repeat(100)).repeat(10), 10).len() <= 40);
         assert_eq!(

@@ -130,12 +130,12 @@ impl TreeMap {
 
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Tree> {
-        self.place(key).ok().map(|place| &self.0[place].1)
+        self.search(key).ok().map(|index| &self.0[index].1)
     }
 
     #[must_use]
     pub fn get_mut(&mut self, key: &str) -> Option<&mut Tree> {
-        self.place(key).ok().map(|place| &mut self.0[place].1)
+        self.search(key).ok().map(|index| &mut self.0[index].1)
     }
 
     /// Returns the value of `key` if it is a string.
@@ -170,10 +170,10 @@ impl TreeMap {
     /// Inserts a value and returns the previous one, if any.
     pub fn insert(&mut self, key: impl Into<String>, value: Tree) -> Option<Tree> {
         let key = key.into();
-        match self.place(&key) {
-            Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
-            Err(place) => {
-                self.0.insert(place, (key, value));
+        match self.search(&key) {
+            Ok(index) => Some(std::mem::replace(&mut self.0[index].1, value)),
+            Err(index) => {
+                self.0.insert(index, (key, value));
                 None
             }
         }
@@ -181,7 +181,7 @@ impl TreeMap {
 
     /// Removes `key` and returns its value.
     pub fn remove(&mut self, key: &str) -> Option<Tree> {
-        self.place(key).ok().map(|place| self.0.remove(place).1)
+        self.search(key).ok().map(|index| self.0.remove(index).1)
     }
 
     /// Returns all values at a dotted path, such as `dates.on`. Lists on the way are flattened.
@@ -220,7 +220,7 @@ impl TreeMap {
         self.0.is_empty()
     }
 
-    fn place(&self, key: &str) -> Result<usize, usize> {
+    fn search(&self, key: &str) -> Result<usize, usize> {
         self.0.binary_search_by(|(other, _)| key_order(other, key))
     }
 }
@@ -268,8 +268,7 @@ impl<'de> Visitor<'de> for TreeVisitor {
     type Value = Tree;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter
-            .write_str("a number, bytes, text, a truth value, a list or a map, none of them empty")
+        formatter.write_str("an integer, a boolean, or a non-empty byte string, text, list or map")
     }
 
     fn visit_u64<E: de::Error>(self, number: u64) -> Result<Tree, E> {
@@ -317,7 +316,7 @@ impl<'de> Visitor<'de> for TreeVisitor {
         let mut map = TreeMap::default();
         while let Some((key, value)) = pairs.next_entry::<String, Tree>()? {
             if key.is_empty() || map.insert(key, value).is_some() {
-                return Err(de::Error::custom("a key that is empty or there twice"));
+                return Err(de::Error::custom("empty or duplicate map key"));
             }
         }
         if map.is_empty() {
@@ -455,7 +454,7 @@ mod tests {
         fn roundtrip(tree in trees()) {
             let bytes = tree.encode();
             prop_assert_eq!(Tree::decode(&bytes, bytes.len()).unwrap(), tree);
-            prop_assert!(Tree::decode(&bytes, bytes.len() - 1).is_err(), "one byte under its length");
+            prop_assert!(Tree::decode(&bytes, bytes.len() - 1).is_err(), "limit is one byte too small");
         }
 
         #[test]

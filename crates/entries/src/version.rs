@@ -11,7 +11,7 @@ pub struct Version(String);
 
 /// Error parsing a version.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("a version has 1 to {VERSION_CHARS_MAX} characters, no space, @, # or /")]
+#[error("version must have 1 to {VERSION_CHARS_MAX} characters, without spaces, @, # or /")]
 pub struct VersionError;
 
 impl Version {

@@ -9,7 +9,7 @@ pub mod topic;
 
 pub use tables::*;
 
-use crate::text::slug_of;
+use crate::text::slugify;
 use synonyms::SYNONYMS;
 
 /// One value of a vocabulary.
@@ -63,8 +63,8 @@ impl Vocabulary {
     /// occurs in only one label. Ignores case and treats `ae` as `ä`.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
-        let wanted = slug_of(label);
-        let is_wanted = |word: &str| slug_of(word) == wanted;
+        let wanted = slugify(label);
+        let is_wanted = |word: &str| slugify(word) == wanted;
         let by_synonym = || {
             let (_, value, _) = SYNONYMS.iter().find(|(name, _, words)| {
                 *name == self.name && words.iter().copied().any(is_wanted)
@@ -85,7 +85,7 @@ impl Vocabulary {
     }
 
     /// Iterates over every wording that [`Self::by_label`] may accept for `term`.
-    pub(crate) fn wordings(&self, term: &Term) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn aliases(&self, term: &Term) -> impl Iterator<Item = &'static str> {
         let synonyms = SYNONYMS
             .iter()
             .filter(|(name, value, _)| *name == self.name && *value == term.value);
@@ -111,11 +111,11 @@ pub fn nearest<'a>(text: &str, words: impl Iterator<Item = &'a str>) -> Option<&
     }
     let wanted = text.to_lowercase();
     let distance = |word: &str| strsim::osa_distance(&wanted, &word.to_lowercase());
-    let (steps, word) = words
+    let (edits, word) = words
         .map(|word| (distance(word), word))
-        .min_by_key(|(steps, _)| *steps)?;
+        .min_by_key(|(edits, _)| *edits)?;
     let length = wanted.chars().count().max(word.chars().count());
-    (steps * 3 <= length).then_some(word)
+    (edits * 3 <= length).then_some(word)
 }
 
 #[cfg(test)]
@@ -158,7 +158,11 @@ mod tests {
             LEVEL.by_label("Kreis").map(|term| term.value),
             Some("county")
         );
-        assert_eq!(RURAL_TYPE.by_label("sehr ländlich"), None, "two types are");
+        assert_eq!(
+            RURAL_TYPE.by_label("sehr ländlich"),
+            None,
+            "matches two types"
+        );
     }
 
     #[test]

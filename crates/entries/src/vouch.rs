@@ -30,7 +30,7 @@ impl Vouch {
     /// All other fields are ignored, even `v` and `crit`, and the list of counties is not
     /// consulted. This ensures that all versions of the program compute the same set of members.
     #[must_use]
-    pub fn of(entry: &Entry) -> Option<Self> {
+    pub fn from_entry(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
         let publisher = PublisherId::from_bytes(body.get("publisher")?.as_bytes32()?);
         let class = match body.text("class")? {

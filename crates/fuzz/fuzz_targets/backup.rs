@@ -6,10 +6,10 @@ use std::io::Write;
 use std::sync::LazyLock;
 
 use kreisnetz_admin::backup::{BackupRequest, perform};
-use kreisnetz_home::config::{HomeLocation, Loaded, Sources, load};
+use kreisnetz_home::config::{HomeLocation, LoadedConfig, Sources, load};
 use tempfile::{NamedTempFile, TempDir, tempdir};
 
-static HOME: LazyLock<(TempDir, Loaded)> = LazyLock::new(|| {
+static HOME: LazyLock<(TempDir, LoadedConfig)> = LazyLock::new(|| {
     let folder = tempdir().expect("a folder");
     let place = HomeLocation {
         home: folder.path().to_owned(),

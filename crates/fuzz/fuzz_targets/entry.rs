@@ -3,7 +3,7 @@
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_interop::publiccode::export::{Around, export};
+use kreisnetz_interop::publiccode::export::{ExportContext, export};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(entry) = Entry::parse(bytes) else {
@@ -44,7 +44,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             asset.manifest(),
         );
     }
-    let around = Around {
+    let around = ExportContext {
         id: PublisherId::from_bytes([7; 32]),
         ags: None,
         name: "Uelzen",

@@ -8,7 +8,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = lint(bytes);
     if let Ok(imported) = import(
         bytes,
-        &Origin::labelled("publiccode.yml"),
+        &Origin::new("publiccode.yml"),
         &Context::default(),
     ) {
         let draft = Draft::parse(&format!("drafts/{}.toml", imported.slug), &imported.draft);

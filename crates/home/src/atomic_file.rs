@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 
-use super::write::refuse_dash;
-use super::{Scratch, io_failure, sync_folder_of};
+use super::write::reject_dash;
+use super::{Scratch, io_failure, sync_parent};
 
-/// A file under a temporary name. It is removed on drop unless it was finished.
+/// A file under a temporary name. It is removed on drop unless it was committed.
 pub struct AtomicFile {
     path: PathBuf,
     file: Option<File>,
@@ -18,13 +18,13 @@ pub struct AtomicFile {
 }
 
 impl AtomicFile {
-    /// Creates an empty temporary file next to `wanted`, replacing any leftover from an interrupted
+    /// Creates an empty temporary file next to `target`, replacing any leftover from an interrupted
     /// run.
     ///
     /// An existing file is never reused, since it could be a symlink that redirects the write.
-    pub fn beside(wanted: &Path, mode: u32) -> Result<Self, Failure> {
-        refuse_dash(wanted)?;
-        let mut name = wanted.as_os_str().to_owned();
+    pub fn create(target: &Path, mode: u32) -> Result<Self, Failure> {
+        reject_dash(target)?;
+        let mut name = target.as_os_str().to_owned();
         name.push(".unfinished");
         let path = PathBuf::from(name);
         let failed = |error: io::Error| io_failure(&path, &error);
@@ -56,14 +56,14 @@ impl AtomicFile {
         &self.path
     }
 
-    /// Syncs the file and renames it to `wanted`.
-    pub fn finish(mut self, wanted: &Path) -> Result<(), Failure> {
-        let failed = |error: io::Error| io_failure(wanted, &error);
+    /// Syncs the file and renames it to `target`.
+    pub fn commit(mut self, target: &Path) -> Result<(), Failure> {
+        let failed = |error: io::Error| io_failure(target, &error);
         if let Some(file) = self.file.take() {
             file.sync_all().map_err(failed)?;
         }
-        fs::rename(&self.path, wanted).map_err(failed)?;
-        sync_folder_of(&fs::canonicalize(wanted).map_err(failed)?)
+        fs::rename(&self.path, target).map_err(failed)?;
+        sync_parent(&fs::canonicalize(target).map_err(failed)?)
     }
 }
 
@@ -86,19 +86,19 @@ mod tests {
     #[test]
     fn does_not_follow_planted_symlink() {
         let folder = tempfile::tempdir().unwrap();
-        let (wanted, victim) = (
+        let (target, victim) = (
             folder.path().join("sicherung.tar"),
             folder.path().join("brief.txt"),
         );
         fs::write(&victim, "unberührt").unwrap();
         symlink(&victim, folder.path().join("sicherung.tar.unfinished")).unwrap();
-        let mut unfinished = AtomicFile::beside(&wanted, SECRET_MODE).unwrap();
-        unfinished.file().unwrap().write_all(b"geheim").unwrap();
-        unfinished.finish(&wanted).unwrap();
+        let mut file = AtomicFile::create(&target, SECRET_MODE).unwrap();
+        file.file().unwrap().write_all(b"geheim").unwrap();
+        file.commit(&target).unwrap();
         assert_eq!(fs::read_to_string(&victim).unwrap(), "unberührt");
-        assert_eq!(fs::read_to_string(&wanted).unwrap(), "geheim");
+        assert_eq!(fs::read_to_string(&target).unwrap(), "geheim");
         assert_eq!(
-            fs::metadata(&wanted).unwrap().permissions().mode() & 0o777,
+            fs::metadata(&target).unwrap().permissions().mode() & 0o777,
             SECRET_MODE
         );
     }

@@ -4,47 +4,47 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{BackupNote, Moment};
+use kreisnetz_api::{BackupItem, Moment};
 
 use crate::io_failure;
 
 /// Prefix of backup file names.
 const PREFIX: &str = "kreisnetz-";
 /// Suffix of backup file names.
-const END: &str = ".tar";
+const SUFFIX: &str = ".tar";
 /// Pattern of the timestamp in a file name; `0` matches any digit.
-const MOMENT: &str = "00000000T000000Z";
+const TIMESTAMP_PATTERN: &str = "00000000T000000Z";
 
 /// Returns the file name for a backup taken at `now`. A county's file names sort chronologically.
 pub fn file_name(slug: &str, now: Moment) -> String {
     let digits: String = now
         .to_string()
         .chars()
-        .filter(|sign| sign.is_ascii_digit() || matches!(sign, 'T' | 'Z'))
+        .filter(|c| c.is_ascii_digit() || matches!(c, 'T' | 'Z'))
         .collect();
-    format!("{PREFIX}{slug}-{digits}{END}")
+    format!("{PREFIX}{slug}-{digits}{SUFFIX}")
 }
 
 /// Whether `name` was produced by [`file_name`] for `slug`.
 ///
 /// A prefix check is not enough, because one slug can be a prefix of another.
-pub fn is_of(name: &str, slug: &str) -> bool {
-    moment_in(name, slug).is_some()
+pub fn belongs_to(name: &str, slug: &str) -> bool {
+    parse_timestamp(name, slug).is_some()
 }
 
 /// Parses the timestamp from the name of one of this county's backups.
-fn moment_in(name: &str, slug: &str) -> Option<Moment> {
+fn parse_timestamp(name: &str, slug: &str) -> Option<Moment> {
     let moment = name
         .strip_prefix(PREFIX)?
         .strip_prefix(slug)?
         .strip_prefix('-')?
-        .strip_suffix(END)?;
-    let fits = moment.len() == MOMENT.len()
+        .strip_suffix(SUFFIX)?;
+    let is_match = moment.len() == TIMESTAMP_PATTERN.len()
         && moment
             .chars()
-            .zip(MOMENT.chars())
-            .all(|(sign, form)| fits(sign, form));
-    if fits { moment.parse().ok() } else { None }
+            .zip(TIMESTAMP_PATTERN.chars())
+            .all(|(c, pattern)| matches_pattern(c, pattern));
+    if is_match { moment.parse().ok() } else { None }
 }
 
 /// Returns the time of the county's newest backup in `folder`, ignoring future timestamps.
@@ -55,16 +55,16 @@ pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
         .ok()?
         .filter_map(|entry| entry.ok()?.file_name().into_string().ok());
     names
-        .filter_map(|name| moment_in(&name, slug))
-        .filter(|made| *made <= now)
+        .filter_map(|name| parse_timestamp(&name, slug))
+        .filter(|created| *created <= now)
         .max()
 }
 
-fn fits(sign: char, form: char) -> bool {
-    if form == '0' {
-        sign.is_ascii_digit()
+fn matches_pattern(c: char, pattern: char) -> bool {
+    if pattern == '0' {
+        c.is_ascii_digit()
     } else {
-        sign == form
+        c == pattern
     }
 }
 
@@ -73,7 +73,7 @@ fn fits(sign: char, form: char) -> bool {
 /// # Errors
 ///
 /// `not_found`, or another error reading the directory.
-pub fn list(folder: &Path) -> Result<Vec<BackupNote>, Failure> {
+pub fn list(folder: &Path) -> Result<Vec<BackupItem>, Failure> {
     let failed = |error: std::io::Error| io_failure(folder, &error);
     let mut notes = Vec::new();
     for entry in fs::read_dir(folder).map_err(failed)? {
@@ -81,19 +81,19 @@ pub fn list(folder: &Path) -> Result<Vec<BackupNote>, Failure> {
         let is_ours = path
             .file_name()
             .and_then(|name| name.to_str())
-            .is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(END));
-        if let Some(found) = path
+            .is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(SUFFIX));
+        if let Some(metadata) = path
             .symlink_metadata()
             .ok()
-            .filter(|found| is_ours && found.is_file())
+            .filter(|metadata| is_ours && metadata.is_file())
         {
-            notes.push(BackupNote {
+            notes.push(BackupItem {
                 file: path.display().to_string(),
-                bytes: found.len(),
+                bytes: metadata.len(),
             });
         }
     }
-    notes.sort_by(|one, other| other.file.cmp(&one.file));
+    notes.sort_by(|a, b| b.file.cmp(&a.file));
     Ok(notes)
 }
 
@@ -106,15 +106,15 @@ mod tests {
     fn distinguishes_slugs_with_common_prefix() {
         let now = Moment::from_unix(1_795_000_000).unwrap();
         let name = file_name("oldenburg-oldb", now);
-        assert!(is_of(&name, "oldenburg-oldb"), "{name}");
-        assert_eq!(moment_in(&name, "oldenburg-oldb"), Some(now));
-        assert!(!is_of(&name, "oldenburg") && !is_of(&name, "uelzen"));
-        for other in [
+        assert!(belongs_to(&name, "oldenburg-oldb"), "{name}");
+        assert_eq!(parse_timestamp(&name, "oldenburg-oldb"), Some(now));
+        assert!(!belongs_to(&name, "oldenburg") && !belongs_to(&name, "uelzen"));
+        for b in [
             "kreisnetz-uelzen-heute.tar",
             "kreisnetz-uelzen-20261127T122400Z.tar.age",
             "uelzen-20261127T122400Z.tar",
         ] {
-            assert!(!is_of(other, "uelzen"), "{other}");
+            assert!(!belongs_to(b, "uelzen"), "{b}");
         }
     }
 }

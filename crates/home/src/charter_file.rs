@@ -12,7 +12,7 @@ use kreisnetz_identity::{Digest, NetworkId};
 use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
 /// File name used in homes, backups and the system-wide config directory.
-pub const NAME: &str = "charter.cbor";
+pub const FILE_NAME: &str = "charter.cbor";
 
 /// Reads a charter from a user-supplied path.
 ///
@@ -45,14 +45,14 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
 /// # Errors
 ///
 /// `permission_denied`, or `config_invalid` if the charter is missing or corrupt.
-pub fn of_home(home: &Home) -> Result<Arc<Chain>, Failure> {
+pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     let path = home.charter();
-    let invalid = |why: &dyn std::fmt::Display| {
+    let invalid = |reason: &dyn std::fmt::Display| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("charter")
             .hint("charter")
             .with("path", path.display())
-            .with("why", why)
+            .with("why", reason)
     };
     let bytes = read_file(&path, CHAIN_BYTES_MAX as u64).map_err(|error| match error.kind() {
         ErrorKind::PermissionDenied => io_failure(&path, &error),
@@ -85,7 +85,7 @@ pub enum Update {
     /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
     Extend(Arc<Chain>),
     /// Replaces the version with digest `held` with a charter chosen by the administrator.
-    Replace { held: Digest, chain: Arc<Chain> },
+    Replace { expected: Digest, chain: Arc<Chain> },
 }
 
 impl Update {
@@ -103,15 +103,15 @@ impl Update {
                 }
                 Arc::new(next)
             }
-            Self::Replace { held, chain } if held == current.digest() => chain,
-            Self::Replace { .. } => return Err(changed_meanwhile()),
+            Self::Replace { expected, chain } if expected == current.digest() => chain,
+            Self::Replace { .. } => return Err(concurrent_change()),
         };
         replace(path, PLAIN_MODE, &next.encode())?;
         Ok(Some(next))
     }
 }
 
-pub fn changed_meanwhile() -> Failure {
+pub fn concurrent_change() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed)
         .detail("charter_changed")
         .hint("shown")

@@ -8,7 +8,7 @@ mod edit;
 mod key;
 mod layer;
 mod load;
-mod place;
+mod location;
 mod proxy;
 mod settings;
 #[cfg(test)]
@@ -20,8 +20,8 @@ pub use describe::schema;
 pub use edit::find;
 pub use key::Key;
 pub use layer::nearest;
-pub use load::{Loaded, Reloaded, Sources, language, load, load_without_files};
-pub use place::{HomeLocation, find_home};
+pub use load::{LoadedConfig, ReloadOutcome, Sources, language, load, load_without_files};
+pub use location::{HomeLocation, find_home};
 pub use settings::{
     Assets, Backup, Config, Control, Health, Log, LogAddresses, LogFormat, Metrics,
     NetworkSettings, Node, Proxy, Replication, Ui, Web,

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{KeyRole, SecretKey};
 
-use super::key::{read_key, read_key_unless};
+use super::key::{read_key, read_key_with_mask};
 use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
@@ -45,9 +45,9 @@ impl Home {
     /// Reads the signing key. Fails like [`read_key`].
     pub fn read_signing_key(&self) -> Result<SecretKey, Failure> {
         if let Some(path) = &self.credential {
-            return read_key_unless(path, KeyRole::Signing, FORBIDDEN_MODE);
+            return read_key_with_mask(path, KeyRole::Signing, FORBIDDEN_MODE);
         }
-        read_key(&self.signing_key(), KeyRole::Signing).map_err(|failure| match failure.slug() {
+        read_key(&self.signing_key(), KeyRole::Signing).map_err(|failure| match failure.code() {
             ErrorCode::KeyMissing if self.uses_credential() => {
                 failure.detail("credential").hint("credential")
             }
@@ -56,15 +56,15 @@ impl Home {
     }
 
     /// Updates the marker file for [`Self::uses_credential`]. Called at node startup.
-    pub fn note_credential(&self) {
+    pub fn update_credential_marker(&self) {
         let marker = self.credential_marker();
-        let noted = match (self.credential.is_some(), self.uses_credential()) {
+        let result = match (self.credential.is_some(), self.uses_credential()) {
             (true, false) => write_new(&marker, SECRET_MODE, b""),
             (false, true) => fs::remove_file(&marker).map_err(|error| io_failure(&marker, &error)),
             _ => Ok(()),
         };
-        if let Err(failure) = noted {
-            tracing::warn!(%failure, "other commands cannot tell whether the signing key is a credential");
+        if let Err(failure) = result {
+            tracing::warn!(%failure, "failed to update the credential marker");
         }
     }
 

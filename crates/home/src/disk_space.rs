@@ -21,32 +21,32 @@ const OTHERS_FREE_PERCENT: u64 = 5;
 const OTHERS_FREE_MAX: u64 = 256 << 20;
 /// Free space required for a publication, and the step by which the reserve shrinks. A transaction
 /// and its index update each write a few hundred kilobytes.
-const PIECE: u64 = 8 << 20;
+const RESERVE_STEP: u64 = 8 << 20;
 /// Minimum free space for starting a write. If the disk fills up during a transaction, the store
 /// must be reopened.
 const FREE_MIN: u64 = 2 << 20;
 
 /// The amount of free space on the disk.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum Space {
+pub enum SpaceLevel {
     /// Enough for all writes.
     Plenty,
     /// Enough for own publications, but not for other counties' catalogs.
-    Scarce,
+    Low,
     /// The disk is full.
-    None,
+    Full,
 }
 
 /// Free space and reserve of a home's disk. Every call queries the file system.
 #[derive(Clone, Debug)]
-pub struct Room {
+pub struct DiskSpace {
     reserve: PathBuf,
 }
 
-impl Room {
+impl DiskSpace {
     /// Creates a handle without accessing the file system.
     #[must_use]
-    pub fn of(home: &Home) -> Self {
+    pub fn new(home: &Home) -> Self {
         Self {
             reserve: home.reserve(),
         }
@@ -54,36 +54,36 @@ impl Room {
 
     /// Classifies the current free space. Returns `Plenty` if it cannot be determined.
     #[must_use]
-    pub fn space(&self) -> Space {
+    pub fn level(&self) -> SpaceLevel {
         match self.disk() {
-            Some(disk) if disk.free + self.held() < FREE_MIN => Space::None,
-            Some(disk) if disk.free < disk.others_min() => Space::Scarce,
-            _ => Space::Plenty,
+            Some(disk) if disk.free + self.reserved() < FREE_MIN => SpaceLevel::Full,
+            Some(disk) if disk.free < disk.others_min() => SpaceLevel::Low,
+            _ => SpaceLevel::Plenty,
         }
     }
 
     /// Whether there is enough space for a small write.
-    pub fn has_some(&self) -> bool {
+    pub fn can_write(&self) -> bool {
         self.disk().is_none_or(|disk| disk.free >= FREE_MIN)
     }
 
     /// Frees space for a publication, shrinking the reserve if necessary. Returns whether enough is
     /// available.
-    pub fn claim(&self) -> bool {
-        while self.disk().is_some_and(|disk| disk.free < PIECE) {
-            let held = self.held();
-            if held == 0 {
-                return self.has_some();
+    pub fn make_space(&self) -> bool {
+        while self.disk().is_some_and(|disk| disk.free < RESERVE_STEP) {
+            let reserved = self.reserved();
+            if reserved == 0 {
+                return self.can_write();
             }
-            let left = held.saturating_sub(PIECE);
+            let remaining = reserved.saturating_sub(RESERVE_STEP);
             tracing::warn!(
                 event = "reserve_used",
-                left_bytes = left,
-                "the disk is full; the reserve gives up room for this county's own"
+                left_bytes = remaining,
+                "disk full; releasing reserved space for this county's publications"
             );
-            if let Err(error) = self.shrink(left) {
-                tracing::error!(%error, path = %self.reserve.display(), "the reserve cannot be given up");
-                return self.has_some();
+            if let Err(error) = self.shrink(remaining) {
+                tracing::error!(%error, path = %self.reserve.display(), "failed to release reserved space");
+                return self.can_write();
             }
         }
         true
@@ -95,12 +95,12 @@ impl Room {
     /// # Errors
     ///
     /// Fails if the file cannot be written. A full disk is not an error.
-    pub fn restore(&self, bytes: u64) -> io::Result<()> {
-        let held = self.held();
-        if held > bytes {
+    pub fn resize_reserve(&self, bytes: u64) -> io::Result<()> {
+        let reserved = self.reserved();
+        if reserved > bytes {
             return self.shrink(bytes);
         }
-        let missing = bytes - held;
+        let missing = bytes - reserved;
         if missing == 0
             || self
                 .disk()
@@ -113,20 +113,20 @@ impl Room {
             .append(true)
             .mode(SECRET_MODE)
             .open(&self.reserve)?;
-        match fill(file, held, bytes) {
+        match preallocate(file, reserved, bytes) {
             Err(error)
                 if matches!(
                     error.kind(),
                     ErrorKind::StorageFull | ErrorKind::QuotaExceeded
                 ) =>
             {
-                self.shrink(held)
+                self.shrink(reserved)
             }
             filled => filled,
         }
     }
 
-    fn held(&self) -> u64 {
+    fn reserved(&self) -> u64 {
         fs::metadata(&self.reserve).map_or(0, |file| file.len())
     }
 
@@ -141,57 +141,59 @@ impl Room {
     }
 
     fn disk(&self) -> Option<Disk> {
-        Disk::under(self.reserve.parent()?)
+        Disk::containing(self.reserve.parent()?)
     }
 }
 
 /// Whether the disk containing `folder` is too full to start a write. Uses the parent directory if
 /// `folder` does not exist.
 pub fn is_full(folder: &Path) -> bool {
-    let disk = Disk::under(folder).or_else(|| Disk::under(folder.parent()?));
+    let disk = Disk::containing(folder).or_else(|| Disk::containing(folder.parent()?));
     disk.is_some_and(|disk| disk.free < FREE_MIN)
 }
 
 /// Returns the free space on the disk containing `folder`, if known.
 pub(super) fn free_bytes(folder: &Path) -> Option<u64> {
-    Disk::under(folder).map(|disk| disk.free)
+    Disk::containing(folder).map(|disk| disk.free)
 }
 
 /// Free and total size of a disk, in bytes.
 #[derive(Clone, Copy, Debug)]
 struct Disk {
     free: u64,
-    all: u64,
+    total: u64,
 }
 
 impl Disk {
-    fn under(folder: &Path) -> Option<Self> {
+    fn containing(folder: &Path) -> Option<Self> {
         let disk = statvfs(folder).ok()?;
         let bytes = |blocks: u64| blocks.saturating_mul(disk.f_frsize);
         Some(Self {
             free: bytes(disk.f_bavail),
-            all: bytes(disk.f_blocks),
+            total: bytes(disk.f_blocks),
         })
     }
 
     fn others_min(self) -> u64 {
-        (self.all / 100 * OTHERS_FREE_PERCENT).clamp(PIECE, OTHERS_FREE_MAX)
+        (self.total / 100 * OTHERS_FREE_PERCENT).clamp(RESERVE_STEP, OTHERS_FREE_MAX)
     }
 }
 
-/// Grows `file` from `held` to `bytes` bytes of allocated space.
-fn fill(mut file: File, held: u64, bytes: u64) -> io::Result<()> {
+/// Grows `file` from `reserved` to `bytes` bytes of allocated space.
+fn preallocate(mut file: File, reserved: u64, bytes: u64) -> io::Result<()> {
     match fallocate(&file, FallocateFlags::empty(), 0, bytes) {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}
         done => return Ok(done?),
     }
     // Avoid zeros, for which some file systems allocate no blocks.
     let block = [0x5a; 64 * 1024];
-    let mut left = bytes - held;
-    while left > 0 {
-        let part = block.len().min(usize::try_from(left).unwrap_or(usize::MAX));
+    let mut remaining = bytes - reserved;
+    while remaining > 0 {
+        let part = block
+            .len()
+            .min(usize::try_from(remaining).unwrap_or(usize::MAX));
         file.write_all(&block[..part])?;
-        left -= part as u64;
+        remaining -= part as u64;
     }
     file.sync_all()
 }
@@ -207,18 +209,18 @@ mod tests {
     fn reserve_is_allocated_and_resized() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
-        let room = Room::of(&home);
-        assert!(room.claim(), "there is room without one");
+        let disk_space = DiskSpace::new(&home);
+        assert!(disk_space.make_space(), "no reserve should be needed");
         for mebibytes in [3, 5, 2] {
-            room.restore(mebibytes << 20).unwrap();
+            disk_space.resize_reserve(mebibytes << 20).unwrap();
             let file = fs::metadata(home.reserve()).unwrap();
             assert_eq!(file.len(), mebibytes << 20);
             assert!(
                 file.blocks() * 512 >= mebibytes << 20,
-                "it is no file with holes"
+                "the reserve must not be sparse"
             );
         }
-        room.restore(0).unwrap();
+        disk_space.resize_reserve(0).unwrap();
         assert!(!home.reserve().exists());
     }
 }

@@ -14,7 +14,7 @@ use rustix::process::{Signal, getpid, kill_process};
 use crate::read_text;
 
 /// Maximum size of the control file.
-const ORDER_BYTES_MAX: u64 = 128;
+const CONTROL_FILE_BYTES_MAX: u64 = 128;
 /// Environment variable with the path of the control file.
 const FILE_VARIABLE: &str = "KREISNETZ_TEST_KILL";
 
@@ -43,14 +43,14 @@ pub enum Failpoint {
 impl Failpoint {
     /// Runs `write` under this failpoint. The process is never killed after this method returns.
     pub fn during<T>(self, write: impl FnOnce() -> T) -> T {
-        while self.is_held() {
+        while self.is_paused() {
             std::thread::sleep(Duration::from_millis(10));
         }
-        if self.order().is_some_and(|order| order == "hang") {
+        if self.action().is_some_and(|action| action == "hang") {
             std::thread::sleep(Duration::MAX);
         }
         let Some(delay) = self
-            .order()
+            .action()
             .and_then(|micros| micros.parse().ok())
             .map(Duration::from_micros)
         else {
@@ -73,15 +73,15 @@ impl Failpoint {
     }
 
     /// Whether the action for this failpoint is `wait`.
-    pub fn is_held(self) -> bool {
-        self.order().is_some_and(|order| order == "wait")
+    pub fn is_paused(self) -> bool {
+        self.action().is_some_and(|action| action == "wait")
     }
 
     /// Reads the action for this failpoint from the control file.
-    fn order(self) -> Option<String> {
-        let text = read_text(FILE.as_ref()?, ORDER_BYTES_MAX).ok()?;
-        let (name, order) = text.trim_end().split_once(' ')?;
-        (name == self.name()).then(|| order.to_owned())
+    fn action(self) -> Option<String> {
+        let text = read_text(FILE.as_ref()?, CONTROL_FILE_BYTES_MAX).ok()?;
+        let (name, action) = text.trim_end().split_once(' ')?;
+        (name == self.name()).then(|| action.to_owned())
     }
 
     const fn name(self) -> &'static str {

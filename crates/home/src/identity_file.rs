@@ -5,7 +5,7 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{INCEPTION_BYTES_MAX, Identity};
 
-use crate::{io_failure, read_beginning};
+use crate::{io_failure, read_prefix};
 
 /// Reads and verifies an identity, regardless of its network.
 ///
@@ -13,7 +13,7 @@ use crate::{io_failure, read_beginning};
 ///
 /// `not_found`, `permission_denied`, or `import_invalid` if the file is not a valid identity.
 pub fn read(path: &Path) -> Result<Identity, Failure> {
-    let bytes = read_beginning(path, INCEPTION_BYTES_MAX as u64 + 1)
+    let bytes = read_prefix(path, INCEPTION_BYTES_MAX as u64 + 1)
         .map_err(|error| io_failure(path, &error))?;
     Identity::verify_in_any_network(&bytes).map_err(|error| {
         Failure::new(ErrorCode::ImportInvalid)

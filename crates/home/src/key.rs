@@ -14,7 +14,7 @@ use zeroize::Zeroizing;
 use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};
 
 /// Permission bits for group and others.
-const OPEN_TO_OTHERS: u32 = 0o077;
+const GROUP_OTHER_BITS: u32 = 0o077;
 
 /// Reads a key file for the given role.
 ///
@@ -23,11 +23,11 @@ const OPEN_TO_OTHERS: u32 = 0o077;
 /// `key_missing` if the file does not exist; `permission_denied` if it is unreadable or accessible
 /// to other users; `config_invalid` if it does not contain a key for `role`.
 pub fn read_key(path: &Path, role: KeyRole) -> Result<SecretKey, Failure> {
-    read_key_unless(path, role, OPEN_TO_OTHERS)
+    read_key_with_mask(path, role, GROUP_OTHER_BITS)
 }
 
 /// Like [`read_key`], but rejects the file if its mode has any `forbidden` bit set.
-pub(super) fn read_key_unless(
+pub(super) fn read_key_with_mask(
     path: &Path,
     role: KeyRole,
     forbidden: u32,
@@ -97,7 +97,7 @@ mod tests {
 
     use super::*;
 
-    fn written(mode: u32) -> (tempfile::TempDir, std::path::PathBuf) {
+    fn key_file(mode: u32) -> (tempfile::TempDir, std::path::PathBuf) {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("signing.key");
         write_key(&path, KeyRole::Signing, &SecretKey::from_seed(&[7; 32])).unwrap();
@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     fn reads_owner_only_key() {
-        let (_folder, path) = written(0o600);
+        let (_folder, path) = key_file(0o600);
         assert_eq!(
             read_key(&path, KeyRole::Signing).unwrap().public(),
             SecretKey::from_seed(&[7; 32]).public()
@@ -117,10 +117,10 @@ mod tests {
     #[test]
     fn rejects_key_readable_by_others() {
         for mode in [0o644, 0o640, 0o604, 0o660] {
-            let (_folder, path) = written(mode);
+            let (_folder, path) = key_file(mode);
             let failure = read_key(&path, KeyRole::Signing).unwrap_err();
             assert_eq!(
-                (failure.slug(), failure.exit()),
+                (failure.code(), failure.exit_code()),
                 (ErrorCode::PermissionDenied, 14)
             );
             assert_eq!(failure.context()["mode"], format!("{mode:04o}"));
@@ -129,15 +129,15 @@ mod tests {
 
     #[test]
     fn distinguishes_wrong_role_from_missing_key() {
-        let (folder, path) = written(0o600);
+        let (folder, path) = key_file(0o600);
         assert_eq!(
-            read_key(&path, KeyRole::Transport).unwrap_err().slug(),
+            read_key(&path, KeyRole::Transport).unwrap_err().code(),
             ErrorCode::ConfigInvalid
         );
         assert_eq!(
             read_key(&folder.path().join("none"), KeyRole::Signing)
                 .unwrap_err()
-                .exit(),
+                .exit_code(),
             24
         );
     }

@@ -28,18 +28,16 @@ mod text;
 mod write;
 
 pub use atomic_file::AtomicFile;
-pub use disk_space::{Room, Space};
+pub use disk_space::{DiskSpace, SpaceLevel};
 pub use key::write_key;
 pub use key::{peer_id, read_key};
 pub use lock::HomeLock;
-pub(crate) use owner::MACHINE_HOME;
-pub use read::{is_absent, open_file, read_beginning, read_file, read_text};
+pub(crate) use owner::SYSTEM_HOME;
+pub use read::{is_absent, open_file, read_file, read_prefix, read_text};
 pub use scratch::Scratch;
 pub use store::{open_reader, own_identity};
-pub use text::{NotText, decode};
-pub use write::{
-    DASH, create_folder, io_failure, replace, require_absent, sync_folder_of, write_new,
-};
+pub use text::{DecodeError, decode};
+pub use write::{DASH, create_folder, io_failure, replace, require_absent, sync_parent, write_new};
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -109,7 +107,7 @@ impl Home {
     /// Path of the current charter.
     #[must_use]
     pub fn charter(&self) -> PathBuf {
-        self.root.join(charter_file::NAME)
+        self.root.join(charter_file::FILE_NAME)
     }
 
     /// Directory containing the node's keys.
@@ -179,14 +177,14 @@ impl Home {
 
     /// Directory for sockets and locks.
     #[must_use]
-    pub fn run(&self) -> PathBuf {
+    pub fn run_dir(&self) -> PathBuf {
         self.root.join("run")
     }
 
     /// Whether the home has an identity. After `backup restore` it has no keys yet.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
-        (self.signing_key().exists() || self.store().exists()) && !self.unfinished().exists()
+        (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
     }
 
     /// Checks that the home has an identity.
@@ -207,16 +205,16 @@ impl Home {
     }
 
     /// Path of the journal that lists the files of an incomplete `init`.
-    pub fn unfinished(&self) -> PathBuf {
-        self.run().join("init.unfinished")
+    pub fn init_journal(&self) -> PathBuf {
+        self.run_dir().join("init.unfinished")
     }
 
     /// Path of the file with the most recent log lines.
     pub fn recent_log(&self) -> PathBuf {
-        self.run().join("log")
+        self.run_dir().join("log")
     }
 
     pub(crate) fn lock_file(&self) -> PathBuf {
-        self.run().join("lock")
+        self.run_dir().join("lock")
     }
 }

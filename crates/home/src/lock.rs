@@ -15,7 +15,7 @@ use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file
 /// Maximum number of digits in a process id.
 const PID_DIGITS_MAX: u64 = 20;
 /// Retry interval while readers hold the lock.
-const READERS_LOOK_EVERY: Duration = Duration::from_millis(20);
+const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Guard that keeps other writers out of a home until dropped.
 #[derive(Debug)]
@@ -33,35 +33,36 @@ impl HomeLock {
     /// the lock file cannot be opened.
     pub fn acquire(home: &Home) -> Result<Self, Failure> {
         let mut file = open(home)?;
-        while !succeeded(home, file.try_lock())? {
-            drop(Self::for_reading(home)?);
-            std::thread::sleep(READERS_LOOK_EVERY);
+        while !is_acquired(home, file.try_lock())? {
+            drop(Self::acquire_shared(home)?);
+            std::thread::sleep(RETRY_INTERVAL);
         }
         // The pid is informational. Ignore write errors so that locking also works on a full disk.
-        let named = file
+        let written = file
             .set_len(0)
             .and_then(|()| file.seek(SeekFrom::Start(0)))
             .and_then(|_| write!(file, "{}", std::process::id()));
-        if let Err(error) = named {
-            tracing::debug!(%error, "the lock does not name its process");
+        if let Err(error) = written {
+            tracing::debug!(%error, "failed to write the pid to the lock file");
         }
         Ok(Self { _file: file })
     }
 
     /// Takes a shared lock, for a reader that must repair the store first. Fails like
     /// [`Self::acquire`].
-    pub(crate) fn for_reading(home: &Home) -> Result<Self, Failure> {
-        Self::share(home, open(home)?)
+    pub(crate) fn acquire_shared(home: &Home) -> Result<Self, Failure> {
+        Self::try_lock_shared(home, open(home)?)
     }
 
     /// Fails with `home_in_use` if a writer has the lock. The writer may be a node that is waiting
     /// to open the store.
     pub fn require_no_writer(home: &Home) -> Result<(), Failure> {
-        open_file(&home.lock_file()).map_or(Ok(()), |file| Self::share(home, file).map(drop))
+        open_file(&home.lock_file())
+            .map_or(Ok(()), |file| Self::try_lock_shared(home, file).map(drop))
     }
 
-    fn share(home: &Home, mut file: File) -> Result<Self, Failure> {
-        if succeeded(home, file.try_lock_shared())? {
+    fn try_lock_shared(home: &Home, mut file: File) -> Result<Self, Failure> {
+        if is_acquired(home, file.try_lock_shared())? {
             Ok(Self { _file: file })
         } else {
             Err(in_use(home, &mut file))
@@ -70,7 +71,7 @@ impl HomeLock {
 }
 
 fn open(home: &Home) -> Result<File, Failure> {
-    create_folder(&home.run(), FOLDER_MODE)?;
+    create_folder(&home.run_dir(), FOLDER_MODE)?;
     let path = home.lock_file();
     OpenOptions::new()
         .create(true)
@@ -82,8 +83,8 @@ fn open(home: &Home) -> Result<File, Failure> {
         .map_err(|error| io_failure(&path, &error))
 }
 
-fn succeeded(home: &Home, tried: Result<(), TryLockError>) -> Result<bool, Failure> {
-    match tried {
+fn is_acquired(home: &Home, attempt: Result<(), TryLockError>) -> Result<bool, Failure> {
+    match attempt {
         Ok(()) => Ok(true),
         Err(TryLockError::WouldBlock) => Ok(false),
         Err(TryLockError::Error(error)) => Err(io_failure(&home.lock_file(), &error)),
@@ -109,9 +110,9 @@ mod tests {
     fn writer_waits_for_reader() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
-        let reader = HomeLock::for_reading(&home).unwrap();
+        let reader = HomeLock::acquire_shared(&home).unwrap();
         let writer = std::thread::spawn(move || HomeLock::acquire(&home));
-        std::thread::sleep(5 * READERS_LOOK_EVERY);
+        std::thread::sleep(5 * RETRY_INTERVAL);
         assert!(!writer.is_finished());
         drop(reader);
         writer.join().unwrap().unwrap();
@@ -123,7 +124,10 @@ mod tests {
         let home = Home::new(folder.path());
         let first = HomeLock::acquire(&home).unwrap();
         let refused = HomeLock::acquire(&home).unwrap_err();
-        assert_eq!((refused.slug(), refused.exit()), (ErrorCode::HomeInUse, 5));
+        assert_eq!(
+            (refused.code(), refused.exit_code()),
+            (ErrorCode::HomeInUse, 5)
+        );
         assert_eq!(refused.context()["pid"], std::process::id().to_string());
         drop(first);
         HomeLock::acquire(&home).unwrap();

@@ -13,7 +13,7 @@ use rustix::process::geteuid;
 use super::{FOLDER_MODE, Home, create_folder, io_failure};
 
 /// Home of the system-wide node.
-pub(crate) const MACHINE_HOME: &str = "/var/lib/kreisnetz";
+pub(crate) const SYSTEM_HOME: &str = "/var/lib/kreisnetz";
 /// User that runs the system-wide node.
 const SERVICE_USER: &str = "kreisnetz";
 /// Exists while systemd is the service manager (`sd_booted(3)`).
@@ -21,7 +21,7 @@ const SYSTEMD: &str = "/run/systemd/system";
 
 /// Path of the running executable (proc(5)). Works even if the file was replaced or its directory
 /// is inaccessible to the home's owner.
-const THIS_PROGRAM: &str = "/proc/self/exe";
+const SELF_EXE: &str = "/proc/self/exe";
 
 /// Numeric user and group id.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -32,7 +32,7 @@ struct Owner {
 
 impl Owner {
     /// Creates `folder` if needed and changes its owner, non-recursively.
-    fn take(self, folder: &Path) -> Result<(), Failure> {
+    fn chown_folder(self, folder: &Path) -> Result<(), Failure> {
         create_folder(folder, FOLDER_MODE)?;
         lchown(folder, Some(self.user), Some(self.group))
             .map_err(|error| io_failure(folder, &error))
@@ -42,7 +42,7 @@ impl Owner {
 impl Home {
     /// Returns the service user, if it exists and this is the system-wide home.
     fn service_user(&self) -> Option<Owner> {
-        if self.root() != Path::new(MACHINE_HOME) {
+        if self.root() != Path::new(SYSTEM_HOME) {
             return None;
         }
         uzers::get_user_by_name(SERVICE_USER).map(|user| Owner {
@@ -68,12 +68,14 @@ impl Home {
     /// # Errors
     ///
     /// See [`io_failure`].
-    pub fn give_to_service_user(&self) -> Result<(), Failure> {
+    pub fn chown_to_service_user(&self) -> Result<(), Failure> {
         let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
         match self.service_user() {
             Some(user) if is_unused && geteuid().is_root() => {
                 // The home may be a link to another disk.
-                user.take(&fs::canonicalize(self.root()).unwrap_or_else(|_| self.root().into()))
+                user.chown_folder(
+                    &fs::canonicalize(self.root()).unwrap_or_else(|_| self.root().into()),
+                )
             }
             _ => Ok(()),
         }
@@ -91,29 +93,32 @@ impl Home {
         };
         let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
         // Ancestors must be traversable but writable only by root, so nobody can swap in a symlink.
-        let is_roots = |path: &Path| {
-            fs::metadata(path).is_ok_and(|above| above.uid() == 0 && above.mode() & 0o023 == 0o001)
+        let is_root_only = |path: &Path| {
+            fs::metadata(path)
+                .is_ok_and(|metadata| metadata.uid() == 0 && metadata.mode() & 0o023 == 0o001)
         };
         let first_missing = folder
             .ancestors()
             .take_while(|path| path.symlink_metadata().is_err())
             .last();
         match first_missing {
-            Some(missing) if missing.ancestors().skip(1).all(is_roots) => owner.take(missing),
+            Some(missing) if missing.ancestors().skip(1).all(is_root_only) => {
+                owner.chown_folder(missing)
+            }
             _ => Ok(()),
         }
     }
 
     /// Returns the home's owner, or `None` if the home is missing or inaccessible.
     fn owner(&self) -> Option<Owner> {
-        let of = |file: fs::Metadata| Owner {
+        let owner_of = |file: fs::Metadata| Owner {
             user: file.uid(),
             group: file.gid(),
         };
-        let folder = fs::metadata(self.root()).ok().map(of)?;
+        let folder = fs::metadata(self.root()).ok().map(owner_of)?;
         // A container volume belongs to root regardless of who uses it, so check the store's owner.
         let store = (folder.user == 0)
-            .then(|| fs::metadata(self.store()).ok().map(of))
+            .then(|| fs::metadata(self.store()).ok().map(owner_of))
             .flatten();
         Some(store.unwrap_or(folder))
     }
@@ -148,24 +153,24 @@ impl Home {
                     .hint("owner")
                     .with("home", self.root().display());
                 Err(failure
-                    .with("owner", name(owner.user))
-                    .with("user", name(own)))
+                    .with("owner", user_name(owner.user))
+                    .with("user", user_name(own)))
             }
             _ => Ok(()),
         }
     }
 
     /// If running as root, re-executes the program as the home's owner, so that new files belong to
-    /// that user. `more` is appended to the original arguments.
+    /// that user. `extra_args` is appended to the original arguments.
     ///
     /// # Errors
     ///
     /// `internal` if `exec` fails.
-    pub fn become_owner(&self, more: &[String]) -> Result<(), Failure> {
+    pub fn become_owner(&self, extra_args: &[String]) -> Result<(), Failure> {
         self.become_owner_with(
             std::env::args_os()
                 .skip(1)
-                .chain(more.iter().map(Into::into)),
+                .chain(extra_args.iter().map(Into::into)),
         )
     }
 
@@ -181,7 +186,7 @@ impl Home {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
-        let mut program = Command::new(THIS_PROGRAM);
+        let mut program = Command::new(SELF_EXE);
         program.args(arguments).arg0("kreisnetz");
         // `chown USER` leaves the home's group as root. Drop that group's privileges too.
         let group = match uzers::get_user_by_uid(owner.user) {
@@ -191,20 +196,20 @@ impl Home {
         // Returns only if it fails.
         let error = program.gid(group).uid(owner.user).exec();
         Err(Failure::internal(format!(
-            "going on as {}: {error}",
-            name(owner.user)
+            "failed to re-execute as {}: {error}",
+            user_name(owner.user)
         )))
     }
 
     /// Adds a hint to a file permission error. The hint explains that the command runs as the
     /// home's owner, so that user needs access to the file.
-    pub fn explain(&self, failure: Failure) -> Failure {
+    pub fn add_permission_hint(&self, failure: Failure) -> Failure {
         let is_about_file =
-            failure.slug() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
+            failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
         if is_about_file && self.is_own() {
             failure
                 .hint("runs_as")
-                .with("runs_as", name(geteuid().as_raw()))
+                .with("runs_as", user_name(geteuid().as_raw()))
         } else {
             failure
         }
@@ -212,7 +217,7 @@ impl Home {
 }
 
 /// Returns the user's name, or the uid if it has none, as is common in containers.
-fn name(user: u32) -> String {
+fn user_name(user: u32) -> String {
     uzers::get_user_by_uid(user).map_or_else(
         || user.to_string(),
         |user| user.name().to_string_lossy().into_owned(),

@@ -27,13 +27,13 @@ const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
     /// Applies the decision to `data` as a preview, without writing the file.
-    pub fn foresee(self, data: &mut TrustData, today: Date) {
+    pub fn preview(self, data: &mut TrustData, today: Date) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
             Self::Block => data.local = LocalRule::Blocked,
             Self::Confirm => data.compared = true,
             Self::Ignore => data.ignored = true,
-            Self::Later => data.put_off_until = Some(notes::later(today).into()),
+            Self::Later => data.put_off_until = Some(notes::postponed_until(today).into()),
             Self::Forget => {
                 (data.local, data.compared, data.ignored, data.put_off_until) =
                     (LocalRule::None, false, false, None)
@@ -108,18 +108,18 @@ pub fn notes(path: &Path) -> Result<Notes, Failure> {
 }
 
 fn load(path: &Path) -> Result<(Policy, Notes), Failure> {
-    let wrong = |why: String| {
+    let invalid = |reason: String| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("policy_file")
             .with("path", path.display())
-            .with("why", why)
+            .with("why", reason)
     };
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if is_absent(path, &error) => return Ok(Default::default()),
         Err(error) => return Err(io_failure(path, &error)),
     };
-    parse(&text).map_err(wrong)
+    parse(&text).map_err(invalid)
 }
 
 /// Parses a decision keyword.
@@ -127,7 +127,7 @@ fn load(path: &Path) -> Result<(Policy, Notes), Failure> {
 /// # Errors
 ///
 /// `usage`.
-pub fn decision(word: Option<&str>) -> Result<Decision, Failure> {
+pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
     match word {
         Some("allow") => Ok(Decision::Allow),
         Some("block") => Ok(Decision::Block),
@@ -147,7 +147,7 @@ pub fn decision(word: Option<&str>) -> Result<Decision, Failure> {
 
 /// Returns the command that reverts `decision`, or `None` if no single command can.
 #[must_use]
-pub fn undo(before: &TrustData, decision: Decision) -> Option<String> {
+pub fn undo_command(before: &TrustData, decision: Decision) -> Option<String> {
     let has_reminder = before.ignored || before.put_off_until.is_some();
     // `--block` and `--forget` drop a confirmation, and only `--forget` can remove one.
     let keeps_confirmation = match decision {
@@ -194,23 +194,23 @@ pub fn plan(
     today: Date,
 ) -> Result<(Policy, String), Failure> {
     read(path)?;
-    let wrong = |why: String| {
+    let invalid = |reason: String| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("policy_file")
             .with("path", path.display())
-            .with("why", why)
+            .with("why", reason)
     };
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if is_absent(path, &error) => HEADING.to_owned(),
         Err(error) => return Err(io_failure(path, &error)),
     };
-    let text = decided(&text, publisher, decision, today).map_err(wrong)?;
-    let (policy, _) = parse(&text).map_err(wrong)?;
+    let text = apply_decision(&text, publisher, decision, today).map_err(invalid)?;
+    let (policy, _) = parse(&text).map_err(invalid)?;
     Ok((policy, text))
 }
 
-fn decided(
+fn apply_decision(
     text: &str,
     publisher: PublisherId,
     decision: Decision,
@@ -221,7 +221,7 @@ fn decided(
         .map_err(|error: toml_edit::TomlError| error.to_string())?;
     let id = publisher.to_string();
     // The latest decision wins, so remove the id from conflicting lists.
-    let (into, out_of): (Option<&str>, &[&str]) = match decision {
+    let (add_to, remove_from): (Option<&str>, &[&str]) = match decision {
         Decision::Allow => (Some("allow"), &["block", "ignored"]),
         Decision::Block => (Some("block"), &["allow", "confirmed"]),
         Decision::Confirm => (Some("confirmed"), &[]),
@@ -229,15 +229,15 @@ fn decided(
         Decision::Later => (None, &["ignored"]),
         Decision::Forget => (None, &["allow", "block", "confirmed", "ignored"]),
     };
-    for list in out_of.iter().copied().chain(into) {
+    for list in remove_from.iter().copied().chain(add_to) {
         let item = document
             .entry(list)
             .or_insert_with(|| toml_edit::value(Array::new()));
         let ids = item
             .as_array_mut()
-            .ok_or_else(|| format!("{list} is no list"))?;
-        ids.retain(|there| there.as_str() != Some(&id));
-        if into == Some(list) {
+            .ok_or_else(|| format!("{list} must be an array"))?;
+        ids.retain(|existing| existing.as_str() != Some(&id));
+        if add_to == Some(list) {
             ids.push(id.as_str());
         }
     }
@@ -247,11 +247,12 @@ fn decided(
             .or_insert_with(|| Item::Table(Table::new()));
         let days = table
             .as_table_like_mut()
-            .ok_or_else(|| "later is no table".to_owned())?;
+            .ok_or_else(|| "later must be a table".to_owned())?;
         match decision {
-            Decision::Later => {
-                drop(days.insert(&id, toml_edit::value(notes::later(today).to_string())))
-            }
+            Decision::Later => drop(days.insert(
+                &id,
+                toml_edit::value(notes::postponed_until(today).to_string()),
+            )),
             Decision::Confirm => {}
             Decision::Allow | Decision::Block | Decision::Ignore | Decision::Forget => {
                 days.remove(&id);
@@ -275,17 +276,17 @@ fn parse(text: &str) -> Result<(Policy, Notes), String> {
         ));
     }
     let policy = Policy::default()
-        .asking_for(quorum)
-        .allowing(ids(&file.allow)?)
-        .blocking(ids(&file.block)?);
+        .with_quorum(quorum)
+        .allowing(parse_ids(&file.allow)?)
+        .blocking(parse_ids(&file.block)?);
     let later = file
         .later
         .into_iter()
         .map(|(id, day)| match day.parse::<Date>() {
             Ok(day) => Ok((id, day)),
-            Err(_) => Err(format!("\"{day}\" is no day such as 2026-12-24")),
+            Err(_) => Err(format!("\"{day}\" is not a date such as 2026-12-24")),
         });
-    ids(&file.confirmed).and(ids(&file.ignored))?;
+    parse_ids(&file.confirmed).and(parse_ids(&file.ignored))?;
     Ok((
         policy,
         Notes {
@@ -296,12 +297,12 @@ fn parse(text: &str) -> Result<(Policy, Notes), String> {
     ))
 }
 
-fn ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
+fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
     texts
         .iter()
         .map(|text| {
             text.parse()
-                .map_err(|_| format!("\"{text}\" is no id of 64 hex digits"))
+                .map_err(|_| format!("\"{text}\" is not an id of 64 hex digits"))
         })
         .collect()
 }
@@ -331,7 +332,7 @@ mod tests {
         assert!(parse("\n\nblok = []\n").unwrap_err().starts_with("line 3:"));
         assert!(
             parse("block = [\"uelzen\"]\n").is_err(),
-            "a name could come to mean somebody else"
+            "names are not stable identifiers"
         );
     }
 
@@ -356,10 +357,10 @@ mod tests {
                 && noted.later.contains_key(&luechow.to_string()),
             "{noted:?}"
         );
-        assert!(noted.ignored.is_empty(), "what was said last stands");
+        assert!(noted.ignored.is_empty(), "the latest decision wins");
         assert!(
             read(&path).unwrap().allows(&luechow),
-            "a note changes no rule"
+            "notes must not affect admission"
         );
         let forgotten = decide(Decision::Forget).unwrap();
         assert_eq!(notes(&path).unwrap(), Notes::default());
@@ -372,7 +373,7 @@ mod tests {
         std::fs::write(&path, "quorum = 1\n").unwrap();
         assert!(
             decide(Decision::Block).is_err(),
-            "a file that is not understood is not written over"
+            "an invalid file must not be overwritten"
         );
         assert_eq!(std::fs::read_to_string(&path).unwrap(), "quorum = 1\n");
     }
@@ -386,7 +387,7 @@ mod tests {
         );
         std::fs::write(folder.path().join("policy.toml"), "quorum = 0\n").unwrap();
         assert_eq!(
-            read(&folder.path().join("policy.toml")).unwrap_err().slug(),
+            read(&folder.path().join("policy.toml")).unwrap_err().code(),
             ErrorCode::ConfigInvalid
         );
     }

@@ -16,21 +16,21 @@ use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 
 use super::{
     FOLDER_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace, require_absent,
-    sync_folder_of,
+    sync_parent,
 };
 
 /// Subdirectory of the drafts directory.
 pub const FOLDER: &str = "proposals";
 /// Maximum number of pending proposals.
-const WAITING_MAX: usize = 100;
+const PENDING_MAX: usize = 100;
 /// Days after which a proposal is deleted.
-const KEPT_DAYS: i64 = 90;
+const RETENTION_DAYS: i64 = 90;
 const HEADER: &str = "# Proposed on ";
 const BY: &str = " by ";
 
 /// The content of a proposal's file.
 #[derive(Debug, Eq, PartialEq)]
-pub struct Stored {
+pub struct StoredProposal {
     pub day: Date,
     /// The author's login name. Empty if the header comment was removed.
     pub author: String,
@@ -38,10 +38,10 @@ pub struct Stored {
     pub text: String,
 }
 
-impl Stored {
+impl StoredProposal {
     /// Returns the date on which the proposal will be deleted.
     pub fn expires(&self) -> Date {
-        self.day.saturating_add(KEPT_DAYS.days())
+        self.day.saturating_add(RETENTION_DAYS.days())
     }
 }
 
@@ -49,7 +49,7 @@ impl Stored {
 pub struct ProposalFolder(PathBuf);
 
 impl ProposalFolder {
-    pub fn among(drafts: &Path) -> Self {
+    pub fn new(drafts: &Path) -> Self {
         Self(drafts.join(FOLDER))
     }
 
@@ -77,28 +77,30 @@ impl ProposalFolder {
     }
 
     /// Iterates over the proposals, skipping any that are removed concurrently.
-    pub fn each(&self) -> Result<impl Iterator<Item = Result<(Slug, Stored), Failure>>, Failure> {
+    pub fn try_iter(
+        &self,
+    ) -> Result<impl Iterator<Item = Result<(Slug, StoredProposal), Failure>>, Failure> {
         let slugs = self.slugs()?.into_iter();
         Ok(slugs.filter_map(|slug| match self.read(&slug) {
-            Err(failure) if failure.slug() == ErrorCode::NotFound => None,
+            Err(failure) if failure.code() == ErrorCode::NotFound => None,
             read => Some(read.map(|stored| (slug, stored))),
         }))
     }
 
     /// Returns all proposals, oldest first. Fails if one is unreadable.
-    pub fn all(&self) -> Result<Vec<(Slug, Stored)>, Failure> {
-        let mut all = self.each()?.collect::<Result<Vec<_>, _>>()?;
+    pub fn all(&self) -> Result<Vec<(Slug, StoredProposal)>, Failure> {
+        let mut all = self.try_iter()?.collect::<Result<Vec<_>, _>>()?;
         all.sort_by_key(|(slug, stored)| (stored.day, slug.clone()));
         Ok(all)
     }
 
-    pub fn read(&self, slug: &Slug) -> Result<Stored, Failure> {
+    pub fn read(&self, slug: &Slug) -> Result<StoredProposal, Failure> {
         let path = self.path(slug);
         let failed = |error| io_failure(&path, &error);
         let text = read_text(&path, DRAFT_BYTES_MAX as u64).map_err(failed)?;
         let with_header = text.split_inclusive('\n').find_map(|line| {
             let (day, author) = line.strip_prefix(HEADER)?.split_once(BY)?;
-            Some(Stored {
+            Some(StoredProposal {
                 day: day.parse().ok()?,
                 author: author.trim().to_owned(),
                 text: text.replacen(line, "", 1),
@@ -112,7 +114,7 @@ impl ProposalFolder {
             .and_then(|file| file.modified())
             .map_err(failed)?;
         let modified = Moment::from_timestamp(modified.try_into().map_err(Failure::internal)?);
-        Ok(Stored {
+        Ok(StoredProposal {
             day: modified.day().date(),
             author: String::new(),
             text,
@@ -122,16 +124,16 @@ impl ProposalFolder {
     /// Stores a proposal durably. Must not be called concurrently.
     ///
     /// Fails with `exists` if the slug is taken, or `too_large` if too many proposals are pending.
-    pub fn add(&self, slug: &Slug, stored: &Stored) -> Result<(), Failure> {
-        if self.slugs()?.len() >= WAITING_MAX {
+    pub fn add(&self, slug: &Slug, stored: &StoredProposal) -> Result<(), Failure> {
+        if self.slugs()?.len() >= PENDING_MAX {
             return Err(Failure::new(ErrorCode::TooLarge)
                 .detail("proposals")
-                .with("limit", WAITING_MAX));
+                .with("limit", PENDING_MAX));
         }
         create_folder(&self.0, FOLDER_MODE)?;
-        sync_folder_of(&self.0)?;
+        sync_parent(&self.0)?;
         require_absent(&self.path(slug))?;
-        let Stored { day, author, text } = stored;
+        let StoredProposal { day, author, text } = stored;
         let text = format!("{HEADER}{day}{BY}{}\n{text}", terminal::line(author));
         replace(&self.path(slug), SECRET_MODE, text.as_bytes())
     }
@@ -139,17 +141,17 @@ impl ProposalFolder {
     pub fn remove(&self, slug: &Slug) -> Result<(), Failure> {
         let path = self.path(slug);
         fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
-        sync_folder_of(&path)
+        sync_parent(&path)
     }
 
     /// Deletes expired proposals. A read error is returned only after the rest have been processed.
     pub fn expire(&self, today: Date) -> Result<(), Failure> {
         let mut outcome = Ok(());
-        for proposal in self.each()? {
+        for proposal in self.try_iter()? {
             match proposal {
                 Ok((slug, stored)) if stored.expires() <= today => {
                     self.remove(&slug)?;
-                    tracing::info!(event = "proposal_expired", %slug, "a proposal that nobody took was deleted");
+                    tracing::info!(event = "proposal_expired", %slug, "deleted an expired proposal");
                 }
                 Ok(_) => {}
                 Err(failure) => outcome = Err(failure),

@@ -13,12 +13,12 @@ use super::text::decode;
 
 /// Reason for rejecting a readable file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-pub(crate) enum NotRead {
+pub(crate) enum FileRejection {
     /// The path is a directory, pipe, socket or device.
-    #[error("it is no ordinary file")]
+    #[error("not a regular file")]
     NotAFile,
     /// The file exceeds the size limit.
-    #[error("it has more than {0} bytes")]
+    #[error("file is larger than {0} bytes")]
     TooLong(u64),
 }
 
@@ -33,7 +33,7 @@ pub fn is_absent(path: &Path, error: &io::Error) -> bool {
 ///
 /// # Errors
 ///
-/// OS errors, or `NotRead::NotAFile` wrapped in an [`io::Error`].
+/// OS errors, or `FileRejection::NotAFile` wrapped in an [`io::Error`].
 pub fn open_file(path: &Path) -> io::Result<File> {
     // NONBLOCK keeps `open` from blocking on a FIFO and has no effect on regular files.
     let file = open(
@@ -42,7 +42,7 @@ pub fn open_file(path: &Path) -> io::Result<File> {
         Mode::empty(),
     )?;
     if FileType::from_raw_mode(fstat(&file)?.st_mode) != FileType::RegularFile {
-        return Err(io::Error::other(NotRead::NotAFile));
+        return Err(io::Error::other(FileRejection::NotAFile));
     }
     Ok(file.into())
 }
@@ -51,11 +51,11 @@ pub fn open_file(path: &Path) -> io::Result<File> {
 ///
 /// # Errors
 ///
-/// Same as [`open_file`], plus `NotRead::TooLong` if the file exceeds `limit` bytes.
+/// Same as [`open_file`], plus `FileRejection::TooLong` if the file exceeds `limit` bytes.
 pub fn read_file(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
-    let bytes = read_beginning(path, limit.saturating_add(1))?;
+    let bytes = read_prefix(path, limit.saturating_add(1))?;
     if bytes.len() as u64 > limit {
-        Err(io::Error::other(NotRead::TooLong(limit)))
+        Err(io::Error::other(FileRejection::TooLong(limit)))
     } else {
         Ok(bytes)
     }
@@ -77,10 +77,10 @@ pub fn read_text(path: &Path, limit: u64) -> io::Result<String> {
 /// # Errors
 ///
 /// Same as [`open_file`].
-pub fn read_beginning(path: &Path, bytes: u64) -> io::Result<Vec<u8>> {
-    let mut beginning = Vec::new();
-    open_file(path)?.take(bytes).read_to_end(&mut beginning)?;
-    Ok(beginning)
+pub fn read_prefix(path: &Path, bytes: u64) -> io::Result<Vec<u8>> {
+    let mut prefix = Vec::new();
+    open_file(path)?.take(bytes).read_to_end(&mut prefix)?;
+    Ok(prefix)
 }
 
 #[cfg(test)]
@@ -88,7 +88,7 @@ pub fn read_beginning(path: &Path, bytes: u64) -> io::Result<Vec<u8>> {
 mod tests {
     use super::*;
 
-    fn refused<T: std::fmt::Debug>(read: io::Result<T>) -> NotRead {
+    fn rejection<T: std::fmt::Debug>(read: io::Result<T>) -> FileRejection {
         *read.unwrap_err().get_ref().unwrap().downcast_ref().unwrap()
     }
 
@@ -98,8 +98,8 @@ mod tests {
         let path = folder.path().join("notiz.txt");
         std::fs::write(&path, "Grüße").unwrap();
         assert_eq!(read_text(&path, 7).unwrap(), "Grüße");
-        assert_eq!(refused(read_text(&path, 6)), NotRead::TooLong(6));
-        assert_eq!(read_beginning(&path, 2).unwrap(), b"Gr");
+        assert_eq!(rejection(read_text(&path, 6)), FileRejection::TooLong(6));
+        assert_eq!(read_prefix(&path, 2).unwrap(), b"Gr");
         std::fs::write(&path, [0]).unwrap();
         assert_eq!(
             read_text(&path, 7).unwrap_err().kind(),
@@ -120,8 +120,8 @@ mod tests {
         );
         for path in [&pipe, Path::new("/dev/zero"), folder.path()] {
             assert_eq!(
-                refused(read_file(path, 10)),
-                NotRead::NotAFile,
+                rejection(read_file(path, 10)),
+                FileRejection::NotAFile,
                 "{}",
                 path.display()
             );

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
 
-use super::{Home, SECRET_MODE, io_failure, read_beginning, replace, sync_folder_of, write_key};
+use super::{Home, SECRET_MODE, io_failure, read_prefix, replace, sync_parent, write_key};
 
 impl Home {
     /// Reads the signing key and verifies its delegation.
@@ -19,13 +19,12 @@ impl Home {
         let key = self.read_signing_key()?;
         let path = self.delegation();
         let missing = || Failure::new(ErrorCode::KeyMissing).with("path", path.display());
-        let delegation =
-            read_beginning(&path, DELEGATION_BYTES_MAX as u64 + 1).map_err(|error| match error
-                .kind()
-            {
+        let delegation = read_prefix(&path, DELEGATION_BYTES_MAX as u64 + 1).map_err(|error| {
+            match error.kind() {
                 ErrorKind::NotFound => missing(),
                 _ => io_failure(&path, &error),
-            })?;
+            }
+        })?;
         Signer::new(identity, &delegation, key).map_err(|error| {
             let key = self.signing_key_in_use();
             let failure = missing().detail("undelegated").with("key", key.display());
@@ -49,7 +48,7 @@ impl Home {
     /// See [`io_failure`].
     pub fn read_delegation(&self) -> Result<Option<Signed<Delegation>>, Failure> {
         let path = self.delegation();
-        match read_beginning(&path, DELEGATION_BYTES_MAX as u64 + 1) {
+        match read_prefix(&path, DELEGATION_BYTES_MAX as u64 + 1) {
             Ok(bytes) => Ok(Signed::<Delegation>::parse(&bytes).ok()),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(io_failure(&path, &error)),
@@ -71,7 +70,7 @@ impl Home {
     pub fn remove_signer(&self) -> Result<(), Failure> {
         for path in [self.signing_key(), self.delegation()] {
             match std::fs::remove_file(&path) {
-                Ok(()) => sync_folder_of(&path)?,
+                Ok(()) => sync_parent(&path)?,
                 Err(error) if error.kind() == ErrorKind::NotFound => {}
                 Err(error) => return Err(io_failure(&path, &error)),
             }

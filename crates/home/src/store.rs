@@ -4,11 +4,11 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Identity;
-use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageFault, Store, layout_of};
+use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageError, Store, layout_version};
 
 use crate::failpoint::Failpoint;
 use crate::store_copy::StoreCopy;
-use crate::system::panics::catching;
+use crate::system::panics::catch_silently;
 use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
@@ -25,10 +25,10 @@ pub fn open(home: &Home) -> Result<Store, Failure> {
         Err(OpenError::MigrationNeeded { found, .. }) => found,
         opened => return opened.map_err(failed),
     };
-    let copy = StoreCopy::of(home);
-    tracing::info!(event = "store_migrating", from = found, to = FORMAT, copy = %copy.path().display(), "the store is copied, then migrated");
+    let copy = StoreCopy::new(home);
+    tracing::info!(event = "store_migrating", from = found, to = FORMAT, copy = %copy.path().display(), "copying and migrating the store");
     Failpoint::Migration.during(|| {
-        copy.make(found)?;
+        copy.create(found)?;
         Store::open(&path).map_err(failed)
     })
 }
@@ -46,9 +46,9 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
     match Reader::open_read_only(&path) {
         Ok(reader) => Ok(reader),
         Err(OpenError::NeedsRepair) => {
-            let _lock = HomeLock::for_reading(home)?;
+            let _lock = HomeLock::acquire_shared(home)?;
             // This repairs the store without migrating it.
-            layout_of(&path).map_err(|error| open_failure(&path, &error))?;
+            layout_version(&path).map_err(|error| open_failure(&path, &error))?;
             Reader::open_read_only(&path).map_err(|error| open_failure(&path, &error))
         }
         Err(error) => Err(open_failure(&path, &error)),
@@ -59,10 +59,14 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
 ///
 /// # Errors
 ///
-/// `store_damaged` with the store's path, or the error returned by `ask`.
-pub fn ask_store<T>(home: &Home, ask: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
-    let answer = catching(ask).unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged)));
-    answer.map_err(|failure| match failure.slug() {
+/// `store_damaged` with the store's path, or the error returned by `query`.
+pub fn query_store<T>(
+    home: &Home,
+    query: impl FnOnce() -> Result<T, Failure>,
+) -> Result<T, Failure> {
+    let result =
+        catch_silently(query).unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged)));
+    result.map_err(|failure| match failure.code() {
         ErrorCode::StoreDamaged => failure.with("path", home.store().display()),
         _ => failure,
     })
@@ -74,7 +78,7 @@ pub fn ask_store<T>(home: &Home, ask: impl FnOnce() -> Result<T, Failure>) -> Re
 ///
 /// Same as [`open_reader`].
 pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
-    ask_store(home, || own_identity_of(&open_reader(home)?))
+    query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
 /// Reads the node's own identity from the store.
@@ -82,9 +86,9 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
 /// # Errors
 ///
 /// `not_initialised` if the store has none, `store_damaged`.
-pub fn own_identity_of(reader: &Reader) -> Result<Identity, Failure> {
+pub fn read_own_identity(reader: &Reader) -> Result<Identity, Failure> {
     let own = reader
-        .own()
+        .own_publisher()
         .map_err(read_failure)?
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
     reader
@@ -100,8 +104,8 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
         Store::create(&path, identity.network()).map_err(|error| open_failure(&path, &error))?;
     store
         .put_identity(identity)
-        .and_then(|_| store.set_own(&identity.publisher()))
-        .map_err(|fault| fault_failure(&fault))?;
+        .and_then(|_| store.set_own_publisher(&identity.publisher()))
+        .map_err(|fault| storage_failure(&fault))?;
     Ok(store)
 }
 
@@ -110,10 +114,10 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
 pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
     let failure = match error {
         // An initialised home always has a store, so the file was lost.
-        OpenError::Missing => Failure::new(ErrorCode::StoreDamaged)
+        OpenError::NotFound => Failure::new(ErrorCode::StoreDamaged)
             .detail("missing")
             .hint("missing"),
-        OpenError::Exists => Failure::new(ErrorCode::Exists),
+        OpenError::AlreadyExists => Failure::new(ErrorCode::Exists),
         OpenError::AlreadyOpen => Failure::new(ErrorCode::HomeInUse),
         OpenError::NeedsRepair => Failure::new(ErrorCode::StoreDamaged).with("reason", error),
         OpenError::StoreNewer { found, known } => Failure::new(ErrorCode::StoreNewer)
@@ -122,21 +126,23 @@ pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
         OpenError::MigrationNeeded { found, known } => Failure::new(ErrorCode::MigrationNeeded)
             .with("found", found)
             .with("known", known),
-        OpenError::Storage(fault) => fault_failure(fault),
+        OpenError::Storage(fault) => storage_failure(fault),
     };
     failure.with("path", path.display())
 }
 
 /// Converts a storage error into an API error.
 #[must_use]
-pub fn fault_failure(fault: &StorageFault) -> Failure {
+pub fn storage_failure(fault: &StorageError) -> Failure {
     match fault {
-        StorageFault::DiskFull => Failure::new(ErrorCode::DiskFull),
-        StorageFault::Io(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
+        StorageError::DiskFull => Failure::new(ErrorCode::DiskFull),
+        StorageError::Io(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
             Failure::new(ErrorCode::PermissionDenied)
         }
-        StorageFault::Io(error) => Failure::internal(format!("the store: {error}")),
-        StorageFault::Damaged(why) => Failure::new(ErrorCode::StoreDamaged).with("reason", why),
+        StorageError::Io(error) => Failure::internal(format!("store I/O error: {error}")),
+        StorageError::Corrupt(reason) => {
+            Failure::new(ErrorCode::StoreDamaged).with("reason", reason)
+        }
     }
 }
 
@@ -144,7 +150,7 @@ pub fn fault_failure(fault: &StorageFault) -> Failure {
 #[must_use]
 pub fn read_failure(error: ReadError) -> Failure {
     match error {
-        ReadError::Damaged(why) => Failure::new(ErrorCode::StoreDamaged).with("reason", why),
-        ReadError::Storage(fault) => fault_failure(&fault),
+        ReadError::Corrupt(reason) => Failure::new(ErrorCode::StoreDamaged).with("reason", reason),
+        ReadError::Storage(fault) => storage_failure(&fault),
     }
 }

@@ -5,13 +5,13 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_store::layout_of;
+use kreisnetz_store::layout_version;
 
 use super::disk_space::free_bytes;
 use super::{AtomicFile, Home, SECRET_MODE, io_failure, open_file, read_text, replace};
 
 /// Hours of node uptime after which the copy is deleted.
-const KEPT_HOURS: u64 = 24;
+const RETENTION_HOURS: u64 = 24;
 const MIB: u64 = 1 << 20;
 /// Free space required in addition to the copy, for the migration itself.
 const SPARE_BYTES: u64 = 8 * MIB;
@@ -26,7 +26,7 @@ pub struct StoreCopy {
 }
 
 impl StoreCopy {
-    pub fn of(home: &Home) -> Self {
+    pub fn new(home: &Home) -> Self {
         Self {
             store: home.store(),
             path: home.resolve("store.before-upgrade.redb"),
@@ -40,23 +40,23 @@ impl StoreCopy {
 
     /// Copies the closed store, whose layout version is `layout`. Fails with `disk_full` if the
     /// copy does not fit.
-    pub fn make(&self, layout: u64) -> Result<(), Failure> {
+    pub fn create(&self, layout: u64) -> Result<(), Failure> {
         // A copy from an interrupted attempt may be stale and takes up space.
-        if layout_of(&self.path).is_ok_and(|copied| copied == layout) {
+        if layout_version(&self.path).is_ok_and(|copied| copied == layout) {
             self.discard()?;
         }
         self.remove_unfinished()?;
-        self.require_room()?;
+        self.require_space()?;
         let mut store = open_file(&self.store).map_err(|error| io_failure(&self.store, &error))?;
-        let mut copy = AtomicFile::beside(&self.path, SECRET_MODE)?;
+        let mut copy = AtomicFile::create(&self.path, SECRET_MODE)?;
         if let Some(file) = copy.file() {
             io::copy(&mut store, file).map_err(|error| io_failure(&self.path, &error))?;
         }
         remove(&self.hours)?;
-        copy.finish(&self.path)
+        copy.commit(&self.path)
     }
 
-    pub fn require_room(&self) -> Result<(), Failure> {
+    pub fn require_space(&self) -> Result<(), Failure> {
         let store = fs::metadata(&self.store).map_err(|error| io_failure(&self.store, &error))?;
         let needed = store.len() + SPARE_BYTES;
         match self.path.parent().and_then(free_bytes) {
@@ -69,14 +69,14 @@ impl StoreCopy {
         }
     }
 
-    /// Records another hour of uptime, and deletes the copy after `KEPT_HOURS`.
+    /// Records another hour of uptime, and deletes the copy after `RETENTION_HOURS`.
     pub fn count_hour(&self) -> Result<(), Failure> {
         if !self.path.exists() {
             return Ok(());
         }
         let counted = read_text(&self.hours, 16).ok();
         let hours = counted.and_then(|text| text.parse().ok()).unwrap_or(0) + 1_u64;
-        if hours < KEPT_HOURS {
+        if hours < RETENTION_HOURS {
             return replace(&self.hours, SECRET_MODE, hours.to_string().as_bytes());
         }
         self.discard()?;
@@ -102,7 +102,7 @@ impl StoreCopy {
 ///
 /// This covers the pre-migration copy and damaged stores that `recover` set aside.
 pub fn discard_all(home: &Home) -> Result<(), Failure> {
-    let copy = StoreCopy::of(home);
+    let copy = StoreCopy::new(home);
     let failed = |error| io_failure(home.root(), &error);
     for file in fs::read_dir(home.root()).map_err(failed)? {
         let file = file.map_err(failed)?;
@@ -142,9 +142,9 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         fs::write(home.store(), "Uelzen").unwrap();
-        let copy = || StoreCopy::of(&home);
+        let copy = || StoreCopy::new(&home);
         for layout in [5, 6] {
-            copy().make(layout).unwrap();
+            copy().create(layout).unwrap();
             (0..23).for_each(|_| copy().count_hour().unwrap());
             assert_eq!(fs::read(copy().path()).unwrap(), b"Uelzen");
         }

@@ -5,7 +5,7 @@ use encoding_rs::{Encoding, WINDOWS_1252};
 /// The file is binary, or mixes UTF-8 with another encoding.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("line {line}: not UTF-8")]
-pub struct NotText {
+pub struct DecodeError {
     /// First undecodable line, 1-based.
     pub line: usize,
 }
@@ -15,24 +15,24 @@ pub struct NotText {
 ///
 /// # Errors
 ///
-/// [`NotText`] with the line number.
-pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    let (encoding, mark) = Encoding::for_bom(bytes).unwrap_or((encoding_rs::UTF_8, 0));
-    let body = &bytes[mark..];
+/// [`DecodeError`] with the line number.
+pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
+    let (encoding, bom_len) = Encoding::for_bom(bytes).unwrap_or((encoding_rs::UTF_8, 0));
+    let body = &bytes[bom_len..];
     if let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(body) {
         return match text.find('\0') {
-            Some(at) => Err(NotText {
+            Some(at) => Err(DecodeError {
                 line: line_of(text[..at].as_bytes()),
             }),
             None => Ok(text.into_owned()),
         };
     }
     let Err(error) = std::str::from_utf8(body) else {
-        return Err(NotText { line: 1 });
+        return Err(DecodeError { line: 1 });
     };
     let line = line_of(&body[..error.valid_up_to()]);
-    if mark > 0 || body.contains(&0) || has_utf8_letters(body) {
-        return Err(NotText { line });
+    if bom_len > 0 || body.contains(&0) || has_utf8_letters(body) {
+        return Err(DecodeError { line });
     }
     Ok(WINDOWS_1252
         .decode_without_bom_handling(body)
@@ -93,10 +93,10 @@ mod tests {
         );
         assert_eq!(
             decode(b"a = \"\xc3\xbc\"\n# \xfc\n"),
-            Err(NotText { line: 2 })
+            Err(DecodeError { line: 2 })
         );
-        assert_eq!(decode(b"\x7fELF\n\0\xff"), Err(NotText { line: 2 }));
-        assert_eq!(decode(b"a\0"), Err(NotText { line: 1 }));
-        assert_eq!(decode(b"\xff\xfea"), Err(NotText { line: 1 }));
+        assert_eq!(decode(b"\x7fELF\n\0\xff"), Err(DecodeError { line: 2 }));
+        assert_eq!(decode(b"a\0"), Err(DecodeError { line: 1 }));
+        assert_eq!(decode(b"\xff\xfea"), Err(DecodeError { line: 1 }));
     }
 }

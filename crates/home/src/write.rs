@@ -7,14 +7,14 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
-use super::read::NotRead;
-use super::text::NotText;
+use super::read::FileRejection;
+use super::text::DecodeError;
 
 /// The path argument that denotes standard output.
 pub const DASH: &str = "-";
 
 /// Rejects the path `-`, by which the user means standard output.
-pub(super) fn refuse_dash(path: &Path) -> Result<(), Failure> {
+pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
     if path == Path::new(DASH) {
         Err(Failure::new(ErrorCode::Usage).detail("dash"))
     } else {
@@ -57,7 +57,7 @@ pub fn require_absent(path: &Path) -> Result<(), Failure> {
 ///
 /// `exists` if the file already exists; otherwise see [`io_failure`].
 pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
-    refuse_dash(path)?;
+    reject_dash(path)?;
     let failed = |error: std::io::Error| io_failure(path, &error);
     let mut file = OpenOptions::new()
         .write(true)
@@ -70,7 +70,7 @@ pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
         let _ = std::fs::remove_file(path);
         return Err(failed(error));
     }
-    sync_folder_of(path)
+    sync_parent(path)
 }
 
 /// Atomically creates or replaces a file.
@@ -79,23 +79,23 @@ pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
 ///
 /// See [`io_failure`].
 pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
-    refuse_dash(path)?;
-    let mut unfinished = path.as_os_str().to_owned();
-    unfinished.push(".unfinished");
-    let unfinished = Path::new(&unfinished);
-    match std::fs::remove_file(unfinished) {
+    reject_dash(path)?;
+    let mut temporary = path.as_os_str().to_owned();
+    temporary.push(".unfinished");
+    let temporary = Path::new(&temporary);
+    match std::fs::remove_file(temporary) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
-            return Err(io_failure(unfinished, &error));
+            return Err(io_failure(temporary, &error));
         }
         _ => {}
     }
-    write_new(unfinished, mode, bytes)?;
-    std::fs::rename(unfinished, path).map_err(|error| io_failure(path, &error))?;
-    sync_folder_of(path)
+    write_new(temporary, mode, bytes)?;
+    std::fs::rename(temporary, path).map_err(|error| io_failure(path, &error))?;
+    sync_parent(path)
 }
 
 /// Syncs the parent directory of `path`, making creations, renames and removals durable.
-pub fn sync_folder_of(path: &Path) -> Result<(), Failure> {
+pub fn sync_parent(path: &Path) -> Result<(), Failure> {
     let Some(folder) = path.parent() else {
         return Ok(());
     };
@@ -106,7 +106,7 @@ pub fn sync_folder_of(path: &Path) -> Result<(), Failure> {
     };
     #[expect(
         clippy::disallowed_methods,
-        reason = "a folder, to which nothing is written and from which nothing is read"
+        reason = "the directory is only opened to sync it"
     )]
     File::open(folder)
         .and_then(|folder| folder.sync_all())
@@ -118,18 +118,18 @@ pub fn sync_folder_of(path: &Path) -> Result<(), Failure> {
 /// OS errors map to `permission_denied`, `exists`, `not_found`, `disk_full` or `internal`. Files
 /// rejected by our readers map to `import_invalid` or `too_large`.
 pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
-    let refused = |detail: &str| {
+    let rejected = |detail: &str| {
         Failure::new(ErrorCode::ImportInvalid)
             .detail(detail)
             .hint(detail)
             .with("file", path.display())
     };
-    if let Some(NotText { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        return refused("not_text").with("line", line);
+    if let Some(DecodeError { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
+        return rejected("not_text").with("line", line);
     }
     match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        Some(NotRead::NotAFile) => return refused("not_a_file"),
-        Some(NotRead::TooLong(limit)) => {
+        Some(FileRejection::NotAFile) => return rejected("not_a_file"),
+        Some(FileRejection::TooLong(limit)) => {
             return Failure::new(ErrorCode::TooLarge)
                 .detail("file")
                 .hint("file")
@@ -138,16 +138,16 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
         }
         None => {}
     }
-    let slug = match error.kind() {
+    let code = match error.kind() {
         ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => ErrorCode::PermissionDenied,
         ErrorKind::AlreadyExists => ErrorCode::Exists,
         ErrorKind::NotFound => ErrorCode::NotFound,
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ErrorCode::DiskFull,
         _ => ErrorCode::Internal,
     };
-    match slug {
+    match code {
         ErrorCode::NotFound => {
-            let failure = Failure::new(slug).hint("file").with("file", path.display());
+            let failure = Failure::new(code).hint("file").with("file", path.display());
             match path
                 .parent()
                 .filter(|folder| *folder != Path::new("") && !folder.exists())
@@ -157,6 +157,6 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
             }
         }
         ErrorCode::Internal => Failure::internal(format!("{}: {error}", path.display())),
-        slug => Failure::new(slug).with("path", path.display()),
+        code => Failure::new(code).with("path", path.display()),
     }
 }

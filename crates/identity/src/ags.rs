@@ -20,12 +20,12 @@ pub struct Ags {
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum AgsError {
     /// The length is neither five nor eight.
-    #[error("an AGS has five digits (county) or eight (municipality)")]
+    #[error("an AGS must have five digits (county) or eight (municipality)")]
     Length,
-    #[error("an AGS has digits only")]
+    #[error("an AGS must contain only digits")]
     NotADigit,
     /// The first two digits are not a valid Land code.
-    #[error("the first two digits of an AGS are a Land, 01 to 16")]
+    #[error("an AGS must start with a Land code from 01 to 16")]
     Land,
 }
 

@@ -14,12 +14,12 @@ pub(crate) fn serialize<const N: usize, S: Serializer>(
 pub(crate) fn deserialize<'de, const N: usize, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<[u8; N], D::Error> {
-    deserializer.deserialize_bytes(Exactly::<N>)
+    deserializer.deserialize_bytes(ByteArrayVisitor::<N>)
 }
 
-struct Exactly<const N: usize>;
+struct ByteArrayVisitor<const N: usize>;
 
-impl<const N: usize> de::Visitor<'_> for Exactly<N> {
+impl<const N: usize> de::Visitor<'_> for ByteArrayVisitor<N> {
     type Value = [u8; N];
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

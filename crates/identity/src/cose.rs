@@ -30,25 +30,33 @@ const SIGN_TAG: u64 = 98;
 /// An unprotected header: a map that must be empty.
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-struct Empty {}
+struct EmptyHeader {}
 
-type Sign1 = Required<(ByteBuf, Empty, ByteBuf, ByteBuf), SIGN1_TAG>;
-type Sign = Required<(ByteBuf, Empty, ByteBuf, Vec<(ByteBuf, Empty, ByteBuf)>), SIGN_TAG>;
+type Sign1 = Required<(ByteBuf, EmptyHeader, ByteBuf, ByteBuf), SIGN1_TAG>;
+type Sign = Required<
+    (
+        ByteBuf,
+        EmptyHeader,
+        ByteBuf,
+        Vec<(ByteBuf, EmptyHeader, ByteBuf)>,
+    ),
+    SIGN_TAG,
+>;
 
 /// Error parsing a COSE structure.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum CoseError {
     /// The envelope is not deterministic CBOR of the right shape.
-    #[error("the envelope: {0}")]
+    #[error("invalid envelope: {0}")]
     Envelope(kreisnetz_canonical::DecodeError),
     /// The protected header is not the one that this version requires.
-    #[error("another algorithm or further headers")]
+    #[error("unexpected algorithm or header")]
     Header,
     /// A signature is not 64 bytes long, or a key is invalid.
-    #[error("a signature or key of the wrong form")]
+    #[error("malformed signature or key")]
     Signature,
     /// The payload is not deterministic CBOR of the expected type.
-    #[error("the payload: {0}")]
+    #[error("invalid payload: {0}")]
     Payload(kreisnetz_canonical::DecodeError),
 }
 
@@ -153,7 +161,7 @@ pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
     let signature = ByteBuf::from(*signature.as_bytes());
     kreisnetz_canonical::encode(&Required::<_, SIGN1_TAG>((
         protected,
-        Empty {},
+        EmptyHeader {},
         ByteBuf::from(payload),
         signature,
     )))
@@ -165,7 +173,7 @@ pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
 ///
 /// Fails if the envelope, header, signature or payload is malformed.
 pub fn parse_sign1<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
-    let (payload, _) = open_sign1(bytes, T::BYTES_MAX)?;
+    let (payload, _) = split_sign1(bytes, T::BYTES_MAX)?;
     let claims = decode_extensible(&payload, T::BYTES_MAX).map_err(CoseError::Payload)?;
     Ok(Signed::new(bytes, claims))
 }
@@ -176,7 +184,7 @@ pub fn parse_sign1<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseError> {
 ///
 /// Any [`CoseError`] except [`CoseError::Payload`].
 pub fn sign1_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
-    open_sign1(bytes, limit).map(|(payload, _)| payload)
+    split_sign1(bytes, limit).map(|(payload, _)| payload)
 }
 
 impl<T: Payload> Signed<T> {
@@ -187,14 +195,14 @@ impl<T: Payload> Signed<T> {
     /// [`BadSignature`] if the signature is invalid.
     pub fn verify(self, key: &PublicKey) -> Result<Verified<T>, BadSignature> {
         let (payload, signature) =
-            open_sign1(self.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;
+            split_sign1(self.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;
         key.verify(&sign1_structure(T::DOMAIN, &payload), &signature)?;
         Ok(self.assume_verified())
     }
 }
 
-fn open_sign1(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, Signature), CoseError> {
-    let Required((protected, Empty {}, payload, signature)) =
+fn split_sign1(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, Signature), CoseError> {
+    let Required((protected, EmptyHeader {}, payload, signature)) =
         kreisnetz_canonical::decode::<Sign1>(bytes, limit).map_err(CoseError::Envelope)?;
     if protected.as_slice() != SIGN1_PROTECTED {
         return Err(CoseError::Header);
@@ -220,10 +228,15 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
             let protected = cosigner_protected(public);
             let signature = key.sign(&sign_structure(T::DOMAIN, &protected, &payload));
             let signature = ByteBuf::from(*signature.as_bytes());
-            (ByteBuf::from(protected), Empty {}, signature)
+            (ByteBuf::from(protected), EmptyHeader {}, signature)
         })
         .collect();
-    let body = (ByteBuf::new(), Empty {}, ByteBuf::from(payload), signatures);
+    let body = (
+        ByteBuf::new(),
+        EmptyHeader {},
+        ByteBuf::from(payload),
+        signatures,
+    );
     kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body))
 }
 
@@ -240,7 +253,7 @@ pub(crate) fn parse_sign<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseErro
 ///
 /// Any [`CoseError`] except [`CoseError::Payload`].
 pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
-    let Required((protected, Empty {}, payload, _)) =
+    let Required((protected, EmptyHeader {}, payload, _)) =
         kreisnetz_canonical::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
     if protected.is_empty() {
         Ok(payload.into_vec())
@@ -255,13 +268,13 @@ pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
 ) -> Result<(), BadSignature> {
-    let Required((_, Empty {}, payload, signatures)) =
+    let Required((_, EmptyHeader {}, payload, signatures)) =
         kreisnetz_canonical::decode::<Sign>(signed.bytes(), T::BYTES_MAX)
             .map_err(|_| BadSignature)?;
     let cosigners: Vec<Cosigner> = signatures
         .iter()
         .filter(|(protected, ..)| is_ed25519(protected))
-        .map(|(protected, Empty {}, signature)| parse_cosigner(protected, signature))
+        .map(|(protected, EmptyHeader {}, signature)| parse_cosigner(protected, signature))
         .collect::<Result<_, _>>()
         .map_err(|_| BadSignature)?;
     let keys: Vec<PublicKey> = cosigners.iter().map(|cosigner| cosigner.key).collect();
@@ -352,7 +365,7 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
         let signature = key.sign(&sign_structure(domain, &header, &payload));
         signatures.retain(|(other, ..)| **other != header);
         let signature = ByteBuf::from(*signature.as_bytes());
-        signatures.push((ByteBuf::from(header), Empty {}, signature));
+        signatures.push((ByteBuf::from(header), EmptyHeader {}, signature));
     }
     signatures.sort_by(|(a, ..), (b, ..)| a.cmp(b));
     let body = (protected, unprotected, payload, signatures);

@@ -41,16 +41,16 @@ pub enum DelegationError {
     Cose(#[from] CoseError),
     /// An unknown version, or epoch 0.
     #[error("the version or the epoch of the delegation is invalid")]
-    Bounds,
+    InvalidField,
     /// The delegation belongs to a different publisher.
     #[error("the delegation belongs to another publisher")]
-    Publisher,
+    WrongPublisher,
     /// The signers are not exactly the required keys, or a signature is invalid.
     #[error("the delegation is not signed by the root keys and the signing key")]
     Signatures,
     /// The delegation is for a different signing key.
-    #[error("the delegation names another signing key")]
-    OtherKey,
+    #[error("the delegation is for a different signing key")]
+    WrongKey,
 }
 
 impl Signed<Delegation> {
@@ -58,13 +58,13 @@ impl Signed<Delegation> {
     ///
     /// # Errors
     ///
-    /// [`DelegationError::Cose`] or [`DelegationError::Bounds`].
+    /// [`DelegationError::Cose`] or [`DelegationError::InvalidField`].
     pub fn parse(bytes: &[u8]) -> Result<Self, DelegationError> {
         let signed = cose::parse_sign::<Delegation>(bytes)?;
         if signed.claims().v == VERSION && signed.claims().epoch >= FIRST_EPOCH {
             Ok(signed)
         } else {
-            Err(DelegationError::Bounds)
+            Err(DelegationError::InvalidField)
         }
     }
 
@@ -72,13 +72,13 @@ impl Signed<Delegation> {
     ///
     /// # Errors
     ///
-    /// [`DelegationError::Publisher`] or [`DelegationError::Signatures`].
+    /// [`DelegationError::WrongPublisher`] or [`DelegationError::Signatures`].
     pub fn check(&self, identity: &Identity) -> Result<(), DelegationError> {
         let Delegation {
             signer, publisher, ..
         } = self.claims();
         if *publisher != identity.publisher() {
-            return Err(DelegationError::Publisher);
+            return Err(DelegationError::WrongPublisher);
         }
         let is_root = |key: &PublicKey| identity.root_keys().contains(key);
         cose::verify_sign(self, |keys| {
@@ -125,7 +125,7 @@ impl Signer {
     /// # Errors
     ///
     /// [`DelegationError::Signatures`] if too few of the keys are root keys of the identity;
-    /// [`DelegationError::Bounds`] for epoch 0.
+    /// [`DelegationError::InvalidField`] for epoch 0.
     pub fn delegate(
         identity: Arc<Identity>,
         root_keys: &[&SecretKey],
@@ -160,7 +160,7 @@ impl Signer {
         let delegation = Signed::parse(delegation)?;
         delegation.check(&identity)?;
         if delegation.claims().signer != key.public() {
-            return Err(DelegationError::OtherKey);
+            return Err(DelegationError::WrongKey);
         }
         Ok(Self {
             identity,

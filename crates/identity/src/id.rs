@@ -66,7 +66,7 @@ impl NetworkId {
     /// Returns the production network's id, derived from the name `kreisnetz` and an all-zero salt.
     /// It is fixed so that independently founded networks can merge.
     #[must_use]
-    pub fn real() -> Self {
+    pub fn production() -> Self {
         Self::derive("kreisnetz", &[0; 16])
     }
 }
@@ -86,8 +86,8 @@ pub fn check_digits(id: &[u8; 32]) -> CheckDigits {
 impl fmt::Display for CheckDigits {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let digits = format!("{:032}", self.0);
-        for (place, group) in digits.as_bytes().chunks(4).enumerate() {
-            if place > 0 {
+        for (index, group) in digits.as_bytes().chunks(4).enumerate() {
+            if index > 0 {
                 formatter.write_str(" ")?;
             }
             formatter.write_str(&String::from_utf8_lossy(group))?;

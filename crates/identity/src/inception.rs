@@ -65,7 +65,7 @@ impl Inception {
             ("threshold", threshold),
         ];
         match rules.iter().find(|(_, is_valid)| !is_valid) {
-            Some((field, _)) => Err(IdentityError::Bounds(field)),
+            Some((field, _)) => Err(IdentityError::InvalidField(field)),
             None => Ok(()),
         }
     }
@@ -78,14 +78,14 @@ pub enum IdentityError {
     #[error(transparent)]
     Cose(#[from] CoseError),
     /// A later version of the format, which is not the sender's fault.
-    #[error("an inception with {0}, which needs a newer kreisnetz")]
+    #[error("inception with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] Unsupported),
     /// The named field is invalid.
-    #[error("the field `{0}` is outside its bounds")]
-    Bounds(&'static str),
+    #[error("invalid field `{0}`")]
+    InvalidField(&'static str),
     /// The inception belongs to a different network.
     #[error("the identity belongs to another network")]
-    Network,
+    WrongNetwork,
     /// The signers are not exactly the root keys, or a signature is invalid.
     #[error("the inception is not signed by all of its root keys")]
     Signatures,
@@ -100,7 +100,7 @@ impl Identity {
     ///
     /// # Errors
     ///
-    /// [`IdentityError::Bounds`] unless the AGS fits the class, the name has 1 to 200 bytes and no
+    /// [`IdentityError::InvalidField`] unless the AGS fits the class, the name has 1 to 200 bytes and no
     /// control characters, there are 1 to [`ROOT_KEYS_MAX`] distinct keys, and the threshold is a
     /// majority of them.
     pub fn create(
@@ -136,7 +136,7 @@ impl Identity {
         if identity.network() == network {
             Ok(identity)
         } else {
-            Err(IdentityError::Network)
+            Err(IdentityError::WrongNetwork)
         }
     }
 
@@ -144,15 +144,15 @@ impl Identity {
     ///
     /// # Errors
     ///
-    /// Any [`IdentityError`] except [`IdentityError::Network`].
+    /// Any [`IdentityError`] except [`IdentityError::WrongNetwork`].
     pub fn verify_in_any_network(bytes: &[u8]) -> Result<Self, IdentityError> {
         #[derive(Deserialize)]
-        struct Classed {
+        struct ClassField {
             class: String,
         }
         cose::check_supported::<Inception>(bytes, VERSION)?;
         let payload = cose::sign_payload(bytes, INCEPTION_BYTES_MAX)?;
-        if let Ok(Classed { class }) = decode_extensible(&payload, payload.len())
+        if let Ok(ClassField { class }) = decode_extensible(&payload, payload.len())
             && Class::deserialize(StrDeserializer::<value::Error>::new(&class)).is_err()
         {
             return Err(Unsupported::Class.into());

@@ -21,13 +21,13 @@ pub enum PublicKeyError {
     #[error("not an Ed25519 public key")]
     Malformed,
     /// A small-order point, for which signatures can be forged.
-    #[error("a weak Ed25519 public key")]
+    #[error("weak Ed25519 public key")]
     Weak,
 }
 
 /// A signature failed `verify_strict`.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("the signature is not valid")]
+#[error("invalid signature")]
 pub struct BadSignature;
 
 impl PublicKey {

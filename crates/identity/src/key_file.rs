@@ -50,7 +50,7 @@ pub enum KeyFileError {
     #[error("not a kreisnetz key file")]
     Format,
     /// A key of another role.
-    #[error("a {found} key, but a {expected} key is needed")]
+    #[error("expected a {expected} key, found a {found} key")]
     Role { expected: KeyRole, found: KeyRole },
     /// The seed does not match the public key in the file.
     #[error("the secret key does not match the public key")]

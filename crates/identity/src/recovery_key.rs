@@ -27,7 +27,7 @@ pub enum RecoveryKeyError {
     #[error("group {0} is mistyped")]
     Group(usize),
     /// The input has the wrong number of groups. The groups that were checked are valid.
-    #[error("{0} groups instead of {groups}", groups = RecoveryKey::GROUPS)]
+    #[error("expected {groups} groups, found {0}", groups = RecoveryKey::GROUPS)]
     Length(usize),
 }
 
@@ -69,7 +69,7 @@ impl RecoveryKey {
 
     /// Whether `typed` matches the group with this one-based number.
     #[must_use]
-    pub fn has_group(&self, number: usize, typed: &str) -> bool {
+    pub fn matches_group(&self, number: usize, typed: &str) -> bool {
         let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
         let typed = Zeroizing::new(symbols(typed).collect::<Vec<_>>());
         expected.is_some_and(|expected| parse_group(number, &typed) == Some(*expected))
@@ -199,8 +199,8 @@ mod tests {
             let text = key.to_text();
             let mut groups: Vec<&str> = text.split(' ').collect();
             prop_assert_eq!(error(&groups[..7].join(" ")), Some(RecoveryKeyError::Length(7)));
-            prop_assert!(key.has_group(first + 1, groups[first]));
-            prop_assert!(!key.has_group(first + 2, groups[first]));
+            prop_assert!(key.matches_group(first + 1, groups[first]));
+            prop_assert!(!key.matches_group(first + 2, groups[first]));
             groups.swap(first, first + 1);
             prop_assert_eq!(error(&groups.join(" ")), Some(RecoveryKeyError::Group(first + 1)));
         }

@@ -50,7 +50,7 @@ pub enum Profile {
 
 /// A publisher and its entries to export.
 #[derive(Clone, Debug)]
-pub struct Catalogue<'a> {
+pub struct Catalog<'a> {
     pub id: PublisherId,
     pub class: Class,
     /// `None` for partners.
@@ -69,7 +69,7 @@ pub struct Catalogue<'a> {
 pub struct Item<'a> {
     pub entry: &'a Entry,
     /// The manifest, if the entry is an asset and its manifest is available.
-    pub list: Option<Manifest>,
+    pub manifest: Option<Manifest>,
     /// Asset files referenced by a strategy, evaluation or training.
     pub documents: &'a [Document],
 }
@@ -78,18 +78,18 @@ pub struct Item<'a> {
 #[derive(Clone, Debug)]
 pub struct Document {
     /// Reference to the asset. Its `part` is the file path.
-    pub to: EntryRef,
+    pub target: EntryRef,
     /// The asset's licence.
     pub licence: Option<String>,
     /// Public base URL of the asset publisher's exports.
     pub export_url: Option<String>,
     /// The asset's manifest, if available.
-    pub list: Option<Manifest>,
+    pub manifest: Option<Manifest>,
 }
 
 /// Error serializing the triples.
 #[derive(Debug, thiserror::Error)]
-#[error("the triples could not be written: {0}")]
+#[error("failed to serialize RDF: {0}")]
 pub struct ExportError(#[from] std::io::Error);
 
 impl Format {
@@ -107,7 +107,7 @@ impl Format {
 
     /// Returns the file extension.
     #[must_use]
-    pub const fn ending(self) -> &'static str {
+    pub const fn extension(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",
             Self::JsonLd => "jsonld",
@@ -142,7 +142,7 @@ impl Profile {
 
     /// Returns the file stem under which a node serves this profile, if any.
     #[must_use]
-    pub const fn document(self) -> Option<&'static str> {
+    pub const fn file_stem(self) -> Option<&'static str> {
         match self {
             Self::De3 => Some("catalog"),
             Self::Cpsv => Some("services"),
@@ -158,44 +158,44 @@ impl Profile {
 /// Returns [`ExportError`] if the serializer fails, which is not expected for the triples built
 /// here.
 pub fn export(
-    catalogues: &[Catalogue<'_>],
+    catalogs: &[Catalog<'_>],
     profile: Profile,
     format: Format,
 ) -> Result<Vec<u8>, ExportError> {
     let mut graph = Graph::default();
-    for catalogue in catalogues {
-        one(&mut graph, catalogue, profile);
-        let omitted = left_out(std::slice::from_ref(catalogue), profile);
-        asset::note_omissions(&mut graph, catalogue, omitted);
+    for catalog in catalogs {
+        add_catalog(&mut graph, catalog, profile);
+        let omitted = count_omitted_files(std::slice::from_ref(catalog), profile);
+        asset::note_omissions(&mut graph, catalog, omitted);
     }
     Ok(write::write(graph.triples(), format)?)
 }
 
 /// Counts the files omitted from the export because their publisher has no public export URL.
 #[must_use]
-pub fn left_out(catalogues: &[Catalogue<'_>], profile: Profile) -> usize {
+pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize {
     if profile == Profile::Cpsv {
         return 0;
     }
-    let of_one = |catalogue: &Catalogue<'_>| {
-        catalogue
+    let count_for = |catalog: &Catalog<'_>| {
+        catalog
             .entries
             .iter()
-            .map(|item| asset::unreachable(catalogue, item))
+            .map(|item| asset::count_unreachable(catalog, item))
             .sum::<usize>()
     };
-    catalogues.iter().map(of_one).sum()
+    catalogs.iter().map(count_for).sum()
 }
 
-fn one(graph: &mut Graph, catalogue: &Catalogue<'_>, profile: Profile) {
-    agent::add(graph, catalogue);
+fn add_catalog(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
+    agent::add(graph, catalog);
     if matches!(profile, Profile::De3 | Profile::Adms | Profile::Full) {
-        asset::add(graph, catalogue, profile);
+        asset::add(graph, catalog, profile);
     }
     if matches!(profile, Profile::Cpsv | Profile::Full) {
-        service::add(graph, catalogue);
+        service::add(graph, catalog);
     }
     if profile == Profile::Full {
-        other::add(graph, catalogue);
+        other::add(graph, catalog);
     }
 }

@@ -10,11 +10,11 @@
 //! use kreisnetz_interop::publiccode::{import, Context, Origin};
 //!
 //! let file = b"publiccodeYmlVersion: '0.5'\nname: kuubu\nlegal: {license: eupl-1.2}\n";
-//! let imported = import(file, &Origin::labelled("publiccode.yml"), &Context::default())?;
+//! let imported = import(file, &Origin::new("publiccode.yml"), &Context::default())?;
 //! assert_eq!(imported.slug, "kuubu");
 //! assert!(imported.draft.contains("licence = \"EUPL-1.2\""));
 //! assert!(imported.missing.iter().any(|missing| missing.key == "privacy"));
-//! # Ok::<(), kreisnetz_interop::publiccode::Refused>(())
+//! # Ok::<(), kreisnetz_interop::publiccode::ParseError>(())
 //! ```
 
 pub mod dcat;

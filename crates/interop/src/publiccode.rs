@@ -16,6 +16,7 @@ pub mod import;
 mod agreement;
 mod categories;
 mod draft;
+mod error;
 mod formats;
 mod keys;
 mod language;
@@ -26,21 +27,20 @@ mod origin;
 mod persons;
 mod reader;
 mod redact;
-mod refusal;
 mod render;
 mod standard;
 mod strict;
 mod web;
 
 pub use self::{
-    agreement::still_says,
+    agreement::matches_file,
+    error::{BYTES_MAX, DEPTH_MAX, Mark, ParseError, ParseErrorKind},
     finding::{FINDING_SLUGS, Finding, Level},
     import::{Imported, import},
-    mapping::{audience::Organisation, identity::Kinship},
-    origin::{Beside, Context, Mailbox, Origin},
+    mapping::{audience::OrganisationMatch, identity::Lineage},
+    origin::{Context, LocalFile, Mailbox, Origin},
     redact::Replica,
-    refusal::{BYTES_MAX, DEPTH_MAX, Mark, Reason, Refused},
     render::Missing,
     strict::lint,
-    web::{place, same_place},
+    web::{normalise_url, same_location},
 };

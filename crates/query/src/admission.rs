@@ -6,11 +6,13 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    AdmissionPath, AdmissionRule, Answer, ApiResult, LackNote, LackWhat, LocalRule, Members,
-    PendingData, PendingNote, PendingRequest, PendingStanding, Publisher, TrustData, TrustRequest,
-    VouchCounts, VouchData, VouchNote, VouchesRequest,
+    AdmissionCondition, AdmissionPath, AdmissionRule, ApiResponse, ApiResult, LocalRule, Members,
+    PendingData, PendingItem, PendingRequest, PendingStatus, Publisher, TrustData, TrustRequest,
+    UnmetCondition, VouchData, VouchItem, VouchValidity, VouchesRequest,
 };
-use kreisnetz_catalog::admission::{Counting, Lack, Membership, Reason, VOUCHES_ADVISED};
+use kreisnetz_catalog::admission::{
+    Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
+};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
@@ -24,33 +26,33 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_initialised`.
-    pub fn vouches(&self) -> Result<Answer<VouchData>, Failure> {
-        Ok(self.answer(VouchData {
+    pub fn vouches(&self) -> Result<ApiResponse<VouchData>, Failure> {
+        Ok(self.respond(VouchData {
             dry_run: false,
             own: self.membership.publisher(self.own()?),
             own_check_digits: self.membership.own.check_digits().to_string(),
             given: None,
-            items: vouch_notes(&self.derived, &self.membership),
+            items: vouch_items(&self.derived, &self.membership),
         }))
     }
 
     /// Lists all non-members that are known or vouched for, the local publisher first.
     #[must_use]
-    pub fn pending(&self) -> Answer<PendingData> {
+    pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
-        let mut bearers: BTreeMap<String, usize> = BTreeMap::new();
+        let mut slug_counts: BTreeMap<String, usize> = BTreeMap::new();
         for known in self.derived.publishers.values() {
-            *bearers.entry(known.stable_slug()).or_default() += 1;
+            *slug_counts.entry(known.stable_slug()).or_default() += 1;
         }
         // Identities received since admission was last computed.
         let new =
             (self.derived.publishers.keys().copied()).filter(|id| admission.reason(id).is_none());
-        let mut items: Vec<PendingNote> = (admission.all().map(|(id, _)| id).chain(new))
+        let mut items: Vec<PendingItem> = (admission.all().map(|(id, _)| id).chain(new))
             .filter(|id| !admission.membership(id).is_member())
-            .map(|id| self.pending_note(id, &bearers))
+            .map(|id| self.pending_item(id, &slug_counts))
             .collect();
         let own = self.membership.own.to_string();
-        let slug = |item: &PendingNote| {
+        let slug = |item: &PendingItem| {
             item.publisher
                 .as_ref()
                 .map(|publisher| publisher.slug.clone())
@@ -58,7 +60,7 @@ impl QueryView {
         items.sort_by_cached_key(|item| {
             (item.id != own, item.standing, slug(item), item.id.clone())
         });
-        self.answer(PendingData { items, hidden: 0 })
+        self.respond(PendingData { items, hidden: 0 })
     }
 
     /// Returns a publisher's check digits and its status in the local policy. Also works for
@@ -67,8 +69,8 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found`, `ambiguous`.
-    pub fn trust(&self, county: &str, file: String) -> Result<Answer<TrustData>, Failure> {
-        let known = self.named(county)?;
+    pub fn trust(&self, county: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
+        let known = self.any_publisher(county)?;
         let (id, policy) = (
             known.identity.publisher(),
             self.membership.register.policy(),
@@ -78,7 +80,7 @@ impl QueryView {
             (false, true) => LocalRule::Allowed,
             (false, false) => LocalRule::None,
         };
-        Ok(self.answer(TrustData {
+        Ok(self.respond(TrustData {
             dry_run: false,
             publisher: self.membership.publisher(known),
             check_digits: id.check_digits().to_string(),
@@ -95,7 +97,7 @@ impl QueryView {
     }
 
     /// Returns how a publisher was admitted, or which requirements it has yet to meet.
-    pub(super) fn path(&self, known: &KnownPublisher) -> AdmissionPath {
+    pub(super) fn admission_path(&self, known: &KnownPublisher) -> AdmissionPath {
         let id = known.identity.publisher();
         let rule = match self.membership.admission.membership(&id) {
             Membership::Founding => AdmissionRule::Founding,
@@ -106,8 +108,8 @@ impl QueryView {
         AdmissionPath {
             rule,
             vouchers: self.vouchers(&id),
-            standing: (rule == AdmissionRule::None).then(|| self.standing(&id)),
-            lacks: self.lacks(&id),
+            standing: (rule == AdmissionRule::None).then(|| self.pending_status(&id)),
+            lacks: self.unmet_conditions(&id),
         }
     }
 
@@ -121,20 +123,21 @@ impl QueryView {
         // More vouches do not help a municipality: only its county's vouch counts.
         let advised = is_vouched && own.identity.class() != Class::Municipality;
         let lapsed = known().filter(|(id, _)| {
-            !admission.membership(id).is_member() && self.standing(id) == PendingStanding::Lapsed
+            !admission.membership(id).is_member()
+                && self.pending_status(id) == PendingStatus::Lapsed
         });
         Members {
             admitted: admission.members().filter(is_first_of_ags).count() as u64,
             pending: known()
                 .filter(|(id, _)| admission.membership(id) == Membership::Pending)
-                .filter(|(id, _)| self.standing(id) != PendingStanding::Replaced)
+                .filter(|(id, _)| self.pending_status(id) != PendingStatus::Replaced)
                 .count() as u64,
             disputed: known()
                 .filter(|(id, known)| known.is_disputed && is_first_of_ags(id))
                 .count() as u64,
             lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
             vouches: admission.vouchers(&membership.own).len() as u64,
-            vouches_advised: advised.then_some(VOUCHES_ADVISED as u64),
+            vouches_advised: advised.then_some(VOUCHES_RECOMMENDED as u64),
             sole_supports: if is_vouched {
                 membership.publishers(&self.derived, membership.sole_supports().iter().copied())
             } else {
@@ -150,7 +153,7 @@ impl QueryView {
         if !admission.membership(&id).is_member() {
             let rival = (own.identity.ags()).and_then(|ags| admission.with_ags(ags).first());
             let cause = match admission.reason(&id) {
-                Some(Reason::Blocked { by_charter: true }) => "charter",
+                Some(MembershipReason::Blocked { by_charter: true }) => "charter",
                 _ if self.membership.charter.trustees.is_empty() => "unfounded",
                 _ if rival.is_some() => "rival",
                 _ => "vouches",
@@ -161,7 +164,11 @@ impl QueryView {
                 &args!["cause" => cause, "rival" => rival],
             );
         }
-        let vouched = self.derived.vouches.of(&id).map(|(_, it)| it.publisher());
+        let vouched = self
+            .derived
+            .vouches
+            .by_author(&id)
+            .map(|(_, it)| it.publisher());
         let disputed: Vec<_> = (std::iter::once(id).chain(vouched))
             .filter_map(|id| self.derived.publisher(&id))
             .filter(|known| known.is_disputed)
@@ -178,22 +185,23 @@ impl QueryView {
         (self.membership).publishers(&self.derived, vouchers.iter().copied())
     }
 
-    /// Returns the standing of a non-member.
-    fn standing(&self, id: &PublisherId) -> PendingStanding {
+    fn pending_status(&self, id: &PublisherId) -> PendingStatus {
         match (
             self.membership.admission.reason(id),
             self.derived.publisher(id),
         ) {
-            (Some(Reason::Blocked { by_charter: true }), _) => PendingStanding::BlockedByCharter,
-            (Some(Reason::Blocked { .. }), _) => PendingStanding::Blocked,
-            (_, None) => PendingStanding::Unknown,
+            (Some(MembershipReason::Blocked { by_charter: true }), _) => {
+                PendingStatus::BlockedByCharter
+            }
+            (Some(MembershipReason::Blocked { .. }), _) => PendingStatus::Blocked,
+            (_, None) => PendingStatus::Unknown,
             (_, Some(known)) if known.head.is_some() && *id != self.membership.own => {
                 match self.member_with_ags(known) {
-                    Some(_) => PendingStanding::Replaced,
-                    None => PendingStanding::Lapsed,
+                    Some(_) => PendingStatus::Replaced,
+                    None => PendingStatus::Lapsed,
                 }
             }
-            (_, Some(_)) => PendingStanding::Pending,
+            (_, Some(_)) => PendingStatus::Pending,
         }
     }
 
@@ -204,33 +212,38 @@ impl QueryView {
             .first()
     }
 
-    fn lacks(&self, id: &PublisherId) -> Vec<LackNote> {
-        if self.standing(id) == PendingStanding::Replaced {
+    fn unmet_conditions(&self, id: &PublisherId) -> Vec<UnmetCondition> {
+        if self.pending_status(id) == PendingStatus::Replaced {
             return Vec::new();
         }
-        let Some(Reason::Pending { lacks }) = self.membership.admission.reason(id) else {
+        let Some(MembershipReason::Pending { unmet: lacks }) = self.membership.admission.reason(id)
+        else {
             return Vec::new();
         };
-        let note = |lack: &Lack| {
+        let to_item = |lack: &UnmetRequirement| {
             let (what, have, need) = match lack {
-                Lack::Counties { have, need } => (LackWhat::Counties, *have, *need),
-                Lack::Laender { have, need } => (LackWhat::Laender, *have, *need),
-                Lack::OwnCounty => (LackWhat::OwnCounty, 0, 1),
-                Lack::Capacity => (LackWhat::Capacity, 0, 1),
+                UnmetRequirement::Counties { have, need } => {
+                    (AdmissionCondition::Counties, *have, *need)
+                }
+                UnmetRequirement::Laender { have, need } => {
+                    (AdmissionCondition::Laender, *have, *need)
+                }
+                UnmetRequirement::OwnCounty => (AdmissionCondition::OwnCounty, 0, 1),
+                UnmetRequirement::Capacity => (AdmissionCondition::Capacity, 0, 1),
             };
-            LackNote {
+            UnmetCondition {
                 what,
                 have: have as u64,
                 need: need as u64,
             }
         };
-        lacks.iter().map(note).collect()
+        lacks.iter().map(to_item).collect()
     }
 
-    /// `bearers` maps each slug to the number of known identities that use it.
-    fn pending_note(&self, id: PublisherId, bearers: &BTreeMap<String, usize>) -> PendingNote {
-        let (known, standing) = (self.derived.publisher(&id), self.standing(&id));
-        PendingNote {
+    /// `slug_counts` maps each slug to the number of known identities that use it.
+    fn pending_item(&self, id: PublisherId, slug_counts: &BTreeMap<String, usize>) -> PendingItem {
+        let (known, standing) = (self.derived.publisher(&id), self.pending_status(&id));
+        PendingItem {
             id: id.to_string(),
             publisher: known.map(|known| self.membership.publisher(known)),
             check_digits: id.check_digits().to_string(),
@@ -239,43 +252,43 @@ impl QueryView {
                 .and_then(|known| self.member_with_ags(known))
                 .map(ToString::to_string),
             vouchers: self.vouchers(&id),
-            lacks: self.lacks(&id),
+            lacks: self.unmet_conditions(&id),
             next: known.and_then(|known| {
                 let slug = known.stable_slug();
-                let is_unique = bearers.get(&slug) == Some(&1);
+                let is_unique = slug_counts.get(&slug) == Some(&1);
                 let name = if is_unique { slug } else { id.to_string() };
-                self.next(known, &name, standing)
+                self.next_command(known, &name, standing)
             }),
         }
     }
 
     /// Suggests the next command to run on this node, or `None` if there is nothing to do locally.
-    fn next(
+    fn next_command(
         &self,
         known: &KnownPublisher,
         name: &str,
-        standing: PendingStanding,
+        standing: PendingStatus,
     ) -> Option<String> {
         let (id, own) = (known.identity.publisher(), self.own().ok()?);
         if id == self.membership.own {
             return Some("kreisnetz help admission".to_owned());
         }
         match standing {
-            PendingStanding::Pending | PendingStanding::Lapsed => {
+            PendingStatus::Pending | PendingStatus::Lapsed => {
                 // We vouch for only one identity per AGS. Switching to another needs a request from
                 // that county.
                 let ags = known.identity.ags();
                 let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
-                let mut given = self.derived.vouches.of(&self.membership.own);
+                let mut own_vouches = self.derived.vouches.by_author(&self.membership.own);
                 let is_taken = self.member_with_ags(known).is_some()
                     || is_same(self.membership.own, own.identity.ags())
-                    || given.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()));
+                    || own_vouches.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()));
                 (own.may_vouch_for(known) && !is_taken).then(|| format!("kreisnetz vouch {name}"))
             }
-            PendingStanding::Blocked => Some(format!("kreisnetz trust {name} --forget")),
-            PendingStanding::Replaced
-            | PendingStanding::BlockedByCharter
-            | PendingStanding::Unknown => None,
+            PendingStatus::Blocked => Some(format!("kreisnetz trust {name} --forget")),
+            PendingStatus::Replaced | PendingStatus::BlockedByCharter | PendingStatus::Unknown => {
+                None
+            }
         }
     }
 }
@@ -288,24 +301,24 @@ impl Query for VouchesRequest {
 
 impl Query for PendingRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PendingData> {
-        let mut answer = context.catalogs.pending();
+        let mut response = context.catalogs.pending();
         if !self.all {
             let own = context.catalogs.membership.own.to_string();
             let notes = policy::notes(&context.home.policy)?;
-            notes.sift(&mut answer.data, &own, context.catalogs.today());
+            notes.filter_hidden(&mut response.data, &own, context.catalogs.today());
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
 impl Query for TrustRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<TrustData> {
         let policy = &context.home.policy;
-        let mut answer = context
+        let mut response = context
             .catalogs
             .trust(&self.county, policy.display().to_string())?;
-        policy::notes(policy)?.mark(&mut answer.data, context.catalogs.today());
-        Ok(answer)
+        policy::notes(policy)?.annotate(&mut response.data, context.catalogs.today());
+        Ok(response)
     }
 
     fn publisher_to_look_up(&self) -> Option<&str> {
@@ -314,13 +327,13 @@ impl Query for TrustRequest {
 }
 
 /// Returns the local publisher's vouches, and whether each counts towards admission.
-pub fn vouch_notes(derived: &Derived, membership: &MembershipView) -> Vec<VouchNote> {
+pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
     let own = membership.own;
     let slug = derived
         .publisher(&own)
         .map(KnownPublisher::slug)
         .unwrap_or_default();
-    let note = |(entry, (vouch, counting)): (&Slug, (Vouch, Counting))| VouchNote {
+    let to_item = |(entry, (vouch, counting)): (&Slug, (Vouch, VouchStatus))| VouchItem {
         reference: format!("{slug}/{entry}"),
         id: vouch.publisher().to_string(),
         publisher: derived
@@ -328,15 +341,15 @@ pub fn vouch_notes(derived: &Derived, membership: &MembershipView) -> Vec<VouchN
             .map(|known| membership.publisher(known)),
         check_digits: vouch.publisher().check_digits().to_string(),
         counts: match counting {
-            Counting::Counts => VouchCounts::Yes,
-            Counting::Duplicate => VouchCounts::Duplicate,
-            Counting::OverLimit => VouchCounts::OverLimit,
-            Counting::Unknown => VouchCounts::Unknown,
-            Counting::Mismatch => VouchCounts::Mismatch,
-            Counting::NotEligible => VouchCounts::NotEligible,
+            VouchStatus::Effective => VouchValidity::Yes,
+            VouchStatus::Duplicate => VouchValidity::Duplicate,
+            VouchStatus::OverLimit => VouchValidity::OverLimit,
+            VouchStatus::Unknown => VouchValidity::Unknown,
+            VouchStatus::Mismatch => VouchValidity::Mismatch,
+            VouchStatus::NotEligible => VouchValidity::NotEligible,
         },
     };
-    let slugs = derived.vouches.of(&own).map(|(slug, _)| slug);
-    let judged = membership.current_register(derived).vouches(&own);
-    slugs.zip(judged).map(note).collect()
+    let slugs = derived.vouches.by_author(&own).map(|(slug, _)| slug);
+    let evaluated = membership.current_register(derived).vouch_statuses(&own);
+    slugs.zip(evaluated).map(to_item).collect()
 }

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdopterItem, AdoptersData, AdoptersRequest, Answer, ApiResult, CostSummary, Day,
+    AdopterItem, AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day,
 };
 use kreisnetz_catalog::Content;
 
@@ -17,7 +17,10 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
-    pub fn adopters(&self, request: &AdoptersRequest) -> Result<Answer<AdoptersData>, Failure> {
+    pub fn adopters(
+        &self,
+        request: &AdoptersRequest,
+    ) -> Result<ApiResponse<AdoptersData>, Failure> {
         let population = self.population()?;
         let lang = request.lang.as_deref().unwrap_or("de");
         let (subject, reference, costs) = match self.find(&request.reference) {
@@ -27,7 +30,7 @@ impl QueryView {
                 self.usage(&found, population, None)?.costs,
             ),
             // The publisher of a withdrawn entry still needs to see its adopters.
-            Err(failure) if failure.slug() == ErrorCode::Withdrawn => {
+            Err(failure) if failure.code() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
                 let publisher = self
                     .derived
@@ -41,7 +44,7 @@ impl QueryView {
         };
         let mut counted = self
             .derived
-            .counted(&subject, &self.membership, self.today());
+            .counted_adoptions(&subject, &self.membership, self.today());
         counted.retain(|(_, _, class)| request.all || *class != AdoptionClass::Ended);
         counted.sort_by_key(|(known, _, class)| (*class, known.slug()));
         let mut items = Vec::with_capacity(counted.len());
@@ -57,7 +60,7 @@ impl QueryView {
             });
         }
         let counts = self.adoption_counts(&subject);
-        let stated = self.stated(&subject);
+        let stated = self.reported_costs(&subject);
         let leaf = self
             .reader
             .leaf(&subject.0, &subject.1)
@@ -65,7 +68,7 @@ impl QueryView {
         let is_recalled = leaf.is_some_and(
             |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
         );
-        let answer = self.answer(AdoptersData {
+        let response = self.respond(AdoptersData {
             reference: reference.clone(),
             items,
             counts,
@@ -73,9 +76,9 @@ impl QueryView {
             costs,
         });
         Ok(if is_recalled {
-            answer.warn("recalled", Some(reference))
+            response.warn("recalled", Some(reference))
         } else {
-            answer
+            response
         })
     }
 }

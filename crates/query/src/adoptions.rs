@@ -3,13 +3,13 @@
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, ApiResult, Day,
-    Foreign, Publisher, PublisherKind, choice,
+    Admission, AdoptionCost, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult,
+    Day, Publisher, PublisherKind, UntrustedText, choice,
 };
 use kreisnetz_entries::entry::{AdoptionView, Entry};
 use kreisnetz_entries::vocabulary::STAGE;
 
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
@@ -20,7 +20,7 @@ const RECALLED: &str = "recalled";
 /// State reported for an entry that its publisher withdrew.
 const WITHDRAWN: &str = "withdrawn";
 /// Months after which an adoption in the `operation` stage must be reconfirmed.
-const CONFIRMED_MONTHS: i32 = 12;
+const RECONFIRM_MONTHS: i32 = 12;
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
 /// State reported for an entry whose publisher is no longer a member.
@@ -34,7 +34,10 @@ impl QueryView {
     /// # Errors
     ///
     /// `usage` for an unknown stage, `not_initialised`, `store_damaged`.
-    pub fn adoptions(&self, request: &AdoptionsRequest) -> Result<Answer<AdoptionsData>, Failure> {
+    pub fn adoptions(
+        &self,
+        request: &AdoptionsRequest,
+    ) -> Result<ApiResponse<AdoptionsData>, Failure> {
         let stage = request
             .stage
             .as_deref()
@@ -42,16 +45,16 @@ impl QueryView {
             .transpose()?;
         let own = self.own()?.identity.publisher();
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.ledger.by(own) {
+        for (subject, adoption) in self.derived.adoptions.by_adopter(own) {
             let item = self.adoption_item(subject, adoption)?;
-            let is_asked = stage.is_none_or(|stage| stage == item.stage);
-            if is_asked && (item.newer || !request.newer) {
+            let matches_stage = stage.is_none_or(|stage| stage == item.stage);
+            if matches_stage && (item.newer || !request.newer) {
                 items.push(item);
             }
         }
         items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
         let has_silent = items.iter().any(|item| item.silent_since.is_some());
-        Ok(self.qualify_silence(self.answer(AdoptionsData { items }), has_silent))
+        Ok(self.warn_if_out_of_touch(self.respond(AdoptionsData { items }), has_silent))
     }
 
     fn adoption_item(
@@ -59,35 +62,35 @@ impl QueryView {
         subject: &Subject,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
-        let provided = self.live_of(subject)?;
-        let own = self.live_of(&(adoption.adopter, adoption.slug.clone()))?;
+        let upstream = self.live_entry(subject)?;
+        let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
         let view = own.as_ref().and_then(|own| own.entry.adoption());
         let confirm_by = adoption
             .confirmed_on
             .filter(|_| adoption.stage == "operation");
         let files_unconfirmed = match self.adopted_entry(adoption)? {
-            Some(entry) => self.has_unconfirmed_files(adoption.named.0, &entry)?,
+            Some(entry) => self.has_unconfirmed_files(adoption.target.0, &entry)?,
             None => false,
         };
         Ok(AdoptionItem {
             files_unconfirmed,
-            reference: self.name_of(&subject.0, &subject.1),
-            adoption_ref: self.name_of(&adoption.adopter, &adoption.slug),
-            publisher: self.provider(subject),
+            reference: self.qualified_name(&subject.0, &subject.1),
+            adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
+            publisher: self.upstream_publisher(subject),
             stage: adoption.stage.clone(),
             since: adoption.since.map(Day::from),
-            newer: match &provided {
-                Some(provided) => self.is_newer(provided, adoption)?,
+            newer: match &upstream {
+                Some(upstream) => self.is_newer(upstream, adoption)?,
                 None => false,
             },
             notices: self.notices(subject, adoption, LANGUAGE)?,
             version: self.version_in_use(adoption)?,
-            latest_version: provided
+            latest_version: upstream
                 .as_ref()
-                .and_then(|provided| provided.entry.content_version())
-                .map(Foreign::from),
+                .and_then(|upstream| upstream.entry.content_version())
+                .map(UntrustedText::from),
             confirm_by: confirm_by
-                .and_then(|day| day.checked_add(CONFIRMED_MONTHS.months()).ok())
+                .and_then(|day| day.checked_add(RECONFIRM_MONTHS.months()).ok())
                 .map(Day::from),
             note: view
                 .as_ref()
@@ -96,23 +99,23 @@ impl QueryView {
                 .map(|(_, text)| text.into()),
             cost: cost(&adoption.effort),
             held_bytes: 0,
-            total_bytes: provided.as_ref().and_then(total_bytes).unwrap_or_default(),
-            silent_since: (provided.as_ref())
-                .and_then(|provided| provided.known.silent_since(self.now))
+            total_bytes: upstream.as_ref().and_then(total_bytes).unwrap_or_default(),
+            silent_since: (upstream.as_ref())
+                .and_then(|upstream| upstream.known.silent_since(self.now))
                 .map(moment_of),
-            provider_state: match &provided {
+            provider_state: match &upstream {
                 _ if self.membership.blocks(subject) => Some(BLOCKED.to_owned()),
-                Some(provided) if provided.is_recalled() => Some(RECALLED.to_owned()),
-                Some(provided) => provided.entry.state().map(str::to_owned),
+                Some(upstream) if upstream.is_recalled() => Some(RECALLED.to_owned()),
+                Some(upstream) => upstream.entry.state().map(str::to_owned),
                 None if self.derived.head(&subject.0).is_some()
-                    && !self.membership.is_searched(&subject.0) =>
+                    && !self.membership.is_member_or_own(&subject.0) =>
                 {
                     Some(NOT_ADMITTED.to_owned())
                 }
                 // The entry is missing, but was not withdrawn. Report no state, since a notice
                 // explains why it is unavailable.
-                None if (adoption.named != *subject
-                    || !self.membership.is_searched(&subject.0))
+                None if (adoption.target != *subject
+                    || !self.membership.is_member_or_own(&subject.0))
                     && (self.reader.leaf(&subject.0, &subject.1))
                         .map_err(read_failure)?
                         .is_none() =>
@@ -131,19 +134,19 @@ impl QueryView {
     /// case only the versions are compared.
     pub(super) fn is_newer(
         &self,
-        provided: &Found<'_>,
+        upstream: &ResolvedEntry<'_>,
         adoption: &Adoption,
     ) -> Result<bool, Failure> {
-        if provided.is_recalled() || provided.entry.is_discontinued() {
+        if upstream.is_recalled() || upstream.entry.is_discontinued() {
             return Ok(false);
         }
-        if adoption.named == provided.subject() && provided.entry.digest() != adoption.about_digest
+        if adoption.target == upstream.subject() && upstream.entry.digest() != adoption.about_digest
         {
             return Ok(true);
         }
         let versions = self
             .version_in_use(adoption)?
-            .zip(provided.entry.content_version());
+            .zip(upstream.entry.content_version());
         Ok(versions.is_some_and(|(in_use, offered)| in_use.as_untrusted() != offered))
     }
 
@@ -159,10 +162,10 @@ impl QueryView {
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;
         let mut subjects = Vec::new();
-        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             let mut of_publisher = sightings
                 .iter()
-                .filter(|seen| seen.publisher == adoption.named.0)
+                .filter(|seen| seen.publisher == adoption.target.0)
                 .peekable();
             if adoption.stage != "ended"
                 && of_publisher.peek().is_some()
@@ -177,7 +180,7 @@ impl QueryView {
     }
 
     /// Returns the entry's publisher, or a placeholder named by its id if the identity is unknown.
-    fn provider(&self, subject: &Subject) -> Publisher {
+    fn upstream_publisher(&self, subject: &Subject) -> Publisher {
         self.derived.publisher(&subject.0).map_or_else(
             || Publisher {
                 id: subject.0.to_string(),
@@ -196,11 +199,11 @@ impl QueryView {
 
 impl Query for AdoptionsRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<AdoptionsData> {
-        let mut answer = context.catalogs.adoptions(self)?;
+        let mut response = context.catalogs.adoptions(self)?;
         let Some(node) = context.node else {
-            return Ok(answer);
+            return Ok(response);
         };
-        for item in answer
+        for item in response
             .data
             .items
             .iter_mut()
@@ -211,12 +214,12 @@ impl Query for AdoptionsRequest {
                 item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
             }
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
-fn total_bytes(provided: &Found<'_>) -> Option<u64> {
-    Some(provided.entry.asset()?.manifest()?.bytes())
+fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
+    Some(upstream.entry.asset()?.manifest()?.bytes())
 }
 
 /// Returns the costs reported in an adoption.

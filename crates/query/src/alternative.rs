@@ -6,7 +6,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 
 /// Number of hits considered per search.
 const CANDIDATES: u64 = 10;
@@ -16,21 +16,26 @@ const SEARCHES_MAX: usize = 4;
 impl QueryView {
     /// Suggests a widely adopted entry of the same kind and topic. Assets and services must also
     /// have the same type and share a keyword. Best effort: returns `None` on any error.
-    pub(super) fn alternative(&self, found: &Found<'_>) -> Option<String> {
+    pub(super) fn alternative(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         match found.entry.kind()? {
             kind if schema::of(kind).solution => found
                 .entry
                 .keywords()
                 .take(SEARCHES_MAX)
-                .find_map(|keyword| self.most_alike(found, keyword, 1)),
-            Kind::Programme | Kind::Strategy => self.most_alike(found, "", 0),
+                .find_map(|keyword| self.most_similar(found, keyword, 1)),
+            Kind::Programme | Kind::Strategy => self.most_similar(found, "", 0),
             _ => None,
         }
     }
 
     /// Searches for `words` and returns the hit sharing the most keywords with `found`. Hits
     /// sharing fewer than `shared_min` are ignored.
-    fn most_alike(&self, found: &Found<'_>, words: &str, shared_min: usize) -> Option<String> {
+    fn most_similar(
+        &self,
+        found: &ResolvedEntry<'_>,
+        words: &str,
+        shared_min: usize,
+    ) -> Option<String> {
         let entry = &found.entry;
         let request = SearchRequest {
             q: words.to_owned(),
@@ -41,7 +46,7 @@ impl QueryView {
             ..SearchRequest::default()
         };
         let keywords: Vec<_> = entry.keywords().map(str::to_lowercase).collect();
-        let shared = |other: &Found<'_>| {
+        let shared = |other: &ResolvedEntry<'_>| {
             other
                 .entry
                 .keywords()

@@ -10,7 +10,7 @@ use super::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{KnownPublisher, in_use};
 use kreisnetz_replica::files::{NamedAsset, unconfirmed};
-use kreisnetz_replica::storage::versions_named;
+use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
     /// Returns the current version of an asset, or the version with `digest` if this county adopted
@@ -22,14 +22,14 @@ impl QueryView {
     /// `blocked`, `not_admitted`, `files_unconfirmed` or `encoding_invalid` if access is denied;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
-        let (mut known, mut reference) = self.current_of(text)?;
+        let (mut known, mut reference) = self.current_reference(text)?;
         // The adopted version may belong to a predecessor or an earlier identity.
         let subject = (known.identity.publisher(), reference.slug().clone());
         if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
             && digest == Some(adoption.about_digest)
-            && let Some(named) = self.derived.publisher(&adoption.named.0)
+            && let Some(named) = self.derived.publisher(&adoption.target.0)
         {
-            (known, reference) = (named, Reference::new(None, adoption.named.1.clone()));
+            (known, reference) = (named, Reference::new(None, adoption.target.1.clone()));
         }
         let name = format!("{}/{}", known.slug(), reference.slug());
         self.membership.require_unblocked(
@@ -38,11 +38,12 @@ impl QueryView {
         )?;
         let entry = match digest {
             None => match self.find(text) {
-                Err(failure) if failure.slug() == ErrorCode::NotFound => {
+                Err(failure) if failure.code() == ErrorCode::NotFound => {
                     let subject = (known.identity.publisher(), reference.slug());
-                    let mut doubted = unconfirmed(&self.reader, &self.derived)?.into_iter();
-                    let is_doubted = doubted.any(|seen| (seen.publisher, &seen.slug) == subject);
-                    return Err(if is_doubted {
+                    let mut sightings = unconfirmed(&self.reader, &self.derived)?.into_iter();
+                    let is_unconfirmed =
+                        sightings.any(|seen| (seen.publisher, &seen.slug) == subject);
+                    return Err(if is_unconfirmed {
                         files_unconfirmed(&name)
                     } else {
                         failure
@@ -59,10 +60,10 @@ impl QueryView {
                 entry
             }
         };
-        self.allow_files(known, &entry, &name)?;
+        self.check_file_access(known, &entry, &name)?;
         let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
         let publisher = known.identity.publisher();
-        Ok(NamedAsset::of(name, publisher, &entry, digest, epoch))
+        Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
     }
 
     /// Whether `entry` references files that its publisher has not confirmed since recovering its
@@ -80,7 +81,7 @@ impl QueryView {
             .any(|seen| (seen.publisher, seen.manifest) == (publisher, manifest.digest())))
     }
 
-    pub(super) fn allow_files(
+    pub(super) fn check_file_access(
         &self,
         known: &KnownPublisher,
         entry: &Entry,
@@ -93,10 +94,10 @@ impl QueryView {
                 .is_some_and(|(digest, _)| digest == entry.digest())
         };
         let current = leaf.filter(is_current);
-        let is_pinned = versions_named(&self.derived, own, &(id, entry.slug().clone()))
+        let is_pinned = referenced_versions(&self.derived, own, &(id, entry.slug().clone()))
             .iter()
             .any(|(_, digest)| *digest == entry.digest());
-        let refused = || Err(self.membership.refusal(&id, &known.slug()));
+        let refused = || Err(self.membership.admission_failure(&id, &known.slug()));
         match current {
             // The store looks up entries by digest only, so the entry found may belong to another
             // publisher.
@@ -104,7 +105,7 @@ impl QueryView {
             None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
             _ if id == own => Ok(()),
             _ if self.membership.is_blocked(&id) => refused(),
-            _ if !is_pinned && !self.membership.is_searched(&id) => refused(),
+            _ if !is_pinned && !self.membership.is_member_or_own(&id) => refused(),
             _ if !entry.clone().read(&known.writer()).status.is_readable() => {
                 Err(Failure::new(ErrorCode::EncodingInvalid)
                     .detail("entry_files")

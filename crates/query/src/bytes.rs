@@ -70,7 +70,7 @@ impl QueryView {
         let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self
             .reader
-            .held(&id)
+            .catalog(&id)
             .map_err(read_failure)?
             .leaves()
             .to_vec();

@@ -10,35 +10,35 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_interop::dcat::{self, Catalogue, Document, Format, Item, Page, Profile};
+use kreisnetz_interop::dcat::{self, Catalog, Document, Format, Item, Page, Profile};
 
-use super::filters::not_among;
-use super::finding::Found;
+use super::filters::invalid_value;
+use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::files::{AssetFiles, write_failure};
 
 /// A publisher and its entries selected for export.
-struct Chosen<'a> {
+struct Selection<'a> {
     known: &'a KnownPublisher,
     county: Option<Entry>,
     node: Option<Entry>,
-    entries: Vec<Going>,
+    entries: Vec<ExportedEntry>,
 }
 
 /// An exported entry and the asset files it references.
-struct Going {
+struct ExportedEntry {
     entry: Entry,
     documents: Vec<Document>,
 }
 
 /// Parses the `--format` value.
-fn format(text: Option<&str>) -> Result<Format, Failure> {
-    named("--format", text, &Format::ALL, Format::name)
+fn parse_format(text: Option<&str>) -> Result<Format, Failure> {
+    parse_choice("--format", text, &Format::ALL, Format::name)
 }
 
-fn named<T: Copy + Default>(
+fn parse_choice<T: Copy + Default>(
     flag: &str,
     text: Option<&str>,
     all: &[T],
@@ -49,7 +49,7 @@ fn named<T: Copy + Default>(
     };
     let found = all.iter().copied().find(|value| name(*value) == text);
     found.ok_or_else(|| {
-        not_among(
+        invalid_value(
             flag,
             text,
             &all.iter()
@@ -76,8 +76,8 @@ impl QueryView {
     /// `store_damaged`.
     pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
         let (format, profile) = (
-            format(request.format.as_deref())?,
-            named(
+            parse_format(request.format.as_deref())?,
+            parse_choice(
                 "--profile",
                 request.profile.as_deref(),
                 &Profile::ALL,
@@ -94,38 +94,38 @@ impl QueryView {
             .as_deref()
             .map(|name| self.subject(name))
             .transpose()?;
-        let mut chosen = Vec::new();
-        for known in self.publishers_of(&request.publisher)? {
+        let mut selections = Vec::new();
+        for known in self.resolve_publishers(&request.publisher)? {
             match &request.slug {
-                Some(slug) => chosen.push(self.chosen_one(known, slug)?),
-                None => chosen.extend(self.chosen(known, &kinds, programme.as_ref())?),
+                Some(slug) => selections.push(self.select_one(known, slug)?),
+                None => selections.extend(self.selection(known, &kinds, programme.as_ref())?),
             }
         }
-        let names: Vec<String> = chosen
+        let names: Vec<String> = selections
             .iter()
-            .map(|one| {
+            .map(|selection| {
                 self.membership
-                    .publisher(one.known)
+                    .publisher(selection.known)
                     .name
                     .as_untrusted()
                     .to_owned()
             })
             .collect();
-        let mut catalogues: Vec<Catalogue<'_>> = chosen
+        let mut catalogues: Vec<Catalog<'_>> = selections
             .iter()
             .zip(&names)
-            .map(|(one, name)| one.catalogue(name))
+            .map(|(selection, name)| selection.catalogue(name))
             .collect();
-        let left_out = dcat::left_out(&catalogues, profile);
+        let left_out = dcat::count_omitted_files(&catalogues, profile);
         let written = match (&request.after, &mut catalogues[..]) {
             (Some(after), [catalogue]) => {
-                let mut page = Page::behind(after, catalogue.clone(), profile);
-                self.read_lists(&mut page.catalogue)?;
+                let mut page = Page::after(after, catalogue.clone(), profile);
+                self.attach_manifests(&mut page.catalog)?;
                 page.write(format)
             }
             (_, all) => {
                 all.iter_mut()
-                    .try_for_each(|catalogue| self.read_lists(catalogue))?;
+                    .try_for_each(|catalogue| self.attach_manifests(catalogue))?;
                 dcat::export(all, profile, format)
             }
         };
@@ -137,24 +137,24 @@ impl QueryView {
     }
 
     /// Attaches each asset's manifest, if it is stored locally.
-    fn read_lists(&self, catalogue: &mut Catalogue<'_>) -> Result<(), Failure> {
+    fn attach_manifests(&self, catalogue: &mut Catalog<'_>) -> Result<(), Failure> {
         for item in &mut catalogue.entries {
-            item.list = self.list(catalogue.id, item.entry)?;
+            item.manifest = self.stored_manifest(catalogue.id, item.entry)?;
         }
         Ok(())
     }
 
     /// Resolves `names`, or returns all searchable publishers if it is empty. Sorted by id so that
     /// every node produces the same order.
-    fn publishers_of(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
+    fn resolve_publishers(&self, names: &[String]) -> Result<Vec<&KnownPublisher>, Failure> {
         let mut publishers: Vec<(PublisherId, &KnownPublisher)> = if names.is_empty() {
             self.searched().map(|(id, known)| (*id, known)).collect()
         } else {
-            let named = names.iter().map(|name| {
+            let resolved = names.iter().map(|name| {
                 self.publisher(name)
                     .map(|known| (known.identity.publisher(), known))
             });
-            named.collect::<Result<_, Failure>>()?
+            resolved.collect::<Result<_, Failure>>()?
         };
         publishers.retain(|(_, known)| known.head.is_some());
         publishers.sort_by_key(|(id, _)| *id);
@@ -165,67 +165,69 @@ impl QueryView {
         Ok(publishers.into_iter().map(|(_, known)| known).collect())
     }
 
-    fn chosen<'a>(
+    fn selection<'a>(
         &'a self,
         known: &'a KnownPublisher,
         kinds: &[Kind],
         programme: Option<&Subject>,
-    ) -> Result<Option<Chosen<'a>>, Failure> {
+    ) -> Result<Option<Selection<'a>>, Failure> {
         let id = known.identity.publisher();
-        let mut chosen = self.chosen_none(known)?;
+        let mut selected = self.select_profile(known)?;
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             // The leaf has the entry's kind, so unwanted entries can be skipped without loading
             // them.
-            let is_asked = |kind: Kind| {
+            let is_requested = |kind: Kind| {
                 !schema::of(kind).singleton && (kinds.is_empty() || kinds.contains(&kind))
             };
-            if !leaf.kind().parse().is_ok_and(is_asked) {
+            if !leaf.kind().parse().is_ok_and(is_requested) {
                 continue;
             }
-            match self.going_out(known, leaf.slug())? {
+            match self.exportable_entry(known, leaf.slug())? {
                 Some(found)
-                    if is_of(&found.entry, programme)
+                    if is_funded_by(&found.entry, programme)
                         && !self.derived.is_continued(&found.subject())
                         && !self.is_retired(&found.entry)? =>
                 {
-                    chosen.entries.push(self.going(found.entry)?)
+                    selected.entries.push(self.exported_entry(found.entry)?)
                 }
                 _ => {}
             }
         }
         // If a filter is set, omit publishers without matching entries.
-        let is_asked = (kinds.is_empty() && programme.is_none()) || !chosen.entries.is_empty();
-        Ok(is_asked.then_some(chosen))
+        let is_requested =
+            (kinds.is_empty() && programme.is_none()) || !selected.entries.is_empty();
+        Ok(is_requested.then_some(selected))
     }
 
     /// Selects a single entry for export. `county` and `node` entries are exported as part of the
     /// publisher's description instead.
-    fn chosen_one<'a>(
+    fn select_one<'a>(
         &'a self,
         known: &'a KnownPublisher,
         slug: &str,
-    ) -> Result<Chosen<'a>, Failure> {
+    ) -> Result<Selection<'a>, Failure> {
         let not_found = || Failure::new(ErrorCode::NotFound).with("ref", slug);
         let name: Slug = slug.parse().map_err(|_| not_found())?;
-        let Some(Found { entry, .. }) = self.going_out(known, &name)? else {
+        let Some(ResolvedEntry { entry, .. }) = self.exportable_entry(known, &name)? else {
             return Err(not_found());
         };
-        let mut chosen = self.chosen_none(known)?;
+        let mut selected = self.select_profile(known)?;
         if !entry.schema().is_some_and(|schema| schema.singleton) {
-            chosen.entries.push(self.going(entry)?);
+            selected.entries.push(self.exported_entry(entry)?);
         }
-        Ok(chosen)
+        Ok(selected)
     }
 
     /// Selects only the publisher's description: its `county` and `node` entries.
-    fn chosen_none<'a>(&'a self, known: &'a KnownPublisher) -> Result<Chosen<'a>, Failure> {
+    fn select_profile<'a>(&'a self, known: &'a KnownPublisher) -> Result<Selection<'a>, Failure> {
         let only = |kind: Kind| match kind.fixed_slug().map(str::parse) {
-            Some(Ok(slug)) => {
-                Ok::<_, Failure>(self.going_out(known, &slug)?.map(|found| found.entry))
-            }
+            Some(Ok(slug)) => Ok::<_, Failure>(
+                self.exportable_entry(known, &slug)?
+                    .map(|found| found.entry),
+            ),
             _ => Ok(None),
         };
-        Ok(Chosen {
+        Ok(Selection {
             known,
             county: only(Kind::County)?,
             node: only(Kind::Node)?,
@@ -233,10 +235,10 @@ impl QueryView {
         })
     }
 
-    fn going(&self, entry: Entry) -> Result<Going, Failure> {
-        let named = entry.documents().into_iter().map(|to| self.document(to));
-        Ok(Going {
-            documents: named
+    fn exported_entry(&self, entry: Entry) -> Result<ExportedEntry, Failure> {
+        let documents = entry.documents().into_iter().map(|to| self.document(to));
+        Ok(ExportedEntry {
+            documents: documents
                 .filter_map(Result::transpose)
                 .collect::<Result<_, Failure>>()?,
             entry,
@@ -244,11 +246,15 @@ impl QueryView {
     }
 
     /// Returns an asset's manifest, if it is stored locally.
-    pub fn list(&self, publisher: PublisherId, entry: &Entry) -> Result<Option<Manifest>, Failure> {
-        let Some(files) = AssetFiles::of(publisher, entry) else {
+    pub fn stored_manifest(
+        &self,
+        publisher: PublisherId,
+        entry: &Entry,
+    ) -> Result<Option<Manifest>, Failure> {
+        let Some(files) = AssetFiles::from_entry(publisher, entry) else {
             return Ok(None);
         };
-        kreisnetz_blobs::read_manifest(&self.blobs, &files.promised.digest)
+        kreisnetz_blobs::read_manifest(&self.blobs, &files.summary.digest)
             .map_err(|error| write_failure(&error))
     }
 
@@ -257,24 +263,24 @@ impl QueryView {
         let Some(known) = self.derived.publisher(&to.publisher()) else {
             return Ok(None);
         };
-        let Some(Found { entry, .. }) = self.going_out(known, to.slug())? else {
+        let Some(ResolvedEntry { entry, .. }) = self.exportable_entry(known, to.slug())? else {
             return Ok(None);
         };
-        let node = self.chosen_none(known)?.node;
+        let node = self.select_profile(known)?.node;
         Ok(Some(Document {
             licence: entry
                 .asset()
                 .and_then(|asset| asset.licence().map(str::to_owned)),
             export_url: node.and_then(|node| node.node()?.export_url().map(str::to_owned)),
-            list: self.list(to.publisher(), &entry)?,
-            to,
+            manifest: self.stored_manifest(to.publisher(), &entry)?,
+            target: to,
         }))
     }
 }
 
-impl Chosen<'_> {
-    fn catalogue<'c>(&'c self, name: &'c str) -> Catalogue<'c> {
-        Catalogue {
+impl Selection<'_> {
+    fn catalogue<'c>(&'c self, name: &'c str) -> Catalog<'c> {
+        Catalog {
             id: self.known.identity.publisher(),
             class: self.known.identity.class(),
             ags: self.known.identity.ags(),
@@ -287,17 +293,17 @@ impl Chosen<'_> {
             entries: self
                 .entries
                 .iter()
-                .map(|going| Item {
-                    entry: &going.entry,
-                    list: None,
-                    documents: &going.documents,
+                .map(|exported| Item {
+                    entry: &exported.entry,
+                    manifest: None,
+                    documents: &exported.documents,
                 })
                 .collect(),
         }
     }
 }
 
-fn is_of(entry: &Entry, programme: Option<&Subject>) -> bool {
+fn is_funded_by(entry: &Entry, programme: Option<&Subject>) -> bool {
     programme.is_none_or(|(publisher, slug)| {
         entry
             .funding()

@@ -9,8 +9,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    Answer, ApiResult, CharterData, CharterEffect, CharterOperation, CharterProposal,
-    CharterRelation, CharterRequest, CharterStatus, CharterTaking, Warning,
+    ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect, CharterOperation,
+    CharterProposal, CharterRelation, CharterRequest, CharterStatus, Warning,
 };
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Approval, Chain};
@@ -19,8 +19,8 @@ use kreisnetz_identity::PublisherId;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::charter_file::{self, Update};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::address_book::{AddressBook, NODE};
-use report::Names;
+use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
+use report::NameResolver;
 
 /// Recommended number of trustees. With five, a majority remains after losing two.
 const TRUSTEES_ADVISED: usize = 5;
@@ -30,9 +30,9 @@ impl Query for CharterRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<CharterData> {
         let view = context.catalogs;
         let chain = &view.membership.charter;
-        Ok(view.answer(CharterData {
+        Ok(view.respond(CharterData {
             contents: self.contents.then(|| hex::encode(chain.encode())),
-            ..Names::new(&view.derived, &view.membership, &[]).describe(chain)
+            ..NameResolver::new(&view.derived, &view.membership, &[]).describe(chain)
         }))
     }
 }
@@ -42,7 +42,7 @@ impl QueryView {
     pub fn charter(
         &self,
         operation: &CharterOperation,
-    ) -> Result<(Answer<CharterData>, Option<Update>), Failure> {
+    ) -> Result<(ApiResponse<CharterData>, Option<Update>), Failure> {
         let (data, update) = match operation {
             CharterOperation::Examine(contents) => (self.examine(&self.decode(contents)?), None),
             CharterOperation::Propose(request) => {
@@ -61,16 +61,17 @@ impl QueryView {
                     contents: Some(hex::encode(chain.encode())),
                     ..self.examine(&chain)
                 };
-                return Ok((self.warn_of_unreachable(self.answer(data)), None));
+                return Ok((self.warn_missing_addresses(self.respond(data)), None));
             }
-            CharterOperation::Take(request) => self.take(request)?,
+            CharterOperation::Take(request) => self.plan_apply(request)?,
         };
-        Ok((self.answer(data), update))
+        Ok((self.respond(data), update))
     }
 
     /// Returns the addresses from a member's `node` entry, in the charter's address format.
     fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
-        let Some(found) = self.live_of(&(*id, NODE.parse().map_err(Failure::internal)?))? else {
+        let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
+        else {
             return Ok(Vec::new());
         };
         let nodes = AddressBook::nodes(id, &found.entry, &self.membership.charter);
@@ -82,19 +83,22 @@ impl QueryView {
     }
 
     /// Adds a warning for each new trustee without an address.
-    fn warn_of_unreachable(&self, mut answer: Answer<CharterData>) -> Answer<CharterData> {
-        let held = &self.membership.charter.trustees;
-        let is_new = |id: &str| held.iter().all(|it| it.publisher().to_string() != id);
-        for trustee in &answer.data.trustees {
+    fn warn_missing_addresses(
+        &self,
+        mut response: ApiResponse<CharterData>,
+    ) -> ApiResponse<CharterData> {
+        let current = &self.membership.charter.trustees;
+        let is_new = |id: &str| current.iter().all(|it| it.publisher().to_string() != id);
+        for trustee in &response.data.trustees {
             let party = &trustee.party;
             if trustee.addresses.is_empty() && is_new(&party.id) {
                 let name = party.publisher.as_ref().map_or(&party.id, |it| &it.slug);
-                answer
+                response
                     .warnings
                     .push(Warning::new("charter_no_address", Some(name.clone())));
             }
         }
-        answer
+        response
     }
 
     fn decode(&self, contents: &str) -> Result<Chain, Failure> {
@@ -114,7 +118,7 @@ impl QueryView {
             let (Err(_), Ok(slug)) = (name.parse::<PublisherId>(), slug.parse()) else {
                 continue;
             };
-            let id = self.named(name)?.identity.publisher();
+            let id = self.any_publisher(name)?.identity.publisher();
             if self
                 .reader
                 .leaf(&id, &slug)
@@ -127,9 +131,9 @@ impl QueryView {
         Ok(())
     }
 
-    fn take(&self, request: &CharterTaking) -> Result<(CharterData, Option<Update>), Failure> {
-        let (held, chain) = (&self.membership.charter, self.decode(&request.contents)?);
-        let relation = relation(held, &chain);
+    fn plan_apply(&self, request: &ApplyCharter) -> Result<(CharterData, Option<Update>), Failure> {
+        let (current, chain) = (&self.membership.charter, self.decode(&request.contents)?);
+        let relation = relation(current, &chain);
         let data = CharterData {
             dry_run: request.dry_run,
             ..self.examine(&chain)
@@ -142,53 +146,53 @@ impl QueryView {
         if !charter_file::is_founded(&chain) {
             return Err(Failure::new(ErrorCode::Usage).detail("charter_unfounded"));
         }
-        if let Some(lacking) = lacking(&chain).filter(|_| !request.without_majority) {
+        if let Some(approval) = missing_approval(&chain).filter(|_| !request.without_majority) {
             return Err(Failure::new(ErrorCode::SignaturesMissing)
                 .detail("charter_majority")
                 .hint("charter_majority")
-                .with("name", &lacking.predecessor.name)
-                .with("version", lacking.predecessor.number())
-                .with("have", lacking.signers.len())
-                .with("need", lacking.needed));
+                .with("name", &approval.predecessor.name)
+                .with("version", approval.predecessor.number())
+                .with("have", approval.signers.len())
+                .with("need", approval.needed));
         }
         if request.dry_run {
             return Ok((data, None));
         }
         let update = match &request.replaces {
-            _ if !is_by_hand(relation, &chain) => Update::Extend(Arc::new(chain)),
-            Some(seen) if *seen == held.digest().to_string() => Update::Replace {
-                held: held.digest(),
+            _ if !needs_confirmation(relation, &chain) => Update::Extend(Arc::new(chain)),
+            Some(seen) if *seen == current.digest().to_string() => Update::Replace {
+                expected: current.digest(),
                 chain: Arc::new(chain),
             },
-            Some(_) => return Err(charter_file::changed_meanwhile()),
+            Some(_) => return Err(charter_file::concurrent_change()),
             None => return Err(Failure::new(ErrorCode::MissingInput).with("flag", "replaces")),
         };
         Ok((data, Some(update)))
     }
 
     fn examine(&self, chain: &Chain) -> CharterData {
-        let (held, own) = (&self.membership.charter, self.membership.own);
-        let names = Names::new(&self.derived, &self.membership, &[chain]);
-        let relation = relation(held, chain);
-        let is_news = relation != CharterRelation::Held;
-        let is_compared = is_news
-            && charter_file::is_founded(held)
-            && !chain.predecessors().contains(&held.digest());
+        let (current, own) = (&self.membership.charter, self.membership.own);
+        let names = NameResolver::new(&self.derived, &self.membership, &[chain]);
+        let relation = relation(current, chain);
+        let is_new_version = relation != CharterRelation::Held;
+        let is_compared = is_new_version
+            && charter_file::is_founded(current)
+            && !chain.predecessors().contains(&current.digest());
         let ags = self
             .derived
             .publisher(&own)
             .and_then(|it| it.identity.ags());
         let mut others = chain.trustees.iter().filter(|it| it.publisher() != own);
         let effect = CharterEffect {
-            held: held.digest().to_string(),
+            held: current.digest().to_string(),
             relation,
-            by_hand: is_news && is_by_hand(relation, chain),
+            by_hand: is_new_version && needs_confirmation(relation, chain),
             changes: if is_compared {
-                names.changes(held, chain)
+                names.changes(current, chain)
             } else {
                 Vec::new()
             },
-            lapsing: if is_news {
+            lapsing: if is_new_version {
                 names.lapsing_under(chain)
             } else {
                 Vec::new()
@@ -206,15 +210,17 @@ impl QueryView {
         let members = self.derived.publishers.iter();
         let members =
             members.filter(|(id, _)| self.membership.admission.membership(id).is_member());
-        let is_enough =
+        let meets_threshold =
             |(counties, laender)| counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED;
         let trustees = chain.trustees.iter().map(|it| &*it.identity);
         CharterStatus {
             version: chain.number(),
             check_digits: chain.check_digits().to_string(),
             trustees: chain.trustees.len() as u64,
-            needs_trustees: !is_enough(proposal::spread(trustees))
-                && is_enough(proposal::spread(members.map(|(_, it)| &*it.identity))),
+            needs_trustees: !meets_threshold(proposal::count_counties_and_laender(trustees))
+                && meets_threshold(proposal::count_counties_and_laender(
+                    members.map(|(_, it)| &*it.identity),
+                )),
         }
     }
 
@@ -237,7 +243,7 @@ impl QueryView {
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
             return Vec::new();
         }
-        let signed = self.reader.delta(&own, kreisnetz_catalog::Since::Nothing);
+        let signed = self.reader.delta(&own, kreisnetz_catalog::Since::Start);
         let signed = signed.ok().flatten();
         (signed.iter().flat_map(|delta| delta.leaves()))
             .filter(|leaf| leaf.entry().is_some() && chain.blocks_entry(&own, leaf.slug()))
@@ -246,17 +252,17 @@ impl QueryView {
     }
 }
 
-fn relation(held: &Chain, file: &Chain) -> CharterRelation {
-    if held.contains(&file.digest()) {
+fn relation(current: &Chain, file: &Chain) -> CharterRelation {
+    if current.contains(&file.digest()) {
         return CharterRelation::Held;
     }
-    let mut reached = held.clone();
+    let mut reached = current.clone();
     reached.extend(file.versions().cloned());
     if reached.digest() == file.digest() {
         CharterRelation::Successor
     } else if file.predecessors().contains(&reached.digest()) {
         CharterRelation::Proposal
-    } else if file.digests().any(|digest| held.contains(&digest)) {
+    } else if file.digests().any(|digest| current.contains(&digest)) {
         CharterRelation::Fork
     } else {
         CharterRelation::Unrelated
@@ -265,11 +271,11 @@ fn relation(held: &Chain, file: &Chain) -> CharterRelation {
 
 /// Finds a predecessor charter for which a majority of its trustees has not signed the new version.
 /// A merge needs approval from both sides, or one side would get trustees it never agreed to.
-fn lacking(chain: &Chain) -> Option<Approval<'_>> {
+fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)
 }
 
-fn is_by_hand(relation: CharterRelation, chain: &Chain) -> bool {
-    relation != CharterRelation::Successor || lacking(chain).is_some()
+fn needs_confirmation(relation: CharterRelation, chain: &Chain) -> bool {
+    relation != CharterRelation::Successor || missing_approval(chain).is_some()
 }

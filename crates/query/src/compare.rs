@@ -11,23 +11,23 @@ use kreisnetz_api::FactValue::{
 };
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, Foreign, JudgementNote,
-    StatedRange,
+    ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, JudgementInfo,
+    ReportedRange, UntrustedText,
 };
 use kreisnetz_entries::entry::{CountyView, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, OPERATING_MODEL, RURAL_TYPE, TOPIC, Vocabulary};
 use serde_json::{Value, json};
 
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use super::{QueryView, evidence_of};
 use crate::{Context, Query};
 use kreisnetz_replica::derived::AdoptionClass;
 
 /// Allowed number of entries in a comparison.
-const ENTRIES: std::ops::RangeInclusive<usize> = 2..=6;
+const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
 /// The `like_mine` row considers this many of the counties most similar to ours.
-const LIKE_MAX: usize = 10;
+const SIMILAR_COUNTIES_MAX: usize = 10;
 
 /// One entry's column: row keys and values, in display order. Clients restore the type of a value
 /// from its key (see `decode` in the API's `compare` module).
@@ -40,13 +40,13 @@ impl QueryView {
     ///
     /// `usage` if the number of distinct entries is out of range or their kinds are not comparable.
     /// Also any error of [`show`](Self::show).
-    pub fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure> {
-        if !ENTRIES.contains(&request.references.len()) {
+    pub fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure> {
+        if !ENTRY_COUNT.contains(&request.references.len()) {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("compare_number")
                 .with("number", request.references.len()));
         }
-        let mut found: Vec<Found<'_>> = Vec::new();
+        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
         for name in &request.references {
             let one = self.find(name)?;
             let is_repeated = found.iter().any(|other| {
@@ -77,22 +77,22 @@ impl QueryView {
             items.push(item);
         }
         let (rows, equal) = rows(&columns, request.only_diff);
-        let mut answer = self.answer(CompareData {
+        let mut response = self.respond(CompareData {
             items,
             rows,
             equal,
             population: self.population()?,
         });
         for one in found.iter().filter(|one| one.is_recalled()) {
-            answer = answer.warn("recalled", Some(one.reference()));
+            response = response.warn("recalled", Some(one.reference()));
         }
         let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
-        Ok(self.qualify_silence(answer, is_silent))
+        Ok(self.warn_if_out_of_touch(response, is_silent))
     }
 
     fn cells(
         &self,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         item: &kreisnetz_api::Entry,
         others: &[&Entry],
     ) -> Result<Cells, Failure> {
@@ -105,7 +105,7 @@ impl QueryView {
         }
     }
 
-    fn county_cells(&self, found: &Found<'_>) -> Result<Cells, Failure> {
+    fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
         let view = found.entry.county();
         let mut counts = [0; 2];
@@ -122,17 +122,17 @@ impl QueryView {
                 Ok(Kind::Asset) => 1,
                 _ => continue,
             };
-            let Some(held) = self.live_of(&subject)? else {
+            let Some(live) = self.live_entry(&subject)? else {
                 continue;
             };
-            if held.entry.mirror().is_some() {
+            if live.entry.mirror().is_some() {
                 continue;
             }
             counts[index] += 1;
-            topics.extend(held.entry.topics().map(str::to_owned));
+            topics.extend(live.entry.topics().map(str::to_owned));
             let counted = self
                 .derived
-                .counted(&subject, &self.membership, self.today());
+                .counted_adoptions(&subject, &self.membership, self.today());
             adopters.extend(
                 counted
                     .into_iter()
@@ -142,8 +142,8 @@ impl QueryView {
         }
         let adopted = self
             .derived
-            .ledger
-            .by(id)
+            .adoptions
+            .by_adopter(id)
             .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
             .count();
         let density = self
@@ -152,7 +152,7 @@ impl QueryView {
         let programmes = view
             .iter()
             .flat_map(CountyView::programmes)
-            .map(|(of, _)| self.target_of(&of));
+            .map(|(programme, _)| self.target_name(&programme));
         let population = view.and_then(|view| view.population());
         let area = view.and_then(|view| view.area_km2());
         let rural_type = view.and_then(|view| view.rural_type());
@@ -175,36 +175,37 @@ impl QueryView {
 
     fn solution_cells(
         &self,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         item: &kreisnetz_api::Entry,
     ) -> Result<Cells, Failure> {
         let (subject, entry) = (found.subject(), &found.entry);
         let (asset, service) = (entry.asset(), entry.service());
-        let like = self.like(self.own()?)?;
-        let alike = |id| {
-            like.iter()
-                .take(LIKE_MAX)
+        let similar = self.rank_by_similarity(self.own()?)?;
+        let is_similar = |id| {
+            similar
+                .iter()
+                .take(SIMILAR_COUNTIES_MAX)
                 .any(|(known, _)| known.identity.publisher() == id)
         };
         let counted = self
             .derived
-            .counted(&subject, &self.membership, self.today());
+            .counted_adoptions(&subject, &self.membership, self.today());
         let in_use = counted.iter().filter(|(_, _, class)| {
             matches!(class, AdoptionClass::Confirmed | AdoptionClass::Unconfirmed)
         });
         let like_mine = in_use
-            .filter(|(known, _, _)| alike(known.identity.publisher()))
+            .filter(|(known, _, _)| is_similar(known.identity.publisher()))
             .count();
         let latest = counted
             .iter()
             .filter(|(_, _, class)| *class != AdoptionClass::Ended)
             .filter_map(|(_, adoption, _)| adoption.since)
             .max();
-        let stated = self.stated(&subject);
-        let stated_year = stated.and_then(|stated| stated.year_cents_range);
-        let stated_once = stated.and_then(|stated| stated.once_cents_range);
-        let stated_effort = stated.and_then(|stated| stated.effort_days_range);
-        let untyped = |range: StatedRange| Json(json!(range));
+        let reported = self.reported_costs(&subject);
+        let reported_year = reported.and_then(|reported| reported.year_cents_range);
+        let reported_once = reported.and_then(|reported| reported.once_cents_range);
+        let reported_effort = reported.and_then(|reported| reported.effort_days_range);
+        let untyped = |range: ReportedRange| Json(json!(range));
         let (asset, service) = (asset.as_ref(), service.as_ref());
         let asset_type = asset.and_then(|asset| asset.asset_type());
         let licence = asset.and_then(|asset| asset.licence());
@@ -227,14 +228,14 @@ impl QueryView {
         let evidence = evidence_of(self, &subject).into_iter();
         let evidence = evidence.map(|name| Evidence(name.to_owned()));
         let rating = average_rating(&self.judgements(&subject, &item.lang)?);
-        let same = self.same(found, &item.lang)?;
+        let same = self.duplicates(found, &item.lang)?;
         let same = same.iter().filter_map(|note| {
             Some(Equivalent {
                 why: note.why().to_owned(),
                 reference: note.reference.clone()?,
             })
         });
-        let text = |text: &Foreign| FactValue::Text(text.clone());
+        let text = |text: &UntrustedText| FactValue::Text(text.clone());
         Ok(vec![
             ("title", Some(text(&item.title))),
             ("publisher", Some(text(&item.publisher.name))),
@@ -263,9 +264,9 @@ impl QueryView {
             ("operating_models", terms(&OPERATING_MODEL, models)),
             ("year_cents", complete_year.map(|year| Cents(year.cents))),
             ("effort_days", effort_days.map(Number)),
-            ("adopters_year_cents", stated_year.map(untyped)),
-            ("adopters_once_cents", stated_once.map(untyped)),
-            ("adopters_effort_days", stated_effort.map(Effort)),
+            ("adopters_year_cents", reported_year.map(untyped)),
+            ("adopters_once_cents", reported_once.map(untyped)),
+            ("adopters_effort_days", reported_effort.map(Effort)),
             ("privacy", privacy.map(|value| Json(value.into()))),
             ("accessibility", accessibility.map(|it| Json(it.into()))),
             ("standards", texts(standards)),
@@ -288,12 +289,12 @@ impl Query for CompareRequest {
 
 /// Rejects a single entry or mixed kinds. The error lists the entries outside the largest
 /// comparable group.
-fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
+fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
         return Err(usage("compare_same").with("ref", only.reference()));
     }
-    let group = |found: &Found<'_>| match found.entry.kind() {
+    let group = |found: &ResolvedEntry<'_>| match found.entry.kind() {
         Some(Kind::Service) => Some(Kind::Asset),
         kind => kind,
     };
@@ -304,32 +305,37 @@ fn check_comparable(found: &[Found<'_>]) -> Result<(), Failure> {
         .rev()
         .filter_map(group)
         .max_by_key(|kind| (size(*kind), *kind == Kind::Asset));
-    let (kept, odd): (Vec<_>, Vec<_>) = found
+    let (comparable, odd): (Vec<_>, Vec<_>) = found
         .iter()
         .partition(|one| largest.is_some() && group(one) == largest);
     if odd.is_empty() {
         return Ok(());
     }
-    let names = |some: &[&Found<'_>]| some.iter().map(|one| one.reference()).collect::<Vec<_>>();
+    let names = |entries: &[&ResolvedEntry<'_>]| {
+        entries
+            .iter()
+            .map(|one| one.reference())
+            .collect::<Vec<_>>()
+    };
     let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();
     let failure = usage("compare_kinds")
         .with("kinds", kinds.join(", "))
         .with("odd", names(&odd).join(", "));
-    Err(match kept[..] {
+    Err(match comparable[..] {
         [] => failure,
         [one] => failure
             .hint("compare_replace")
             .with("kind", one.entry.kind_name()),
         _ => failure
             .hint("compare_drop")
-            .with("refs", names(&kept).join(" ")),
+            .with("refs", names(&comparable).join(" ")),
     })
 }
 
-/// Returns the average rating (1 to 5) to one decimal index. Each county has equal weight,
+/// Returns the average rating (1 to 5) to one decimal place. Each county has equal weight,
 /// regardless of how many people it surveyed.
 #[expect(clippy::cast_precision_loss, reason = "scores are small")]
-fn average_rating(notes: &[JudgementNote]) -> Option<String> {
+fn average_rating(notes: &[JudgementInfo]) -> Option<String> {
     let mut by_county = BTreeMap::<&str, Vec<u64>>::new();
     for note in notes
         .iter()
@@ -382,7 +388,7 @@ fn count(count: usize) -> Option<FactValue> {
     Some(Number(count as u64))
 }
 
-fn texts(values: impl IntoIterator<Item: Into<Foreign>>) -> Option<FactValue> {
+fn texts(values: impl IntoIterator<Item: Into<UntrustedText>>) -> Option<FactValue> {
     FactValue::list(values.into_iter().map(FactValue::text))
 }
 

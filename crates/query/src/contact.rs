@@ -1,21 +1,21 @@
 //! Finds the contact for an entry.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ContactNote, Foreign};
+use kreisnetz_api::{ContactInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 
 impl QueryView {
     /// Returns the entry's contact, falling back to the one in its publisher's profile.
     pub(super) fn contact(
         &self,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         lang: &str,
-    ) -> Result<Option<ContactNote>, Failure> {
-        if let Some(note) = note(found, lang) {
-            return Ok(Some(note));
+    ) -> Result<Option<ContactInfo>, Failure> {
+        if let Some(contact) = own_contact(found, lang) {
+            return Ok(Some(contact));
         }
         // A publisher that only mirrors the software cannot support it.
         if found.entry.mirror().is_some() {
@@ -25,18 +25,18 @@ impl QueryView {
             return Ok(None);
         };
         Ok(self
-            .going_out(found.known, &profile)?
-            .and_then(|profile| note(&profile, lang)))
+            .exportable_entry(found.known, &profile)?
+            .and_then(|profile| own_contact(&profile, lang)))
     }
 }
 
-fn note(found: &Found<'_>, lang: &str) -> Option<ContactNote> {
+fn own_contact(found: &ResolvedEntry<'_>, lang: &str) -> Option<ContactInfo> {
     let contact = found.entry.contact()?;
-    Some(ContactNote {
+    Some(ContactInfo {
         reference: found.reference(),
         role: contact.role()?.best(lang)?.1.into(),
         email: contact.email()?.into(),
-        phone: contact.phone().map(Foreign::from),
-        url: contact.url().map(Foreign::from),
+        phone: contact.phone().map(UntrustedText::from),
+        url: contact.url().map(UntrustedText::from),
     })
 }

@@ -7,20 +7,20 @@ use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
 
 /// Grace period before warning of too few copies, since stewards need time to fetch a new asset.
-const LOW_FOR_SECONDS: u64 = 120;
+const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 /// Maximum number of entries listed in the warning.
-const NAMED_MAX: usize = 5;
+const LISTED_MAX: usize = 5;
 
 impl QueryView {
     /// Returns the result of the last audit of an entry's files, unless it is too old.
-    pub(super) fn copies(&self, found: &Found<'_>) -> Option<Copies> {
+    pub(super) fn copies(&self, found: &ResolvedEntry<'_>) -> Option<Copies> {
         let digest = found.entry.asset()?.manifest()?.digest();
         let audit = copies::read(&self.reader, &found.subject().0).remove(&digest)?;
         Some(Copies {
@@ -32,7 +32,11 @@ impl QueryView {
     /// Warns if published or adopted assets have too few copies.
     pub(super) fn check_copies(&self, checks: &mut Checks) {
         let own = self.membership.own;
-        let adopted = self.derived.ledger.by(own).map(|(subject, _)| subject);
+        let adopted = self
+            .derived
+            .adoptions
+            .by_adopter(own)
+            .map(|(subject, _)| subject);
         let adopted = adopted.filter(|subject| in_use(&self.derived, own, subject).is_some());
         let mut subjects: Vec<_> = adopted.cloned().collect();
         let publishers: BTreeSet<_> = subjects.iter().map(|(id, _)| *id).chain([own]).collect();
@@ -46,21 +50,21 @@ impl QueryView {
             let leaves = self.reader.leaves(&own).unwrap_or_default();
             let assets = leaves
                 .iter()
-                .filter(|leaf| schema::named(leaf.kind()).is_some_and(Schema::has_files));
+                .filter(|leaf| schema::by_name(leaf.kind()).is_some_and(Schema::has_files));
             subjects.extend(assets.map(|leaf| (own, leaf.slug().clone())));
         }
         let names: Vec<String> = subjects
             .iter()
             .filter(|_| !low.is_empty())
             .filter_map(|subject| {
-                let found = self.live_of(subject).ok()??;
+                let found = self.live_entry(subject).ok()??;
                 let digest = found.entry.asset()?.manifest()?.digest();
                 low.contains(&(subject.0, digest))
                     .then(|| found.reference())
             })
             .collect();
         if let Some(first) = names.first() {
-            let named = names[..names.len().min(NAMED_MAX)].join(", ");
+            let named = names[..names.len().min(LISTED_MAX)].join(", ");
             let args = args!["first" => first, "names" => named, "count" => names.len()];
             checks.report(CheckId::FewCopies, &args);
         }
@@ -73,8 +77,8 @@ impl QueryView {
             .searched()
             .filter(|(_, known)| !known.is_silent(self.now));
         let possible = live.take(COPIES_MIN).count().max(1);
-        let is_lasting = |since| self.now.since(since) >= LOW_FOR_SECONDS;
-        audit.low_since.is_some_and(is_lasting)
+        let is_past_grace = |since| self.now.since(since) >= LOW_COPIES_GRACE_SECONDS;
+        audit.low_since.is_some_and(is_past_grace)
             && audit
                 .copies(&self.derived, &self.membership, self.now)
                 .is_some_and(|copies| copies < possible)

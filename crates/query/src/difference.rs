@@ -6,7 +6,7 @@ use kreisnetz_entries::entry::Entry;
 use serde_json::{Map, Value};
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::in_use;
 
@@ -20,7 +20,7 @@ impl QueryView {
     ///
     /// `not_found` if this county does not use the entry, or the adopted version is not stored
     /// locally.
-    pub(super) fn difference(&self, found: &Found<'_>) -> Result<Vec<Difference>, Failure> {
+    pub(super) fn difference(&self, found: &ResolvedEntry<'_>) -> Result<Vec<Difference>, Failure> {
         let missing = |detail: &str| {
             Failure::new(ErrorCode::NotFound)
                 .detail(detail)

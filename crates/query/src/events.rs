@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, EventItem, EventKind, EventsData, EventsRequest, Foreign, choice};
+use kreisnetz_api::{
+    ApiResponse, EventItem, EventKind, EventsData, EventsRequest, UntrustedText, choice,
+};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::{Changed, Changes};
+use kreisnetz_store::{ChangeRecord, Changes};
 
 use super::QueryView;
 
@@ -16,7 +18,7 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Subject;
 
 /// Maximum number of changes read per request.
-const CHANGES_AT_ONCE: usize = 256;
+const CHANGES_PER_REQUEST: usize = 256;
 
 impl QueryView {
     /// Returns the events since `request.after`. Without a cursor, returns only notices and the
@@ -30,12 +32,12 @@ impl QueryView {
     ///
     /// `usage` for an unknown kind, `not_found` or `ambiguous` for a bad publisher name,
     /// `store_damaged`.
-    pub fn events(&self, request: &EventsRequest) -> Result<Answer<EventsData>, Failure> {
+    pub fn events(&self, request: &EventsRequest) -> Result<ApiResponse<EventsData>, Failure> {
         let filter = self.filter(request)?;
         let newest = self.reader.sequence().map_err(read_failure)?;
         let notices = self.notice_events(&filter, newest)?;
         let Some(after) = request.after else {
-            return Ok(self.answer(EventsData {
+            return Ok(self.respond(EventsData {
                 items: Vec::new(),
                 notices,
                 next: newest,
@@ -43,11 +45,11 @@ impl QueryView {
         };
         match self
             .reader
-            .changes_since(after, CHANGES_AT_ONCE)
+            .changes_since(after, CHANGES_PER_REQUEST)
             .map_err(read_failure)?
         {
             Changes::Rebuild => Ok(self
-                .answer(EventsData {
+                .respond(EventsData {
                     items: Vec::new(),
                     notices,
                     next: newest,
@@ -59,7 +61,7 @@ impl QueryView {
                 for change in &changes {
                     items.extend(self.event(change, &filter)?);
                 }
-                Ok(self.answer(EventsData {
+                Ok(self.respond(EventsData {
                     items,
                     notices,
                     next,
@@ -82,7 +84,10 @@ impl QueryView {
         let reference = request
             .reference
             .as_deref()
-            .map(|name| self.subject(name).map(|named| self.derived.follow(&named)))
+            .map(|name| {
+                self.subject(name)
+                    .map(|named| self.derived.resolve_subject(&named))
+            })
             .transpose()?;
         Ok(EventFilter {
             publishers,
@@ -95,11 +100,11 @@ impl QueryView {
     fn notice_events(&self, filter: &EventFilter, number: u64) -> Result<Vec<EventItem>, Failure> {
         let mut events = Vec::new();
         for (subject, notice) in self.unread_notices("de")? {
-            let held = self.live_of(&subject)?;
-            let entry = held.as_ref().map(|held| &held.entry);
+            let live = self.live_entry(&subject)?;
+            let entry = live.as_ref().map(|live| &live.entry);
             let kind = entry.map(Entry::kind_name).unwrap_or_default();
             if let Some(publisher) = notice.publisher.clone()
-                && filter.admits(&subject, kind, &[])
+                && filter.matches(&subject, kind, &[])
             {
                 events.push(EventItem {
                     event: EventKind::Notice,
@@ -109,7 +114,9 @@ impl QueryView {
                     kind: kind.to_owned(),
                     publisher,
                     title: notice.title.clone(),
-                    version: entry.and_then(Entry::content_version).map(Foreign::from),
+                    version: entry
+                        .and_then(Entry::content_version)
+                        .map(UntrustedText::from),
                     about: Vec::new(),
                     state: entry.and_then(Entry::state).map(str::to_owned),
                     reason: None,
@@ -120,7 +127,11 @@ impl QueryView {
         Ok(events)
     }
 
-    fn event(&self, change: &Changed, filter: &EventFilter) -> Result<Option<EventItem>, Failure> {
+    fn event(
+        &self,
+        change: &ChangeRecord,
+        filter: &EventFilter,
+    ) -> Result<Option<EventItem>, Failure> {
         let subject = (change.publisher, change.slug.clone());
         let (Some(known), Some(rev)) = (self.derived.publisher(&change.publisher), change.rev)
         else {
@@ -134,15 +145,15 @@ impl QueryView {
             return Ok(None);
         };
         let about = self.about(&subject);
-        let is_wanted = filter.admits(&subject, leaf.kind(), &about)
+        let is_wanted = filter.matches(&subject, leaf.kind(), &about)
             && (!filter.mine || self.is_mine(&subject, &about));
-        if !is_wanted || !self.membership.is_searched(&change.publisher) {
+        if !is_wanted || !self.membership.is_member_or_own(&change.publisher) {
             return Ok(None);
         }
-        let held = self
-            .live_of(&subject)?
-            .filter(|held| held.leaf.rev() == rev && !held.is_recalled());
-        let entry = held.as_ref().map(|held| &held.entry);
+        let live = self
+            .live_entry(&subject)?
+            .filter(|live| live.leaf.rev() == rev && !live.is_recalled());
+        let entry = live.as_ref().map(|live| &live.entry);
         let event = match leaf.kind().parse() {
             _ if change.withdrawn.is_some() => EventKind::EntryWithdrawn,
             Ok(Kind::Adoption) => EventKind::Adoption,
@@ -151,8 +162,8 @@ impl QueryView {
             _ => EventKind::EntryAdded,
         };
         let signed_at = match entry {
-            Some(_) => known.updated(rev, entry),
-            None => known.corrected(
+            Some(_) => known.updated_at(rev, entry),
+            None => known.corrected_time(
                 rev,
                 known.issued.get(&rev).copied().unwrap_or(change.issued),
             ),
@@ -161,17 +172,17 @@ impl QueryView {
             event,
             number: change.sequence,
             signed_at: moment_of(signed_at),
-            reference: self.name_of(&subject.0, &subject.1),
+            reference: self.qualified_name(&subject.0, &subject.1),
             kind: leaf.kind().to_owned(),
             publisher: self.membership.publisher(known),
-            title: held.as_ref().map(|held| self.title(held, "de")),
+            title: live.as_ref().map(|live| self.title(live, "de")),
             version: entry
                 .and_then(|entry| entry.content_version())
-                .map(Foreign::from),
+                .map(UntrustedText::from),
             about: about
                 .iter()
                 .filter(|_| entry.is_some())
-                .map(|(publisher, slug)| self.name_of(publisher, slug))
+                .map(|(publisher, slug)| self.qualified_name(publisher, slug))
                 .collect(),
             state: entry.and_then(|entry| entry.state()).map(str::to_owned),
             reason: change.withdrawn.clone(),
@@ -181,7 +192,7 @@ impl QueryView {
 
     /// Returns the entries that an adoption or judgement refers to.
     fn about(&self, subject: &Subject) -> Vec<Subject> {
-        let adopted = self.derived.ledger.about(subject).into_iter();
+        let adopted = self.derived.adoptions.subject_of(subject).into_iter();
         let judged = self
             .derived
             .judgements
@@ -209,7 +220,7 @@ struct EventFilter {
 }
 
 impl EventFilter {
-    fn admits(&self, subject: &Subject, kind: &str, about: &[Subject]) -> bool {
+    fn matches(&self, subject: &Subject, kind: &str, about: &[Subject]) -> bool {
         (self.publishers.is_empty() || self.publishers.contains(&subject.0))
             && (self.kinds.is_empty() || self.kinds.iter().any(|wanted| wanted.name() == kind))
             && (self.reference.as_ref())

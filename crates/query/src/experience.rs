@@ -4,7 +4,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Adopter, Day, Experience, StageDate};
 
 use super::QueryView;
-use super::judging::best;
+use super::judgements::best_text;
 use kreisnetz_replica::derived::{Adoption, Subject};
 
 impl QueryView {
@@ -21,7 +21,7 @@ impl QueryView {
         };
         let mut counted = self
             .derived
-            .counted(subject, &self.membership, self.today());
+            .counted_adoptions(subject, &self.membership, self.today());
         counted.sort_by_cached_key(|(known, _, class)| (*class, known.slug()));
         let mut adopters = Vec::with_capacity(counted.len());
         for (known, adoption, _) in counted {
@@ -46,17 +46,17 @@ impl QueryView {
         population: Option<u64>,
         lang: &str,
     ) -> Result<Experience, Failure> {
-        let known = Experience {
-            adoption_ref: self.name_of(&adoption.adopter, &adoption.slug),
+        let base = Experience {
+            adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
             costs: adoption.effort.costs(population),
             ..Experience::default()
         };
         // The adoption may have been withdrawn concurrently.
-        let Some(found) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
-            return Ok(known);
+        let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
+            return Ok(base);
         };
         let Some(view) = found.entry.adoption() else {
-            return Ok(known);
+            return Ok(base);
         };
         let mut stages: Vec<_> = view
             .dates()
@@ -73,10 +73,10 @@ impl QueryView {
             stages,
             operating_model: view.operating_model().map(str::to_owned),
             contact: self.contact(&found, lang)?,
-            lessons: best(view.lessons(), lang),
+            lessons: best_text(view.lessons(), lang),
             ended_reason: view.ended_reason().map(str::to_owned),
-            replaced_by: view.replaced_by().map(|by| self.target_of(&by)),
-            ..known
+            replaced_by: view.replaced_by().map(|by| self.target_name(&by)),
+            ..base
         })
     }
 }

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ExportRequest, Skipped};
+use kreisnetz_api::{ExportRequest, SkippedPublisher};
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::QueryView;
@@ -22,33 +22,33 @@ impl QueryView {
     /// `not_found` if a publisher is unknown or there is no catalog to export, `ambiguous`,
     /// `not_admitted`.
     pub fn export_plan(&self, request: &ExportRequest) -> Result<ExportPlan, Failure> {
-        let mut chosen: Vec<(PublisherId, &KnownPublisher)> = Vec::new();
+        let mut selected: Vec<(PublisherId, &KnownPublisher)> = Vec::new();
         for name in &request.publisher {
             let known = self.publisher(name)?;
-            chosen.push((known.identity.publisher(), known));
+            selected.push((known.identity.publisher(), known));
         }
         if request.publisher.is_empty() {
-            chosen.extend(
+            selected.extend(
                 self.derived
                     .publishers
                     .iter()
                     .map(|(id, known)| (*id, known))
-                    .filter(|(id, _)| self.membership.is_searched(id)),
+                    .filter(|(id, _)| self.membership.is_member_or_own(id)),
             );
         }
-        chosen.sort_by_key(|(id, _)| *id);
-        chosen.dedup_by_key(|(id, _)| *id);
-        let (held, missing): (Vec<_>, Vec<_>) = chosen
+        selected.sort_by_key(|(id, _)| *id);
+        selected.dedup_by_key(|(id, _)| *id);
+        let (available, missing): (Vec<_>, Vec<_>) = selected
             .into_iter()
             .partition(|(_, known)| known.head.is_some());
-        if held.is_empty() {
+        if available.is_empty() {
             return Err(Failure::new(ErrorCode::NotFound).detail("catalogs"));
         }
-        let skip = |(_, known): &(PublisherId, &KnownPublisher)| Skipped {
+        let skip = |(_, known): &(PublisherId, &KnownPublisher)| SkippedPublisher {
             publisher: known.slug(),
             reason: NO_CATALOG.to_owned(),
         };
-        let publishers: Vec<_> = held.iter().map(|(id, _)| *id).collect();
+        let publishers: Vec<_> = available.iter().map(|(id, _)| *id).collect();
         let day = request.before_erasure.as_deref();
         Ok(ExportPlan {
             snapshot: day.map(|day| self.snapshot(request, day)).transpose()?,
@@ -69,9 +69,9 @@ impl QueryView {
         };
         let start = u64::try_from(start.timestamp().as_second()).unwrap_or(0);
         let known = self.publisher(name)?;
-        let taken = self.reader.snapshots(&known.identity.publisher());
-        let mut taken = taken.map_err(read_failure)?.into_iter();
-        let first = taken.find(|(at, _)| at.as_seconds() >= start);
+        let snapshots = self.reader.snapshots(&known.identity.publisher());
+        let mut snapshots = snapshots.map_err(read_failure)?.into_iter();
+        let first = snapshots.find(|(at, _)| at.as_seconds() >= start);
         first.map(|(_, head)| head).ok_or_else(|| {
             Failure::new(ErrorCode::NotFound)
                 .detail("snapshot")
@@ -81,7 +81,7 @@ impl QueryView {
         })
     }
 
-    /// Starts writing a bundle. The guard `held` is dropped when writing finishes.
+    /// Starts writing a bundle. `guard` is dropped when writing finishes.
     ///
     /// # Errors
     ///
@@ -89,7 +89,7 @@ impl QueryView {
     pub fn export(
         &self,
         request: &ExportRequest,
-        held: impl Send + 'static,
+        guard: impl Send + 'static,
     ) -> Result<Export, Failure> {
         let plan = self.export_plan(request)?;
         Ok(start_export(
@@ -98,7 +98,7 @@ impl QueryView {
             plan,
             self.source,
             self.as_of,
-            held,
+            guard,
         ))
     }
 }

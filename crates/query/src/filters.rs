@@ -9,8 +9,8 @@ use kreisnetz_api::SearchRequest;
 use kreisnetz_api::facets::{FACETS, FAMILIES, Facet, MIN_ADOPTERS};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::schema::licence::{self, Family};
-use kreisnetz_entries::text::slug_of;
-use kreisnetz_entries::{typed, vocabulary};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::{lenient, vocabulary};
 use kreisnetz_search::{Query, Sort};
 use serde_json::Value;
 
@@ -29,14 +29,14 @@ const LICENCES_MAX: usize = 16;
 pub(super) struct Filters {
     pub(super) facets: BTreeMap<String, Vec<String>>,
     pub(super) updated_since: Option<i64>,
-    pub(super) given: BTreeMap<String, Value>,
+    pub(super) echoed: BTreeMap<String, Value>,
 }
 
 impl Filters {
-    fn add(&mut self, flag: &str, facet: &str, values: Vec<String>, typed: impl Into<Value>) {
+    fn add(&mut self, flag: &str, facet: &str, values: Vec<String>, input: impl Into<Value>) {
         if !values.is_empty() {
             self.facets.insert(facet.to_owned(), values);
-            self.given.insert(flag.to_owned(), typed.into());
+            self.echoed.insert(flag.to_owned(), input.into());
         }
     }
 }
@@ -44,73 +44,78 @@ impl Filters {
 impl QueryView {
     pub(super) fn filters(&self, request: &SearchRequest) -> Result<Filters, Failure> {
         let mut filters = Filters::default();
-        let of_flags = [
+        let by_flag = [
             ("kind", &request.kind),
             ("topic", &request.topic),
             ("land", &request.land),
             (LICENCE, &request.licence),
             ("publisher", &request.publisher),
         ];
-        for (name, typed) in of_flags {
-            let meant = self.meant(&format!("--{name}"), name, typed)?;
+        for (name, input) in by_flag {
+            let resolved = self.resolve_values(&format!("--{name}"), name, input)?;
             // Echo the requested licence, not every expression it expands to.
-            let given = if name == LICENCE {
-                typed.clone()
+            let echoed = if name == LICENCE {
+                input.clone()
             } else {
-                meant.clone()
+                resolved.clone()
             };
-            filters.add(name, name, meant, given);
+            filters.add(name, name, resolved, echoed);
         }
-        self.add_use(request, &mut filters)?;
+        self.add_adoption_filters(request, &mut filters)?;
         self.add_facets(&request.facet, &mut filters)?;
         if let Some(since) = &request.since {
-            filters.updated_since = Some(start(since, self.today())?);
+            filters.updated_since = Some(parse_since(since, self.today())?);
             filters
-                .given
+                .echoed
                 .insert("since".to_owned(), since.as_str().into());
         }
         Ok(filters)
     }
 
     /// Adds the `--where FACET=VALUE` filters. Multiple values for one facet are combined with OR.
-    fn add_facets(&self, typed: &[String], filters: &mut Filters) -> Result<(), Failure> {
-        for text in typed {
+    fn add_facets(&self, input: &[String], filters: &mut Filters) -> Result<(), Failure> {
+        for text in input {
             let Some((name, values)) = text
                 .split_once('=')
                 .filter(|(_, values)| !values.trim().is_empty())
             else {
-                return Err(not_among("--where", text, "FACET=VALUE"));
+                return Err(invalid_value("--where", text, "FACET=VALUE"));
             };
             let name = Facet::by_label(name)
                 .map_or(name.trim(), |facet| facet.name)
                 .to_owned();
-            term("--where", &name, FACETS.iter().map(|facet| facet.name))?;
+            require_one_of("--where", &name, FACETS.iter().map(|facet| facet.name))?;
             let values: Vec<String> = values.split(',').map(str::to_owned).collect();
-            let meant = self.meant(&format!("--where {name}"), &name, &values)?;
-            filters.facets.entry(name).or_default().extend(meant);
+            let resolved = self.resolve_values(&format!("--where {name}"), &name, &values)?;
+            filters.facets.entry(name).or_default().extend(resolved);
         }
-        if !typed.is_empty() {
+        if !input.is_empty() {
             filters
-                .given
-                .insert("where".to_owned(), typed.to_vec().into());
+                .echoed
+                .insert("where".to_owned(), input.to_vec().into());
         }
         Ok(())
     }
 
     /// Resolves user input to facet values.
-    fn meant(&self, flag: &str, name: &str, typed: &[String]) -> Result<Vec<String>, Failure> {
-        match (name, Facet::named(name)) {
-            (LICENCE, _) => self.licences(flag, typed),
-            ("publisher", _) => typed
+    fn resolve_values(
+        &self,
+        flag: &str,
+        name: &str,
+        input: &[String],
+    ) -> Result<Vec<String>, Failure> {
+        match (name, Facet::by_name(name)) {
+            (LICENCE, _) => self.licences(flag, input),
+            ("publisher", _) => input
                 .iter()
                 .map(|name| self.indexed_slug(name.trim()))
                 .collect(),
             (_, Some(facet)) => facet
-                .rejoin(typed)
+                .rejoin(input)
                 .iter()
-                .map(|word| value(flag, facet, word))
+                .map(|word| resolve_value(flag, facet, word))
                 .collect(),
-            (_, None) => Err(Failure::internal(format!("no facet {name}"))),
+            (_, None) => Err(Failure::internal(format!("unknown facet {name}"))),
         }
     }
 
@@ -123,7 +128,11 @@ impl QueryView {
         Ok(self.publisher(name)?.stable_slug())
     }
 
-    fn add_use(&self, request: &SearchRequest, filters: &mut Filters) -> Result<(), Failure> {
+    fn add_adoption_filters(
+        &self,
+        request: &SearchRequest,
+        filters: &mut Filters,
+    ) -> Result<(), Failure> {
         if let Some(name) = &request.adopted_by {
             let slug = self.indexed_slug(name)?;
             filters.add("adopted_by", hidden::ADOPTED_BY, vec![slug.clone()], slug);
@@ -139,7 +148,7 @@ impl QueryView {
                 );
             }
             Some(number) => {
-                return Err(not_among(
+                return Err(invalid_value(
                     "--min-adopters",
                     &number.to_string(),
                     &format!("0..{MIN_ADOPTERS_MAX}"),
@@ -147,7 +156,7 @@ impl QueryView {
             }
         }
         for wanted in &request.has {
-            term("--has", wanted, hidden::HAS.iter().map(|(name, _)| *name))?;
+            require_one_of("--has", wanted, hidden::HAS.iter().map(|(name, _)| *name))?;
             let facets = hidden::HAS.iter().filter(|(name, _)| name == wanted);
             facets.for_each(|(_, facet)| {
                 filters.add(
@@ -162,63 +171,65 @@ impl QueryView {
     }
 
     /// Expands each licence or licence family to the matching expressions in the index.
-    fn licences(&self, flag: &str, typed: &[String]) -> Result<Vec<String>, Failure> {
-        if typed.is_empty() {
+    fn licences(&self, flag: &str, input: &[String]) -> Result<Vec<String>, Failure> {
+        if input.is_empty() {
             return Ok(Vec::new());
         }
         let everything = self.search_index(&Query::default())?;
-        let held = everything
+        let indexed = everything
             .facets
             .get(LICENCE)
             .map(Vec::as_slice)
             .unwrap_or_default();
-        let mut meant = Vec::new();
-        for text in typed {
-            let wanted = Licence::parse(flag, text.trim())?;
-            let found = held
+        let mut resolved = Vec::new();
+        for text in input {
+            let wanted = LicenceFilter::parse(flag, text.trim())?;
+            let found = indexed
                 .iter()
                 .map(|(expression, _)| expression)
-                .filter(|expression| wanted.is(expression));
-            meant.extend(found.take(LICENCES_MAX).cloned());
+                .filter(|expression| wanted.matches(expression));
+            resolved.extend(found.take(LICENCES_MAX).cloned());
             // Also add the value as typed. If no entry uses the licence, the filter is then
             // non-empty and yields no hits.
-            meant.push(text.clone());
+            resolved.push(text.clone());
         }
-        meant.sort();
-        meant.dedup();
-        Ok(meant)
+        resolved.sort();
+        resolved.dedup();
+        Ok(resolved)
     }
 }
 
 /// Resolves `word` to a value of `facet`.
-fn value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
+fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
     facet.value(word).map_or_else(
-        || match facet.refusal(flag, word) {
+        || match facet.invalid_value_error(flag, word) {
             Some(failure) => Err(failure),
-            None => term(flag, word, facet.values().into_iter()).map(|()| word.to_owned()),
+            None => {
+                require_one_of(flag, word, facet.values().into_iter()).map(|()| word.to_owned())
+            }
         },
         Ok,
     )
 }
 
 /// A parsed licence filter.
-enum Licence {
+enum LicenceFilter {
     Family(Family),
     Expression(String),
 }
 
-impl Licence {
+impl LicenceFilter {
     fn parse(flag: &str, text: &str) -> Result<Self, Failure> {
         if let Some(family) = FAMILIES
             .into_iter()
-            .find(|family| family.name() == slug_of(text))
+            .find(|family| family.name() == slugify(text))
         {
             return Ok(Self::Family(family));
         }
         licence::canonical(text)
             .map(Self::Expression)
             .map_err(|error| {
-                let failure = not_among(
+                let failure = invalid_value(
                     flag,
                     text,
                     "SPDX, permissive, copyleft, public-domain, open-data, not-open",
@@ -227,7 +238,7 @@ impl Licence {
             })
     }
 
-    fn is(&self, expression: &str) -> bool {
+    fn matches(&self, expression: &str) -> bool {
         match self {
             Self::Family(family) => {
                 licence::is_known(expression) && licence::family(expression) == *family
@@ -241,7 +252,7 @@ impl Licence {
 }
 
 /// Checks that `value` is in `allowed`.
-fn term<'a>(
+fn require_one_of<'a>(
     flag: &str,
     value: &str,
     allowed: impl Iterator<Item = &'a str>,
@@ -252,12 +263,12 @@ fn term<'a>(
     }
     let nearest = vocabulary::nearest(value, allowed.iter().copied());
     Err(with_nearest(
-        not_among(flag, value, &allowed.join(", ")),
+        invalid_value(flag, value, &allowed.join(", ")),
         nearest,
     ))
 }
 
-pub(super) fn not_among(flag: &str, value: &str, allowed: &str) -> Failure {
+pub(super) fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
     Failure::new(ErrorCode::Usage)
         .detail("values")
         .with("flag", flag)
@@ -273,7 +284,7 @@ fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
 }
 
 /// Parses the `--sort` value.
-pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
+pub(super) fn parse_sort(text: Option<&str>) -> Result<Sort, Failure> {
     match text {
         None | Some("relevance") => Ok(Sort::Relevance),
         // Sort by adopters first, which puts entries with confirmed adopters at the top. The hits
@@ -282,7 +293,7 @@ pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
         Some("fresh") => Ok(Sort::Fresh),
         Some("adopters") => Ok(Sort::Adopters),
         Some(other) => {
-            term(
+            require_one_of(
                 "--sort",
                 other,
                 ["relevance", "fresh", "adopters", SIMILAR].into_iter(),
@@ -294,21 +305,21 @@ pub(super) fn sort(text: Option<&str>) -> Result<Sort, Failure> {
 
 /// Parses a date or an age (`7d`, `3m`, `1y`) and returns the start of that day as a Unix
 /// timestamp.
-fn start(text: &str, today: Date) -> Result<i64, Failure> {
-    let wrong = || not_among("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
-    let day = match typed::date(text).or_else(|| text.parse().ok()) {
+fn parse_since(text: &str, today: Date) -> Result<i64, Failure> {
+    let invalid = || invalid_value("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
+    let day = match lenient::date(text).or_else(|| text.parse().ok()) {
         Some(day) => day,
         None => today
-            .checked_sub(span(text).ok_or_else(wrong)?)
-            .map_err(|_| wrong())?,
+            .checked_sub(parse_age(text).ok_or_else(invalid)?)
+            .map_err(|_| invalid())?,
     };
     day.to_zoned(TimeZone::UTC)
-        .map(|start| start.timestamp().as_second())
-        .map_err(|_| wrong())
+        .map(|midnight| midnight.timestamp().as_second())
+        .map_err(|_| invalid())
 }
 
 /// Parses `3m`, or an age as displayed in lists: `vor 3 Monaten`, `3 months ago`, `gestern`.
-fn span(text: &str) -> Option<Span> {
+fn parse_age(text: &str) -> Option<Span> {
     let text = text.trim().to_lowercase();
     let text = match text.as_str() {
         "heute" | "today" => "0d",
@@ -339,13 +350,16 @@ mod tests {
     fn parses_ages_and_dates() {
         let today = date(2026, 11, 23);
         let day = |day: Date| day.to_zoned(TimeZone::UTC).unwrap().timestamp().as_second();
-        assert_eq!(start("1y", today).unwrap(), day(date(2025, 11, 23)));
-        assert_eq!(start("7d", today).unwrap(), day(date(2026, 11, 16)));
-        assert_eq!(start("2026-02-01", today).unwrap(), day(date(2026, 2, 1)));
+        assert_eq!(parse_since("1y", today).unwrap(), day(date(2025, 11, 23)));
+        assert_eq!(parse_since("7d", today).unwrap(), day(date(2026, 11, 16)));
+        assert_eq!(
+            parse_since("2026-02-01", today).unwrap(),
+            day(date(2026, 2, 1))
+        );
         for shown in ["23.08.2026", "vor 3 Monaten", "3 months ago"] {
-            assert_eq!(start(shown, today).unwrap(), day(date(2026, 8, 23)));
+            assert_eq!(parse_since(shown, today).unwrap(), day(date(2026, 8, 23)));
         }
-        for wrong in [
+        for invalid in [
             "",
             "60000y",
             "y",
@@ -357,9 +371,9 @@ mod tests {
             "2026-31-01",
         ] {
             assert_eq!(
-                start(wrong, today).unwrap_err().slug(),
+                parse_since(invalid, today).unwrap_err().code(),
                 ErrorCode::Usage,
-                "{wrong}"
+                "{invalid}"
             );
         }
     }
@@ -367,27 +381,28 @@ mod tests {
     #[test]
     fn licence_matches_family_and_alternatives() {
         assert!(
-            Licence::parse("--licence", "copyleft")
+            LicenceFilter::parse("--licence", "copyleft")
                 .unwrap()
-                .is("EUPL-1.2")
+                .matches("EUPL-1.2")
         );
         assert!(
-            !Licence::parse("--licence", "permissive")
+            !LicenceFilter::parse("--licence", "permissive")
                 .unwrap()
-                .is("EUPL-1.2")
+                .matches("EUPL-1.2")
         );
         assert!(
-            Licence::parse("--licence", "mit")
+            LicenceFilter::parse("--licence", "mit")
                 .unwrap()
-                .is("MIT OR Apache-2.0")
+                .matches("MIT OR Apache-2.0")
         );
-        assert!(Licence::parse("--licence", "no licence").is_err());
+        assert!(LicenceFilter::parse("--licence", "no licence").is_err());
     }
 
     #[test]
     fn misspelt_value_suggests_nearest() {
-        let failure = value("--topic", Facet::named("topic").unwrap(), "mobilty").unwrap_err();
+        let failure =
+            resolve_value("--topic", Facet::by_name("topic").unwrap(), "mobilty").unwrap_err();
         assert_eq!(failure.context()["nearest"], "mobility");
-        assert!(sort(Some("simlar")).is_err());
+        assert!(parse_sort(Some("simlar")).is_err());
     }
 }

@@ -1,31 +1,31 @@
 //! Health checks on a home's data and its running node.
 
-use kreisnetz_api::health::{CheckId, Checks, Part};
-use kreisnetz_api::i18n::{Args, Language, ago, args, day_of, size};
+use kreisnetz_api::health::{CheckId, Checks, Component};
+use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::NetworkStatus;
 
 use super::status::Disk;
-use super::stopped::last_written;
+use super::stopped::modified_time;
 use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds};
 use kreisnetz_home::config::Share;
 use kreisnetz_home::system::clock::{ClockComparison, moment_of};
-use kreisnetz_home::{Home, Space};
+use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject, recalled};
 use kreisnetz_replica::index::IndexState;
 
 /// Names of the `DialFailure` variants caused by the county's own network, in the order they must
 /// be fixed.
-const OWN_CAUSES: [&str; 4] = [
+const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",
     "proxy_refused",
     "certificate",
 ];
 /// Maximum number of dial failures listed in the message.
-const TRIES_TOLD_MAX: usize = 3;
+const DIAL_FAILURES_MAX: usize = 3;
 
 impl QueryView {
     /// Runs the health checks. Returns all results for a running node, only failures for a stopped
@@ -41,21 +41,21 @@ impl QueryView {
         let mut checks = Checks::new(context.language);
         match context.node {
             Some(node) => {
-                self.check_parts(&mut checks, node);
+                self.check_components(&mut checks, node);
                 self.check_network(&mut checks, node, &context.thresholds);
             }
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
         let clock =
             ClockComparison::new(self.now, context.node.and_then(|node| node.network.clock));
-        if clock.is_off() {
+        if clock.is_skewed() {
             let [own, others] = clock.local_times();
             checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
         }
         check_own_catalog(&mut checks, own, keys, self.now);
         self.check_membership(&mut checks, own);
         self.check_charter(&mut checks);
-        self.check_others(&mut checks, own);
+        self.check_adopted(&mut checks, own);
         self.check_copies(&mut checks);
         self.check_version(&mut checks, context.node);
         self.check_upkeep(&mut checks, own);
@@ -65,12 +65,12 @@ impl QueryView {
     }
 
     /// Checks that all node components are working and the configured settings are in effect.
-    fn check_parts(&self, checks: &mut Checks, node: &RuntimeStatus) {
+    fn check_components(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let index = self.index.state();
         let failed = node
             .failed
             .iter()
-            .chain((index == IndexState::Failed).then_some(&Part::Index));
+            .chain((index == IndexState::Failed).then_some(&Component::Index));
         let failed: Vec<String> = failed
             .map(|part| checks.language().say(&format!("part-{}", part.as_str())))
             .collect();
@@ -86,13 +86,13 @@ impl QueryView {
         if !failed.is_empty() {
             checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
         }
-        if index == IndexState::Filling {
+        if index == IndexState::Rebuilding {
             checks.report(CheckId::IndexRebuilding, &Args::default());
         }
         match node.space {
-            Space::Plenty => {}
-            Space::Scarce => checks.report(CheckId::DiskScarce, &Args::default()),
-            Space::None => checks.report(CheckId::DiskFull, &Args::default()),
+            SpaceLevel::Plenty => {}
+            SpaceLevel::Low => checks.report(CheckId::DiskScarce, &Args::default()),
+            SpaceLevel::Full => checks.report(CheckId::DiskFull, &Args::default()),
         }
         match &node.changed_settings {
             None => checks.report(CheckId::SettingsRefused, &Args::default()),
@@ -117,15 +117,15 @@ impl QueryView {
         let peers_min = usize::try_from(thresholds.peers_min).unwrap_or(usize::MAX);
         let shortage = network.connectivity.fewer_than(peers_min);
         if shortage.is_some_and(|time| time.as_secs() >= thresholds.no_peers_after_seconds) {
-            let tries = tries(network, checks.language());
+            let failures = dial_failures(network, checks.language());
             checks.report(
                 CheckId::NoPeers,
                 &args![
                     "connected" => network.connectivity.connected(),
-                    "tried" => tries.len(),
-                    "tries" => tries.join(", "),
+                    "tried" => failures.len(),
+                    "tries" => failures.join(", "),
                     "proxy" => network.proxy.as_deref().unwrap_or("none"),
-                    "cause" => cause(network),
+                    "cause" => local_cause(network),
                 ],
             );
         }
@@ -160,12 +160,12 @@ impl QueryView {
         );
         // If there is no backup yet, measure from the creation of the home. The transport key's
         // modification time gives that date.
-        let since = last.or_else(|| last_written(&home.transport_key()));
+        let since = last.or_else(|| modified_time(&home.transport_key()));
         let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
         if age > Some(context.thresholds.backup_max_age_seconds) {
             let day = last.map_or_else(
                 || "never".to_owned(),
-                |last| day_of(checks.language(), last),
+                |last| utc_day(checks.language(), last),
             );
             checks.report(
                 CheckId::BackupOld,
@@ -176,9 +176,9 @@ impl QueryView {
 
     fn check_version(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
         let is_searched = |subject: &&Subject| {
-            self.membership.is_searched(&subject.0) && !self.membership.blocks(subject)
+            self.membership.is_member_or_own(&subject.0) && !self.membership.blocks(subject)
         };
-        let entries = self.derived.left_out.iter().filter(is_searched).count();
+        let entries = self.derived.unsupported.iter().filter(is_searched).count();
         let statements = node.map_or(0, |node| node.network.left_out);
         if entries + statements > 0 {
             let args = args!["entries" => entries, "statements" => statements];
@@ -187,7 +187,7 @@ impl QueryView {
     }
 
     /// Warns of adopted entries that were recalled or have unconfirmed files.
-    fn check_others(&self, checks: &mut Checks, own: &KnownPublisher) {
+    fn check_adopted(&self, checks: &mut Checks, own: &KnownPublisher) {
         let own = own.identity.publisher();
         let is_recalled = |subject: &&Subject| {
             matches!(
@@ -195,10 +195,14 @@ impl QueryView {
                 Ok(Some(_))
             )
         };
-        let subjects = self.derived.ledger.by(own).map(|(subject, _)| subject);
+        let subjects = self
+            .derived
+            .adoptions
+            .by_adopter(own)
+            .map(|(subject, _)| subject);
         let recalled: Vec<String> = subjects
             .filter(is_recalled)
-            .map(|subject| self.name_of(&subject.0, &subject.1))
+            .map(|subject| self.qualified_name(&subject.0, &subject.1))
             .collect();
         if let Some(first) = recalled.first() {
             let args = args!["first" => first, "names" => recalled.join(", ")];
@@ -207,7 +211,7 @@ impl QueryView {
         let subjects = self.unconfirmed_in_use().unwrap_or_default();
         let names: Vec<String> = subjects
             .iter()
-            .map(|(publisher, slug)| self.name_of(publisher, slug))
+            .map(|(publisher, slug)| self.qualified_name(publisher, slug))
             .collect();
         if let Some(first) = names.first() {
             let args = args!["first" => first, "names" => names.join(", ")];
@@ -217,7 +221,7 @@ impl QueryView {
 }
 
 /// Formats the recent dial failures, without duplicates.
-fn tries(network: &NetworkStatus, language: Language) -> Vec<String> {
+fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
     let mut tries = Vec::new();
     for peer in &network.unreached {
         let reason = language.say(&format!("unreached-{}", peer.failure.as_str()));
@@ -229,19 +233,19 @@ fn tries(network: &NetworkStatus, language: Language) -> Vec<String> {
             tries.push(text);
         }
     }
-    tries.truncate(TRIES_TOLD_MAX);
+    tries.truncate(DIAL_FAILURES_MAX);
     tries
 }
 
 /// Returns the local cause of the dial failures, or `unknown`.
-fn cause(network: &NetworkStatus) -> &'static str {
+fn local_cause(network: &NetworkStatus) -> &'static str {
     let has = |cause: &&str| {
         network
             .unreached
             .iter()
             .any(|peer| peer.failure.as_str() == *cause)
     };
-    OWN_CAUSES.into_iter().find(has).unwrap_or("unknown")
+    LOCAL_CAUSES.into_iter().find(has).unwrap_or("unknown")
 }
 
 fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
@@ -255,21 +259,21 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
     if keys.moved {
         checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);
     } else if own.is_silent(now) {
-        let day = day_of(checks.language(), moment_of(head.issued));
+        let day = utc_day(checks.language(), moment_of(head.issued));
         checks.report(CheckId::Silent, &args!["day" => day]);
     }
 }
 
 fn check_disk(checks: &mut Checks, disk: Disk, min: Share) {
     let wanted = match min {
-        Share::Percent(percent) => disk.all_bytes / 100 * u64::from(percent),
+        Share::Percent(percent) => disk.total_bytes / 100 * u64::from(percent),
         Share::Bytes(size) => size.bytes(),
     };
     if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
-        let told = |bytes| size(checks.language(), bytes);
+        let format_size = |bytes| size(checks.language(), bytes);
         checks.report(
             CheckId::DiskLow,
-            &args!["free" => told(free), "wanted" => told(wanted)],
+            &args!["free" => format_size(free), "wanted" => format_size(wanted)],
         );
     }
 }

@@ -1,34 +1,34 @@
 //! Explains why a hit matched and suggests search words, using the entries' original spelling.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Foreign, HitReason, RefNote, Substitute};
+use kreisnetz_api::{HitReason, RefInfo, Substitute, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_search::{Hit, PublisherKey, Query, Relation, as_part, as_written};
+use kreisnetz_search::{Hit, PublisherKey, Query, Relation, original_spelling, part_spelling};
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 
 impl QueryView {
     pub(super) fn hit_reason(
         &self,
         hit: &Hit,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         lang: Option<&str>,
     ) -> Result<HitReason, Failure> {
         let member = match &hit.found_in {
-            Some((publisher, slug)) => self.indexed(*publisher, slug)?,
+            Some((publisher, slug)) => self.indexed_entry(*publisher, slug)?,
             None => None,
         };
         let source = &member.as_ref().unwrap_or(found).entry;
         let substitutes = hit.substitutes.iter().map(|substitute| Substitute {
-            typed: substitute.typed.clone(),
+            typed: substitute.original.clone(),
             found: substitute
                 .found
                 .iter()
                 .map(|word| match substitute.relation {
-                    Relation::Part => as_part(word, &substitute.typed).into(),
-                    _ => spelled(word, source, hit),
+                    Relation::Part => part_spelling(word, &substitute.original).into(),
+                    _ => display_spelling(word, source, hit),
                 })
                 .collect(),
             relation: match substitute.relation {
@@ -45,14 +45,14 @@ impl QueryView {
             missing: hit.missing.clone(),
             found_in: member.map(|member| {
                 let item = self.item(&member, lang);
-                RefNote {
+                RefInfo {
                     reference: item.reference,
                     kind: Some(item.kind),
                     title: Some(item.title),
                     state: item.state,
                 }
             }),
-            folded: hit.folded,
+            folded: hit.collapsed,
         })
     }
 
@@ -61,34 +61,38 @@ impl QueryView {
         &self,
         words: &[String],
         query: &Query,
-    ) -> Result<Vec<Foreign>, Failure> {
+    ) -> Result<Vec<UntrustedText>, Failure> {
         let mut suggestions = Vec::new();
         for word in words {
             let query = Query {
                 text: word.clone(),
                 limit: 1,
                 offset: 0,
-                fold: false,
+                collapse: false,
                 ..query.clone()
             };
             if let Some(hit) = self.search_index(&query)?.hits.first()
-                && let Some(found) = self.indexed(hit.publisher, &hit.slug)?
+                && let Some(found) = self.indexed_entry(hit.publisher, &hit.slug)?
             {
-                suggestions.push(spelled(word, &found.entry, hit));
+                suggestions.push(display_spelling(word, &found.entry, hit));
             }
         }
         Ok(suggestions)
     }
 
-    fn indexed(&self, publisher: PublisherKey, slug: &str) -> Result<Option<Found<'_>>, Failure> {
+    fn indexed_entry(
+        &self,
+        publisher: PublisherKey,
+        slug: &str,
+    ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         slug.parse().map_or(Ok(None), |slug| {
-            self.live_of(&(PublisherId::from_bytes(publisher), slug))
+            self.live_entry(&(PublisherId::from_bytes(publisher), slug))
         })
     }
 }
 
 /// Restores the entry's spelling of a word that the index may have normalised.
-fn spelled(word: &str, entry: &Entry, hit: &Hit) -> Foreign {
+fn display_spelling(word: &str, entry: &Entry, hit: &Hit) -> UntrustedText {
     if word.starts_with(char::is_uppercase) {
         return word.into();
     }
@@ -107,7 +111,7 @@ fn spelled(word: &str, entry: &Entry, hit: &Hit) -> Foreign {
         .chain(entry.keywords())
         .chain([hit.snippet.text.as_str()]);
     texts
-        .find_map(|text| as_written(word, text))
+        .find_map(|text| original_spelling(word, text))
         .unwrap_or(word)
         .into()
 }

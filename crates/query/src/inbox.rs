@@ -1,6 +1,6 @@
 //! The `inbox` query: messages for this county, derived from the stored catalogs.
 //!
-//! Only the ids of read messages are stored, under [`READ_MEMORY`]. An id is a hash of the event,
+//! Only the ids of read messages are stored, under [`READ_IDS_KEY`]. An id is a hash of the event,
 //! so another change to the same entry yields a new message. The hash never includes a `rev`,
 //! because a recovery resets it.
 
@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 use jiff::ToSpan;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, ApiResult, Foreign, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
+    ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
+    UntrustedText,
 };
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::{Entry, Status};
@@ -25,7 +26,7 @@ use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
 use kreisnetz_replica::files::{Sighting, unconfirmed};
 
 /// Store key for the ids of read messages.
-pub const READ_MEMORY: &str = "inbox_read_1";
+pub const READ_IDS_KEY: &str = "inbox_read_1";
 /// Maximum number of messages. The most urgent are kept.
 const ITEMS_MAX: usize = 1_000;
 /// Length of a message id, in hex digits.
@@ -42,22 +43,22 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_initialised`, `store_damaged`.
-    pub fn inbox(&self, request: &InboxRequest) -> Result<Answer<InboxData>, Failure> {
+    pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("en");
-        let (mut items, done) = self.messages(lang)?;
+        let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
         // A recall stays visible until the adoption has ended.
         items.retain(|item| !item.read || item.what == InboxKind::Recall);
-        let answer = self.answer(InboxData {
+        let response = self.respond(InboxData {
             items,
             unread,
-            read: done,
+            read: read_count,
         });
         Ok(if is_full {
-            answer.warn("inbox_full", Some(ITEMS_MAX.to_string()))
+            response.warn("inbox_full", Some(ITEMS_MAX.to_string()))
         } else {
-            answer
+            response
         })
     }
 
@@ -77,7 +78,7 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found` for an unknown id.
-    pub fn read_ids(&self, id: &str) -> Result<Vec<String>, Failure> {
+    pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
         let (items, _) = self.messages("en")?;
         if id != ALL && !items.iter().any(|item| item.id == id) {
             return Err(Failure::new(ErrorCode::NotFound).with("message", id));
@@ -94,71 +95,80 @@ impl QueryView {
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let own = self.own()?;
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             if adoption.stage != "ended" && subject.0 != self.membership.own {
-                self.of_adoption(subject, adoption, lang, &mut items)?;
+                self.add_adoption_messages(subject, adoption, lang, &mut items)?;
                 items.extend(self.notices(subject, adoption, lang)?);
-                items.extend(self.of_predecessor(subject, adoption)?);
+                items.extend(self.predecessor_recall_message(subject, adoption)?);
             }
         }
-        for seen in unconfirmed(&self.reader, &self.derived)? {
-            items.extend(self.of_unconfirmed(seen, lang)?);
+        for sighting in unconfirmed(&self.reader, &self.derived)? {
+            items.extend(self.unconfirmed_files_message(sighting, lang)?);
         }
-        self.of_own_entries(own, lang, &mut items)?;
-        self.of_judgements(lang, &mut items)?;
+        self.add_own_entry_messages(own, lang, &mut items)?;
+        self.add_judgement_messages(lang, &mut items)?;
         items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
         items.dedup_by(|a, b| a.id == b.id);
         items.truncate(ITEMS_MAX);
-        let read = self.read_already()?;
+        let read = self.stored_read_ids()?;
         for item in &mut items {
             item.read = read.contains(&item.id);
         }
-        let done = items.iter().filter(|item| item.read).count() as u64;
-        Ok((items, done))
+        let read_count = items.iter().filter(|item| item.read).count() as u64;
+        Ok((items, read_count))
     }
 
-    pub(super) fn read_already(&self) -> Result<BTreeSet<String>, Failure> {
-        let kept = self.reader.memory(READ_MEMORY).map_err(read_failure)?;
+    pub(super) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
+        let stored = self.reader.peer_state(READ_IDS_KEY).map_err(read_failure)?;
         // Treat a corrupt list as empty: showing a message twice is better than never.
-        Ok(kept
+        Ok(stored
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default())
     }
 
     /// Returns a message about unconfirmed files, if this node fetched or adopted them.
-    fn of_unconfirmed(&self, seen: Sighting, lang: &str) -> Result<Option<InboxItem>, Failure> {
-        let Some(known) = self.derived.publisher(&seen.publisher) else {
+    fn unconfirmed_files_message(
+        &self,
+        sighting: Sighting,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(known) = self.derived.publisher(&sighting.publisher) else {
             return Ok(None);
         };
-        let name = self.name_of(&seen.publisher, &seen.slug);
-        let (at, key) = (moment_of(known.updated(1, None)), seen.manifest.to_string());
+        let name = self.qualified_name(&sighting.publisher, &sighting.slug);
+        let (at, key) = (
+            moment_of(known.updated_at(1, None)),
+            sighting.manifest.to_string(),
+        );
         let mut item = self.message(InboxKind::FilesUnconfirmed, &name, Some(known), at, &key);
-        item.version_before = seen.version.map(Foreign::from);
+        item.version_before = sighting.version.map(UntrustedText::from);
         item.next = "kreisnetz help files_unconfirmed".to_owned();
-        let subject = self.derived.follow(&(seen.publisher, seen.slug));
+        let subject = self
+            .derived
+            .resolve_subject(&(sighting.publisher, sighting.slug));
         if let Some(adoption) =
             kreisnetz_replica::derived::in_use(&self.derived, self.membership.own, &subject)
             && let Some(entry) = self.adopted_entry(adoption)?
             && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
-            && manifest.digest() == seen.manifest
+            && manifest.digest() == sighting.manifest
         {
-            item.about = Some(self.name_of(&adoption.adopter, &adoption.slug));
+            item.about = Some(self.qualified_name(&adoption.adopter, &adoption.slug));
             item.title = Some(title(&entry, lang));
-            item.version_before = entry.content_version().map(Foreign::from);
+            item.version_before = entry.content_version().map(UntrustedText::from);
         }
-        Ok((seen.is_fetched || item.about.is_some()).then_some(item))
+        Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
     /// Adds messages about new versions, withdrawals and due confirmations for one adoption.
-    fn of_adoption(
+    fn add_adoption_messages(
         &self,
         subject: &Subject,
         adoption: &Adoption,
         lang: &str,
         items: &mut Vec<InboxItem>,
     ) -> Result<(), Failure> {
-        let name = self.name_of(&subject.0, &subject.1);
-        let about = self.name_of(&adoption.adopter, &adoption.slug);
+        let name = self.qualified_name(&subject.0, &subject.1);
+        let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         let before = self.version_in_use(adoption)?;
         let known = self.derived.publisher(&subject.0);
         let leaf = self
@@ -168,25 +178,25 @@ impl QueryView {
         // Blocked entries get a separate notice.
         let leaf = leaf.filter(|_| !self.membership.blocks(subject));
         if let (Some(known), Some(leaf)) = (known, leaf) {
-            let held = self.live_of(subject)?.filter(|held| !held.is_recalled());
-            let at = moment_of(known.updated(leaf.rev(), held.as_ref().map(|held| &held.entry)));
-            let is_newer = held.as_ref().map(|held| self.is_newer(held, adoption));
+            let live = self.live_entry(subject)?.filter(|live| !live.is_recalled());
+            let at = moment_of(known.updated_at(leaf.rev(), live.as_ref().map(|live| &live.entry)));
+            let is_newer = live.as_ref().map(|live| self.is_newer(live, adoption));
             let is_newer = is_newer.transpose()?.unwrap_or_default();
-            let from = |what, key: &str| {
+            let from = |kind, key: &str| {
                 let key = format!("{key} {}", adoption.about_digest);
-                self.message(what, &name, Some(known), at, &key)
+                self.message(kind, &name, Some(known), at, &key)
             };
             match leaf.content() {
                 Content::Withdrawn { reason } => {
-                    let what = if reason == RECALL {
+                    let kind = if reason == RECALL {
                         InboxKind::Recall
                     } else {
                         InboxKind::Withdrawn
                     };
-                    let mut item = from(what, reason);
-                    item.title = self.title_of(&adoption.about_digest, lang)?;
+                    let mut item = from(kind, reason);
+                    item.title = self.title_by_digest(&adoption.about_digest, lang)?;
                     // `show` works for recalled entries, but not for other withdrawals.
-                    item.next = match what {
+                    item.next = match kind {
                         InboxKind::Recall => format!("kreisnetz show {name}"),
                         _ => "kreisnetz help withdrawn".to_owned(),
                     };
@@ -198,15 +208,15 @@ impl QueryView {
                     });
                 }
                 Content::Live { digest, .. } if *digest != adoption.about_digest && is_newer => {
-                    let after = self.version_of(digest)?;
-                    let what = if after.is_some() && after == before {
+                    let after = self.version_by_digest(digest)?;
+                    let kind = if after.is_some() && after == before {
                         InboxKind::Revised
                     } else {
                         InboxKind::NewVersion
                     };
-                    let mut item = from(what, &digest.to_string());
-                    item.title = self.title_of(digest, lang)?;
-                    item.version_after = after.filter(|_| what == InboxKind::NewVersion);
+                    let mut item = from(kind, &digest.to_string());
+                    item.title = self.title_by_digest(digest, lang)?;
+                    item.version_after = after.filter(|_| kind == InboxKind::NewVersion);
                     item.next = format!("kreisnetz show {name} --diff");
                     items.push(InboxItem {
                         about: Some(about.clone()),
@@ -243,14 +253,15 @@ impl QueryView {
 
     /// Returns a recall message if the adopted entry has moved to a successor and the original
     /// publisher recalled it.
-    fn of_predecessor(
+    fn predecessor_recall_message(
         &self,
         subject: &Subject,
         adoption: &Adoption,
     ) -> Result<Option<InboxItem>, Failure> {
-        let (publisher, slug) = &adoption.named;
+        let (publisher, slug) = &adoption.target;
         let known = self.derived.publisher(publisher);
-        let is_predecessor = adoption.named != *subject && self.membership.is_searched(publisher);
+        let is_predecessor =
+            adoption.target != *subject && self.membership.is_member_or_own(publisher);
         let Some(known) = known.filter(|_| is_predecessor) else {
             return Ok(None);
         };
@@ -259,11 +270,11 @@ impl QueryView {
             |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
         );
         Ok(recall.map(|leaf| {
-            let name = self.name_of(publisher, slug);
-            let at = moment_of(known.updated(leaf.rev(), None));
+            let name = self.qualified_name(publisher, slug);
+            let at = moment_of(known.updated_at(leaf.rev(), None));
             let key = format!("{RECALL} {}", adoption.about_digest);
             InboxItem {
-                about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
+                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
                 reason: Some(RECALL.to_owned()),
                 next: format!("kreisnetz show {name}"),
                 ..self.message(InboxKind::Recall, &name, Some(known), at, &key)
@@ -273,7 +284,7 @@ impl QueryView {
 
     /// Adds messages about our own entries: adoptions, validation errors, and matching support
     /// offers or requests.
-    fn of_own_entries(
+    fn add_own_entry_messages(
         &self,
         own: &KnownPublisher,
         lang: &str,
@@ -282,22 +293,23 @@ impl QueryView {
         let (id, mut support) = (own.identity.publisher(), Vec::new());
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = (id, leaf.slug().clone());
-            let name = self.name_of(&id, leaf.slug());
+            let name = self.qualified_name(&id, leaf.slug());
             for (known, adoption, _) in
                 self.derived
-                    .counted(&subject, &self.membership, self.today())
+                    .counted_adoptions(&subject, &self.membership, self.today())
             {
-                let adopted = self.name_of(&adoption.adopter, &adoption.slug);
-                let Some(held) = self.live_of(&(adoption.adopter, adoption.slug.clone()))? else {
+                let adopted = self.qualified_name(&adoption.adopter, &adoption.slug);
+                let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
+                else {
                     continue;
                 };
                 // Do not treat the yearly reconfirmation as a new event.
-                let mut at = moment_of(known.updated(adoption.rev, Some(&held.entry)));
+                let mut at = moment_of(known.updated_at(adoption.rev, Some(&live.entry)));
                 if let Some(since) = adoption.since
-                    && held.entry.issued() < adoption.modified
+                    && live.entry.issued() < adoption.modified
                     && Some(since) < adoption.modified
                 {
-                    at = midnight(since.max(held.entry.issued().unwrap_or(since)));
+                    at = midnight(since.max(live.entry.issued().unwrap_or(since)));
                 }
                 let (stage, since) = (&adoption.stage, adoption.since);
                 let key = format!("{stage} {since:?} {:?}", adoption.version);
@@ -305,7 +317,7 @@ impl QueryView {
                 item.version_before = self.version_in_use(adoption)?;
                 item.title = leaf
                     .entry()
-                    .map(|(digest, _)| self.title_of(&digest, lang))
+                    .map(|(digest, _)| self.title_by_digest(&digest, lang))
                     .transpose()?
                     .flatten();
                 item.next = format!("kreisnetz adopters {name}");
@@ -315,21 +327,21 @@ impl QueryView {
                     ..item
                 });
             }
-            let Some(held) = self.live_of(&subject)? else {
+            let Some(live) = self.live_entry(&subject)? else {
                 continue;
             };
-            if let Status::Invalid(faults) = &held.status {
-                let rules: Vec<String> = faults
+            if let Status::Invalid(violations) = &live.status {
+                let rules: Vec<String> = violations
                     .iter()
-                    .map(|fault| format!("{}: {}", fault.path(), fault.slug()))
+                    .map(|violation| format!("{}: {}", violation.path(), violation.slug()))
                     .collect();
-                let at = moment_of(own.updated(leaf.rev(), Some(&held.entry)));
+                let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
                 let mut item =
                     self.message(InboxKind::Refused, &name, Some(own), at, &rules.join(" "));
                 item.next = format!("kreisnetz draft lint drafts/{}.toml", leaf.slug());
-                item.problems = faults
+                item.problems = violations
                     .iter()
-                    .map(|fault| Problem::in_entry(&name, fault))
+                    .map(|violation| Problem::from_violation(&name, violation))
                     .collect();
                 items.push(InboxItem {
                     about: Some(name.clone()),
@@ -337,17 +349,21 @@ impl QueryView {
                     ..item
                 });
             }
-            if held.entry.kind().and_then(counterpart).is_some() {
-                support.push(held);
+            if live.entry.kind().and_then(counterpart).is_some() {
+                support.push(live);
             }
         }
-        items.extend(self.meetings(&support, lang)?);
+        items.extend(self.support_messages(&support, lang)?);
         Ok(())
     }
 
     /// Adds messages about judgements of our own entries, and about evaluations and pilots of
     /// adopted ones.
-    fn of_judgements(&self, lang: &str, items: &mut Vec<InboxItem>) -> Result<(), Failure> {
+    fn add_judgement_messages(
+        &self,
+        lang: &str,
+        items: &mut Vec<InboxItem>,
+    ) -> Result<(), Failure> {
         let own = self.membership.own;
         for subject in self.derived.judgements.subjects() {
             let is_own = subject.0 == own;
@@ -356,33 +372,34 @@ impl QueryView {
             if !is_own && !is_adopted {
                 continue;
             }
-            for (known, judgement) in self.derived.judged(subject, &self.membership) {
-                let what = match (judgement.kind, judgement.is_reply) {
+            for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
+                let kind = match (judgement.kind, judgement.is_reply) {
                     (Kind::Feedback, true) => InboxKind::Reply,
                     (Kind::Feedback, false) => InboxKind::Feedback,
                     (Kind::Pilot, _) => InboxKind::Pilot,
                     _ => InboxKind::Evaluation,
                 };
-                let concerns = is_own || matches!(what, InboxKind::Evaluation | InboxKind::Pilot);
-                if judgement.author == own || !concerns {
+                let is_relevant =
+                    is_own || matches!(kind, InboxKind::Evaluation | InboxKind::Pilot);
+                if judgement.author == own || !is_relevant {
                     continue;
                 }
-                let Some(held) = self.live_of(&judgement.entry())? else {
+                let Some(live) = self.live_entry(&judgement.entry())? else {
                     continue;
                 };
-                let name = self.name_of(&judgement.author, &judgement.slug);
-                let at = moment_of(known.updated(judgement.rev, Some(&held.entry)));
+                let name = self.qualified_name(&judgement.author, &judgement.slug);
+                let at = moment_of(known.updated_at(judgement.rev, Some(&live.entry)));
                 let mut item = self.message(
-                    what,
+                    kind,
                     &name,
                     Some(known),
                     at,
-                    &held.entry.digest().to_string(),
+                    &live.entry.digest().to_string(),
                 );
-                item.title = Some(title(&held.entry, lang));
+                item.title = Some(title(&live.entry, lang));
                 item.next = format!("kreisnetz show {name}");
                 items.push(InboxItem {
-                    about: Some(self.name_of(&subject.0, &subject.1)),
+                    about: Some(self.qualified_name(&subject.0, &subject.1)),
                     stage: judgement.state.clone(),
                     ..item
                 });
@@ -393,16 +410,16 @@ impl QueryView {
 
     pub(super) fn message(
         &self,
-        what: InboxKind,
+        kind: InboxKind,
         reference: &str,
         known: Option<&KnownPublisher>,
         at: Moment,
         key: &str,
     ) -> InboxItem {
-        let id = Digest::of(format!("{} {reference} {key}", what.name()).as_bytes()).to_string();
+        let id = Digest::of(format!("{} {reference} {key}", kind.name()).as_bytes()).to_string();
         InboxItem {
             id: id[..ID_DIGITS].to_owned(),
-            what,
+            what: kind,
             reference: reference.to_owned(),
             about: None,
             publisher: known.map(|known| self.membership.publisher(known)),
@@ -419,7 +436,11 @@ impl QueryView {
         }
     }
 
-    fn title_of(&self, digest: &Digest, lang: &str) -> Result<Option<Foreign>, Failure> {
+    fn title_by_digest(
+        &self,
+        digest: &Digest,
+        lang: &str,
+    ) -> Result<Option<UntrustedText>, Failure> {
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
         Ok(bytes
             .and_then(|bytes| Entry::parse(&bytes).ok())

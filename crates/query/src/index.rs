@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_search::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
-use kreisnetz_search::{Answer as Found, PublisherKey, Query, SearchError};
+use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults as Found};
 use kreisnetz_store::Changes;
 
 use super::QueryView;
@@ -16,10 +16,10 @@ impl QueryView {
     ///
     /// `usage` if the query exceeds the index limits, `node_busy` if the index is unreadable.
     pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
-        let index = self.index.opened()?;
+        let index = self.index.ensure_open()?;
         index.catch_up();
         let query = Query {
-            excluded: self.gone_but_indexed()?,
+            excluded: self.excluded_entries()?,
             ..query.clone()
         };
         index.search(&query).map_err(|error| search_failure(&error))
@@ -28,12 +28,12 @@ impl QueryView {
     /// Returns the blocked and erased entries that the index may still contain. Removing them from
     /// the hits afterwards is not enough: their words would still appear in corrections,
     /// suggestions and facets.
-    fn gone_but_indexed(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
-        let mut gone = Vec::from_iter(self.membership.blocked_entries(&self.derived));
+    fn excluded_entries(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
+        let mut excluded = Vec::from_iter(self.membership.blocked_entries(&self.derived));
         if let Some(visible) = self.index.visible() {
             let missed = self.reader.changes_since(visible, usize::MAX);
             match missed.map_err(read_failure)? {
-                Changes::Since(changes) => gone.extend(
+                Changes::Since(changes) => excluded.extend(
                     changes
                         .into_iter()
                         .filter(|change| change.withdrawn.as_deref().is_some_and(is_deletion))
@@ -44,7 +44,7 @@ impl QueryView {
                 Changes::Rebuild => return Err(Failure::new(ErrorCode::NodeBusy).detail("index")),
             }
         }
-        Ok(gone
+        Ok(excluded
             .into_iter()
             .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
             .collect())
@@ -53,19 +53,19 @@ impl QueryView {
 
 /// Converts a search error into an API error.
 pub(super) fn search_failure(error: &SearchError) -> Failure {
-    let too_much = |detail, number: usize, limit| {
+    let limit_error = |detail, number: usize, limit| {
         Failure::new(ErrorCode::Usage)
             .detail(detail)
             .with("number", number)
             .with("limit", limit)
     };
     match error {
-        SearchError::TooLong { bytes } => too_much("query_bytes", *bytes, QUERY_BYTES_MAX),
-        SearchError::TooManyWords { words } => too_much("query_words", *words, QUERY_WORDS_MAX),
+        SearchError::TooLong { bytes } => limit_error("query_bytes", *bytes, QUERY_BYTES_MAX),
+        SearchError::TooManyWords { words } => limit_error("query_words", *words, QUERY_WORDS_MAX),
         SearchError::TooManyFilters { values } => {
-            too_much("query_filters", *values, FILTER_VALUES_MAX)
+            limit_error("query_filters", *values, FILTER_VALUES_MAX)
         }
-        SearchError::TooFar { offset } => too_much("query_offset", *offset, OFFSET_MAX),
+        SearchError::OffsetTooLarge { offset } => limit_error("query_offset", *offset, OFFSET_MAX),
         SearchError::Unreadable(_) => Failure::new(ErrorCode::NodeBusy).detail("index"),
     }
 }

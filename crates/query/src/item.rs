@@ -3,12 +3,12 @@
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{AdoptionCounts, Answer, Document, FileCounts, Foreign, Freshness};
+use kreisnetz_api::{AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, Timestamp};
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
@@ -19,7 +19,7 @@ const LANGUAGE: &str = "en";
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 
 /// Returns the entry's title, or its slug if the title is missing or blank.
-pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
+pub(super) fn title(entry: &Entry, language: &str) -> UntrustedText {
     entry
         .title()
         .and_then(|title| title.best(language))
@@ -30,7 +30,7 @@ pub(super) fn title(entry: &Entry, language: &str) -> Foreign {
 }
 
 /// Maps a language tag to the language used for generated text.
-fn wording(language: &str) -> Language {
+fn text_language(language: &str) -> Language {
     if language.starts_with("de") {
         Language::German
     } else {
@@ -40,24 +40,29 @@ fn wording(language: &str) -> Language {
 
 impl QueryView {
     /// Returns the display title. For an adoption, it is generated from the adopted entry.
-    pub(super) fn title(&self, found: &Found<'_>, language: &str) -> Foreign {
+    pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
             // unverified.
             return found.known.full_name().into();
         }
-        self.about_adoption(found, "adoption-title", language)
+        self.adoption_text(found, "adoption-title", language)
             .unwrap_or_else(|| title(&found.entry, language))
     }
 
     /// Renders the localised message `key` for an adoption. If the adopted entry is unavailable,
     /// its reference replaces the title.
-    fn about_adoption(&self, found: &Found<'_>, key: &str, language: &str) -> Option<Foreign> {
+    fn adoption_text(
+        &self,
+        found: &ResolvedEntry<'_>,
+        key: &str,
+        language: &str,
+    ) -> Option<UntrustedText> {
         let adoption = found.entry.adoption()?;
         let (provider, slug) = self.derived.resolve(adoption.about());
-        let adopted = self.live_of(&(provider, slug.clone())).ok().flatten();
+        let adopted = self.live_entry(&(provider, slug.clone())).ok().flatten();
         let name = adopted.map_or_else(
-            || self.name_of(&provider, &slug).into(),
+            || self.qualified_name(&provider, &slug).into(),
             |adopted| title(&adopted.entry, language),
         );
         let provider = self
@@ -69,36 +74,40 @@ impl QueryView {
             "provider" => provider,
             "adopter" => found.known.name().to_string(),
         ];
-        Some(wording(language).text(key, &names).into())
+        Some(text_language(language).text(key, &names).into())
     }
 
-    pub(super) fn item(&self, found: &Found<'_>, language: Option<&str>) -> kreisnetz_api::Entry {
+    pub(super) fn item(
+        &self,
+        found: &ResolvedEntry<'_>,
+        language: Option<&str>,
+    ) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
         // Titles such as "kuubu" often exist in only one language, so pick the display language
         // from the summary.
-        let shown = entry
+        let best_text = entry
             .summary()
             .or(entry.title())
             .and_then(|text| text.best(language));
         let generated = entry
             .adoption()
-            .map_or(LANGUAGE, |_| wording(language).tag());
-        let lang = shown.map_or(generated, |(lang, _)| lang);
+            .map_or(LANGUAGE, |_| text_language(language).tag());
+        let lang = best_text.map_or(generated, |(lang, _)| lang);
         let summary = entry
             .summary()
             .and_then(|summary| summary.best(lang))
             .map(|(_, summary)| summary);
-        let updated = found.known.updated(found.leaf.rev(), Some(entry));
+        let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
         kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
             title: self.title(found, lang),
             summary: summary
-                .map(Foreign::from)
-                .or_else(|| self.about_adoption(found, "adoption-summary", lang)),
+                .map(UntrustedText::from)
+                .or_else(|| self.adoption_text(found, "adoption-summary", lang)),
             lang: lang.to_owned(),
-            version: entry.content_version().map(Foreign::from),
+            version: entry.content_version().map(UntrustedText::from),
             seq: found.leaf.rev(),
             digest: entry.digest().to_string(),
             publisher: self.membership.publisher(found.known),
@@ -111,7 +120,7 @@ impl QueryView {
             licence: entry
                 .asset()
                 .and_then(|asset| asset.licence())
-                .map(Foreign::from),
+                .map(UntrustedText::from),
             topics: entry.topics().map(str::to_owned).collect(),
             adopters: self.adoption_counts(&found.subject()),
             evaluations: self.evaluation_count(&found.subject()),
@@ -127,13 +136,13 @@ impl QueryView {
         }
     }
 
-    fn freshness(&self, found: &Found<'_>, updated: Timestamp) -> Freshness {
+    fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
         if found.is_recalled() {
             return Freshness::Withdrawn;
         }
         if found
             .entry
-            .last_day()
+            .expiry_date()
             .is_some_and(|last| last < self.today())
         {
             Freshness::Expired
@@ -150,15 +159,15 @@ impl QueryView {
     }
 
     /// Warns that this node may have been offline, if the response reports a publisher as silent.
-    pub(super) fn qualify_silence<T: Document>(
+    pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
-        answer: Answer<T>,
-        is_shown: bool,
-    ) -> Answer<T> {
-        let since = is_shown.then(|| self.derived.out_of_touch_since(&self.membership, self.now));
+        response: ApiResponse<T>,
+        reports_silence: bool,
+    ) -> ApiResponse<T> {
+        let since = reports_silence.then(|| self.derived.stale_since(&self.membership, self.now));
         match since.flatten() {
-            Some(since) => answer.warn("out_of_touch", Some(day_of(since).to_string())),
-            None => answer,
+            Some(since) => response.warn("out_of_touch", Some(day_of(since).to_string())),
+            None => response,
         }
     }
 
@@ -166,12 +175,12 @@ impl QueryView {
         let mut counts = AdoptionCounts::default();
         for (_, _, class) in self
             .derived
-            .counted(subject, &self.membership, self.today())
+            .counted_adoptions(subject, &self.membership, self.today())
         {
             *match class {
                 AdoptionClass::Confirmed => &mut counts.confirmed,
                 AdoptionClass::Unconfirmed => &mut counts.unconfirmed,
-                AdoptionClass::OnTheWay => &mut counts.on_the_way,
+                AdoptionClass::InProgress => &mut counts.on_the_way,
                 AdoptionClass::Ended => &mut counts.ended,
             } += 1;
         }
@@ -180,16 +189,22 @@ impl QueryView {
 
     /// Returns the version stated in the adoption, falling back to that of the adopted entry if it
     /// is still stored.
-    pub(super) fn version_in_use(&self, adoption: &Adoption) -> Result<Option<Foreign>, Failure> {
+    pub(super) fn version_in_use(
+        &self,
+        adoption: &Adoption,
+    ) -> Result<Option<UntrustedText>, Failure> {
         match &adoption.version {
             Some(version) => Ok(Some(version.as_str().into())),
-            None => self.version_of(&adoption.about_digest),
+            None => self.version_by_digest(&adoption.about_digest),
         }
     }
 
-    pub(super) fn version_of(&self, digest: &Digest) -> Result<Option<Foreign>, Failure> {
+    pub(super) fn version_by_digest(
+        &self,
+        digest: &Digest,
+    ) -> Result<Option<UntrustedText>, Failure> {
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-        Ok(entry.and_then(|entry| entry.content_version().map(Foreign::from)))
+        Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
     }
 }

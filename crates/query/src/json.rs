@@ -11,23 +11,25 @@ impl QueryView {
     pub(super) fn body(&self, body: &TreeMap) -> Map<String, Value> {
         let mut fields: Map<String, Value> = body
             .iter()
-            .map(|(key, value)| (key.to_owned(), self.value(value)))
+            .map(|(key, value)| (key.to_owned(), self.tree_to_json(value)))
             .collect();
-        if let Some(reference) = EntryRef::of(body) {
-            let name = self.target_of(&reference);
+        if let Some(reference) = EntryRef::from_map(body) {
+            let name = self.target_name(&reference);
             fields.insert("ref".to_owned(), Value::String(name));
         }
         fields
     }
 
-    fn value(&self, tree: &Tree) -> Value {
+    fn tree_to_json(&self, tree: &Tree) -> Value {
         match tree {
             Tree::Uint(number) => Value::from(*number),
             Tree::Negative(number) => Value::from(*number),
             Tree::Bytes(bytes) => Value::String(hex::encode(bytes)),
             Tree::Text(text) => Value::String(text.clone()),
-            Tree::Bool(value) => Value::Bool(*value),
-            Tree::List(items) => Value::Array(items.iter().map(|item| self.value(item)).collect()),
+            Tree::Bool(flag) => Value::Bool(*flag),
+            Tree::List(items) => {
+                Value::Array(items.iter().map(|item| self.tree_to_json(item)).collect())
+            }
             Tree::Map(map) => Value::Object(self.body(map)),
         }
     }

@@ -21,11 +21,11 @@ mod contact;
 mod context;
 mod copies;
 mod difference;
+mod duplicates;
 mod events;
 mod experience;
 mod export;
 mod filters;
-mod finding;
 mod health;
 mod hit_reason;
 mod home_view;
@@ -33,7 +33,7 @@ mod inbox;
 mod index;
 mod item;
 mod json;
-mod judging;
+mod judgements;
 mod matching;
 mod measures;
 mod mirrors;
@@ -46,8 +46,8 @@ mod proof;
 pub mod proof_report;
 mod publiccode;
 mod publisher;
+mod resolve;
 mod running_node;
-mod same;
 mod search;
 mod show;
 mod similar;
@@ -57,22 +57,22 @@ mod status;
 mod stopped;
 mod stopped_node;
 mod superseded;
-mod supporting;
+mod support_messages;
 #[cfg(test)]
 mod tests;
 mod usage;
 mod web;
 mod witnesses;
 
-pub use admission::vouch_notes;
+pub use admission::vouch_items;
 pub use context::{Context, Query};
-pub use finding::naming_failure;
 pub use home_view::{HomeView, Thresholds};
-pub use inbox::READ_MEMORY;
+pub use inbox::READ_IDS_KEY;
 pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
+pub use resolve::naming_failure;
 pub use running_node::{ChangedSettings, RunningNode, RuntimeStatus};
 pub use software_item::{
-    ADDRESS_MAX, CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, id, publisher_id,
+    CodeHosting, PUBLICCODE_MAX, PublisherItem, SoftwareItem, URL_MAX, publisher_id, software_id,
 };
 pub use status::{StatusContext, foreign_heads};
 pub use stopped::open_stopped;
@@ -83,7 +83,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::{Answer, Document, Moment, Publisher, Source};
+use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::Reader;
 
@@ -109,7 +109,7 @@ pub struct QueryView {
 impl QueryView {
     /// Takes a snapshot of a running node.
     #[must_use]
-    pub fn of_node(store_view: &StoreView, now: Timestamp) -> Self {
+    pub fn from_node(store_view: &StoreView, now: Timestamp) -> Self {
         Self {
             reader: store_view.reader.clone(),
             index: store_view.index(),
@@ -147,8 +147,8 @@ impl QueryView {
         day_of(self.now)
     }
 
-    fn answer<T: Document>(&self, data: T) -> Answer<T> {
-        Answer::new(data, self.as_of, self.source)
+    fn respond<T: Document>(&self, data: T) -> ApiResponse<T> {
+        ApiResponse::new(data, self.as_of, self.source)
     }
 }
 

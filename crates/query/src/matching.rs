@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Day, MatchNote};
+use kreisnetz_api::{Day, MatchInfo};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
@@ -12,7 +12,7 @@ use kreisnetz_search::Query;
 use kreisnetz_search::limits::HITS_MAX;
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::Subject;
 
 /// Maximum number of matches returned.
@@ -20,7 +20,7 @@ const MATCHES_MAX: usize = 20;
 
 /// The overlap between an offer and a request.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub(super) struct Fit {
+pub(super) struct Overlap {
     /// Forms of support both offered and requested.
     pub(super) forms: Vec<String>,
     /// Number of entries that both refer to.
@@ -32,19 +32,27 @@ pub(super) struct Fit {
 impl QueryView {
     /// Returns the open offers matching a request or vice versa, best match first. Empty for other
     /// kinds.
-    pub(super) fn matches(&self, found: &Found<'_>, lang: &str) -> Result<Vec<MatchNote>, Failure> {
+    pub(super) fn matches(
+        &self,
+        found: &ResolvedEntry<'_>,
+        lang: &str,
+    ) -> Result<Vec<MatchInfo>, Failure> {
         let Some(wanted) = found.entry.kind().and_then(counterpart) else {
             return Ok(Vec::new());
         };
-        let others = self.in_state(wanted, &["open"])?;
-        Ok(fitting(found, &others)
+        let others = self.entries_in_state(wanted, &["open"])?;
+        Ok(best_matches(found, &others)
             .into_iter()
-            .map(|(fit, other)| self.match_note(fit, other, lang))
+            .map(|(fit, other)| self.match_info(fit, other, lang))
             .collect())
     }
 
     /// Returns the entries of `kind` that are in one of `states`.
-    pub(super) fn in_state(&self, kind: Kind, states: &[&str]) -> Result<Vec<Found<'_>>, Failure> {
+    pub(super) fn entries_in_state(
+        &self,
+        kind: Kind,
+        states: &[&str],
+    ) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
         let states = states.iter().map(|state| (*state).to_owned()).collect();
         let query = Query {
             filters: [
@@ -62,13 +70,13 @@ impl QueryView {
         let mut live = Vec::with_capacity(found.hits.len());
         for hit in found.hits {
             let Ok(slug) = hit.slug.parse() else { continue };
-            live.extend(self.live_of(&(PublisherId::from_bytes(hit.publisher), slug))?);
+            live.extend(self.live_entry(&(PublisherId::from_bytes(hit.publisher), slug))?);
         }
         Ok(live)
     }
 
-    fn match_note(&self, fit: Fit, other: &Found<'_>, lang: &str) -> MatchNote {
-        MatchNote {
+    fn match_info(&self, fit: Overlap, other: &ResolvedEntry<'_>, lang: &str) -> MatchInfo {
+        MatchInfo {
             reference: other.reference(),
             title: other
                 .entry
@@ -80,7 +88,7 @@ impl QueryView {
             forms: fit.forms,
             topics: fit.topics,
             about: fit.about as u64,
-            until: other.entry.last_day().map(Day::from),
+            until: other.entry.expiry_date().map(Day::from),
         }
     }
 }
@@ -96,57 +104,57 @@ pub(super) const fn counterpart(kind: Kind) -> Option<Kind> {
 
 /// Returns the entries in `others` that match `found`, best match first. Skips entries from the
 /// same publisher.
-pub(super) fn fitting<'a, 'l>(
-    found: &Found<'_>,
-    others: &'a [Found<'l>],
-) -> Vec<(Fit, &'a Found<'l>)> {
-    let land = |request: &Found<'_>| {
+pub(super) fn best_matches<'a, 'l>(
+    found: &ResolvedEntry<'_>,
+    others: &'a [ResolvedEntry<'l>],
+) -> Vec<(Overlap, &'a ResolvedEntry<'l>)> {
+    let land = |request: &ResolvedEntry<'_>| {
         request
             .known
             .identity
             .ags()
             .map(|ags| ags.land().to_owned())
     };
-    let fit_of = |other: &'a Found<'l>| match found.entry.kind() {
-        Some(Kind::SupportRequest) => fit(&other.entry, &found.entry, land(found).as_deref()),
-        _ => fit(&found.entry, &other.entry, land(other).as_deref()),
+    let overlap_with = |other: &'a ResolvedEntry<'l>| match found.entry.kind() {
+        Some(Kind::SupportRequest) => overlap(&other.entry, &found.entry, land(found).as_deref()),
+        _ => overlap(&found.entry, &other.entry, land(other).as_deref()),
     };
     let others = others
         .iter()
         .filter(|other| other.known.identity.publisher() != found.known.identity.publisher());
-    let mut fits: Vec<_> = others
-        .filter_map(|other| Some((fit_of(other)?, other)))
+    let mut overlaps: Vec<_> = others
+        .filter_map(|other| Some((overlap_with(other)?, other)))
         .collect();
-    fits.sort_by_key(|(fit, other)| {
+    overlaps.sort_by_key(|(fit, other)| {
         (
             std::cmp::Reverse((fit.about, fit.topics.len(), fit.forms.len())),
             other.reference(),
         )
     });
-    fits.truncate(MATCHES_MAX);
-    fits
+    overlaps.truncate(MATCHES_MAX);
+    overlaps
 }
 
 /// Whether the request's `matched` field points to `offer`.
-pub(super) fn is_helped_by(request: &Found<'_>, offer: &Subject) -> bool {
+pub(super) fn is_matched_to(request: &ResolvedEntry<'_>, offer: &Subject) -> bool {
     let matched = request
         .entry
         .body()
-        .and_then(|body| EntryRef::of(body.map("matched")?));
+        .and_then(|body| EntryRef::from_map(body.map("matched")?));
     matched.is_some_and(|to| to.publisher() == offer.0 && *to.slug() == offer.1)
 }
 
 /// Returns the overlap between an offer and a request, or `None` if they do not match. A match
 /// needs a shared form of support, plus a shared entry or topic. The offer must also cover `land`,
 /// the requester's Land.
-pub(super) fn fit(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<Fit> {
+pub(super) fn overlap(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<Overlap> {
     let laender: Vec<&str> = offer.body()?.texts("laender").collect();
     if !laender.is_empty() && !land.is_some_and(|land| laender.contains(&land)) {
         return None;
     }
-    let common = |of: fn(&Entry) -> BTreeSet<String>| {
-        of(offer)
-            .intersection(&of(request))
+    let common = |values: fn(&Entry) -> BTreeSet<String>| {
+        values(offer)
+            .intersection(&values(request))
             .cloned()
             .collect::<Vec<_>>()
     };
@@ -158,7 +166,7 @@ pub(super) fn fit(offer: &Entry, request: &Entry, land: Option<&str>) -> Option<
     });
     let topics = common(|entry| entry.topics().map(str::to_owned).collect());
     let about = subjects(offer).intersection(&subjects(request)).count();
-    (!forms.is_empty() && (about > 0 || !topics.is_empty())).then_some(Fit {
+    (!forms.is_empty() && (about > 0 || !topics.is_empty())).then_some(Overlap {
         forms,
         about,
         topics,
@@ -173,7 +181,7 @@ fn subjects(entry: &Entry) -> BTreeSet<(PublisherId, String)> {
     about
         .iter()
         .filter_map(Tree::as_map)
-        .filter_map(EntryRef::of)
+        .filter_map(EntryRef::from_map)
         .map(|to| (to.publisher(), to.slug().to_string()))
         .collect()
 }

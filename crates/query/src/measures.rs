@@ -1,14 +1,14 @@
 //! Links a strategy's measures to the entries that implement them and the pilots that tested them.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{MeasureNote, RefNote};
+use kreisnetz_api::{MeasureInfo, RefInfo};
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::Subject;
 
@@ -16,13 +16,13 @@ impl QueryView {
     /// Returns a strategy's measures in their original order. Empty for other kinds.
     pub(super) fn measures(
         &self,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         lang: &str,
-    ) -> Result<Vec<MeasureNote>, Failure> {
+    ) -> Result<Vec<MeasureInfo>, Failure> {
         if found.entry.kind() != Some(Kind::Strategy) {
             return Ok(Vec::new());
         }
-        let pilots = self.pilots_of(found)?;
+        let pilots = self.measure_pilots(found)?;
         let measures = found
             .entry
             .body()
@@ -40,26 +40,26 @@ impl QueryView {
         measure: &TreeMap,
         pilots: &[(String, Subject)],
         lang: &str,
-    ) -> Result<MeasureNote, Failure> {
+    ) -> Result<MeasureInfo, Failure> {
         let id = measure.text("id").unwrap_or_default();
         let named = measure
             .items("refs")
             .iter()
             .filter_map(Tree::as_map)
-            .filter_map(EntryRef::of);
+            .filter_map(EntryRef::from_map);
         let mut subjects: Vec<Subject> = named.map(|to| self.derived.resolve(&to)).collect();
         for (_, pilot) in pilots
             .iter()
-            .filter(|(of, pilot)| of == id && !subjects.contains(pilot))
+            .filter(|(measure_id, pilot)| measure_id == id && !subjects.contains(pilot))
             .collect::<Vec<_>>()
         {
             subjects.push(pilot.clone());
         }
-        Ok(MeasureNote {
+        Ok(MeasureInfo {
             id: id.to_owned(),
             title: measure
                 .get("title")
-                .and_then(LangMap::of)
+                .and_then(LangMap::from_tree)
                 .and_then(|title| title.best(lang))
                 .map(|(_, text)| text.into())
                 .unwrap_or_default(),
@@ -68,18 +68,18 @@ impl QueryView {
             budget_cents: measure.uint("budget"),
             refs: subjects
                 .iter()
-                .map(|subject| self.ref_note(subject, lang))
+                .map(|subject| self.ref_info(subject, lang))
                 .collect::<Result<_, _>>()?,
         })
     }
 
     /// Describes a referenced entry. If it is withdrawn or missing, only the reference is filled
     /// in.
-    pub(super) fn ref_note(&self, subject: &Subject, lang: &str) -> Result<RefNote, Failure> {
-        let held = self.live_of(subject)?;
-        let entry = held.as_ref().map(|held| &held.entry);
-        Ok(RefNote {
-            reference: self.name_of(&subject.0, &subject.1),
+    pub(super) fn ref_info(&self, subject: &Subject, lang: &str) -> Result<RefInfo, Failure> {
+        let live = self.live_entry(subject)?;
+        let entry = live.as_ref().map(|live| &live.entry);
+        Ok(RefInfo {
+            reference: self.qualified_name(&subject.0, &subject.1),
             kind: entry.map(|entry| entry.kind_name().to_owned()),
             title: entry.and_then(|entry| entry.title()?.best(lang).map(|(_, text)| text.into())),
             state: entry.and_then(|entry| entry.state().map(str::to_owned)),
@@ -88,7 +88,7 @@ impl QueryView {
 
     /// Returns `(measure id, pilot)` for each pilot that references one of the strategy's measures.
     /// Only considers pilots in the same catalog as the strategy.
-    fn pilots_of(&self, found: &Found<'_>) -> Result<Vec<(String, Subject)>, Failure> {
+    fn measure_pilots(&self, found: &ResolvedEntry<'_>) -> Result<Vec<(String, Subject)>, Failure> {
         let (publisher, slug) = found.subject();
         let mut pilots = Vec::new();
         for leaf in self.reader.leaves(&publisher).map_err(read_failure)? {
@@ -96,13 +96,13 @@ impl QueryView {
                 continue;
             }
             let subject = (publisher, leaf.slug().clone());
-            let Some(held) = self.live_of(&subject)? else {
+            let Some(live) = self.live_entry(&subject)? else {
                 continue;
             };
-            let measure = held
+            let measure = live
                 .entry
                 .body()
-                .and_then(|body| EntryRef::of(body.map("measure")?));
+                .and_then(|body| EntryRef::from_map(body.map("measure")?));
             let ours = measure
                 .filter(|measure| measure.publisher() == publisher && *measure.slug() == slug);
             pilots.extend(ours.and_then(|measure| Some((measure.part()?.to_owned(), subject))));

@@ -28,7 +28,7 @@ impl QueryView {
             repository: repository.unwrap_or_default().into(),
             as_of: mirror.as_of().map(Day::from),
             delisted: mirror.is_delisted(),
-            superseded_by: original.map(|(publisher, slug)| self.name_of(&publisher, &slug)),
+            superseded_by: original.map(|(publisher, slug)| self.qualified_name(&publisher, &slug)),
         })
     }
 
@@ -70,11 +70,11 @@ impl Query for MirrorsRequest {
         let mut data = MirrorsData::default();
         for leaf in catalogs.reader.leaves(&own).map_err(read_failure)? {
             data.taken.insert(leaf.slug().to_string());
-            let found = catalogs.live_of(&(own, leaf.slug().clone()))?;
+            let found = catalogs.live_entry(&(own, leaf.slug().clone()))?;
             if let Some(mirror) = found.and_then(|found| catalogs.mirror(&found.entry)) {
                 data.mirrors.insert(leaf.slug().to_string(), mirror);
             }
         }
-        Ok(catalogs.answer(data))
+        Ok(catalogs.respond(data))
     }
 }

@@ -7,12 +7,12 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Foreign, InboxItem, InboxKind, Moment};
+use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
 
 use super::QueryView;
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{day_of, midnight, moment_of};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subject};
@@ -20,7 +20,7 @@ use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subjec
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
 /// Maximum number of entries listed in a health check.
-const NAMED_MAX: usize = 10;
+const LISTED_MAX: usize = 10;
 
 /// The last day of maintenance, if an asset states one.
 pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
@@ -39,40 +39,43 @@ impl QueryView {
             return Ok(Vec::new());
         }
         if self.membership.blocks(subject) {
-            return Ok(vec![self.blocked(subject, adoption)?]);
+            return Ok(vec![self.blocked_notice(subject, adoption)?]);
         }
-        let Some(held) = self.live_of(subject)?.filter(|held| !held.is_recalled()) else {
-            return Ok(self.unavailable(subject, adoption)?.into_iter().collect());
+        let Some(live) = self.live_entry(subject)?.filter(|live| !live.is_recalled()) else {
+            return Ok(self
+                .unavailable_notice(subject, adoption)?
+                .into_iter()
+                .collect());
         };
-        let name = held.reference();
-        let changed = moment_of(held.known.updated(held.leaf.rev(), Some(&held.entry)));
-        let notice = |what, at, reason: Option<String>| {
+        let name = live.reference();
+        let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
+        let notice = |kind, at, reason: Option<String>| {
             // Include the publisher id so that each identity change produces a new message.
             let key = format!("{} {}", subject.0, reason.as_deref().unwrap_or_default());
             InboxItem {
-                about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
-                title: Some(self.title(&held, lang)),
+                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+                title: Some(self.title(&live, lang)),
                 reason,
-                ..self.message(what, &name, Some(held.known), at, &key)
+                ..self.message(kind, &name, Some(live.known), at, &key)
             }
         };
         let mut items = Vec::new();
-        let losses = self.losses_of_support(&held, changed);
+        let losses = self.support_losses(&live, changed);
         if !losses.is_empty() {
-            let other_users = self.other_users(subject)?;
-            items.extend(losses.into_iter().map(|(what, at, day)| InboxItem {
+            let other_users = self.other_adopter_emails(subject)?;
+            items.extend(losses.into_iter().map(|(kind, at, day)| InboxItem {
                 other_users: other_users.clone(),
                 next: format!("kreisnetz adopters {name}"),
-                ..notice(what, at, day.map(|day| day.to_string()))
+                ..notice(kind, at, day.map(|day| day.to_string()))
             }));
         }
-        if adoption.named != *subject {
-            let ags = self.derived.publisher(&adoption.named.0);
-            let ags = ags.map_or(adoption.named_ags, |known| known.identity.ags());
-            let item = if ags == held.known.identity.ags() {
+        if adoption.target != *subject {
+            let ags = self.derived.publisher(&adoption.target.0);
+            let ags = ags.map_or(adoption.target_ags, |known| known.identity.ags());
+            let item = if ags == live.known.identity.ags() {
                 notice(InboxKind::NewIdentity, changed, None)
             } else {
-                let former = self.name_of(&adoption.named.0, &adoption.named.1);
+                let former = self.qualified_name(&adoption.target.0, &adoption.target.1);
                 notice(InboxKind::Continued, changed, Some(former))
             };
             // Without `--update`, `adopt` moves the adoption only if the version is unchanged.
@@ -82,20 +85,20 @@ impl QueryView {
         Ok(items)
     }
 
-    fn blocked(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {
+    fn blocked_notice(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {
         let (publisher, slug) = subject;
         let charter = &self.membership.charter;
         let by_charter =
             charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
         let source = if by_charter { "charter" } else { "policy" };
         let (name, known) = (
-            self.name_of(publisher, slug),
+            self.qualified_name(publisher, slug),
             self.derived.publisher(publisher),
         );
         Ok(InboxItem {
-            about: Some(self.name_of(&adoption.adopter, &adoption.slug)),
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
             reason: Some(source.to_owned()),
-            other_users: self.other_users(subject)?,
+            other_users: self.other_adopter_emails(subject)?,
             next: "kreisnetz help blocked".to_owned(),
             ..self.message(
                 InboxKind::Blocked,
@@ -109,7 +112,7 @@ impl QueryView {
 
     /// Returns a notice if the entry disappeared because its publisher lost membership or was
     /// replaced.
-    fn unavailable(
+    fn unavailable_notice(
         &self,
         subject: &Subject,
         adoption: &Adoption,
@@ -121,8 +124,8 @@ impl QueryView {
             .reader
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
-        let is_gone = if self.membership.is_searched(&subject.0) {
-            adoption.named != *subject && known.head.is_some() && leaf.is_none()
+        let is_gone = if self.membership.is_member_or_own(&subject.0) {
+            adoption.target != *subject && known.head.is_some() && leaf.is_none()
         } else {
             // Withdrawals get a separate message.
             leaf.is_none_or(|leaf| leaf.entry().is_some())
@@ -130,47 +133,47 @@ impl QueryView {
         if !is_gone {
             return Ok(None);
         }
-        let name = self.name_of(&subject.0, &subject.1);
+        let name = self.qualified_name(&subject.0, &subject.1);
         // Membership changes are undated, so use the time the old publisher last signed.
         let signed = self
             .derived
-            .publisher(&adoption.named.0)
+            .publisher(&adoption.target.0)
             .and_then(KnownPublisher::last_signed);
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
         let (at, key) = (at.unwrap_or(self.as_of), adoption.about_digest.to_string());
-        let about = self.name_of(&adoption.adopter, &adoption.slug);
+        let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
             next: format!("kreisnetz show {about}"),
             about: Some(about),
-            other_users: self.other_users(subject)?,
+            other_users: self.other_adopter_emails(subject)?,
             ..self.message(InboxKind::Unavailable, &name, Some(known), at, &key)
         }))
     }
 
     /// Lists the reasons why an entry is losing support, as `(kind, notice time, relevant date)`.
-    fn losses_of_support(
+    fn support_losses(
         &self,
-        held: &Found<'_>,
+        live: &ResolvedEntry<'_>,
         changed: Moment,
     ) -> Vec<(InboxKind, Moment, Option<Date>)> {
-        if held.entry.is_discontinued() {
+        if live.entry.is_discontinued() {
             return vec![(InboxKind::Discontinued, changed, None)];
         }
         let today = self.today();
-        let maintenance = maintained_until(&held.entry).and_then(|until| {
-            let (what, from) = if until < today {
+        let maintenance = maintained_until(&live.entry).and_then(|until| {
+            let (kind, from) = if until < today {
                 (InboxKind::MaintenanceEnded, until.saturating_add(1.day()))
             } else {
                 let from = until.saturating_sub(WARNING_DAYS.days());
                 (InboxKind::MaintenanceEnding, from)
             };
-            (from <= today).then(|| (what, midnight(from).max(changed), Some(until)))
+            (from <= today).then(|| (kind, midnight(from).max(changed), Some(until)))
         });
         let is_in_touch = || {
-            let since = self.derived.out_of_touch_since(&self.membership, self.now);
+            let since = self.derived.stale_since(&self.membership, self.now);
             since.is_none()
         };
-        let silence = held.known.silent_since(self.now).filter(|_| is_in_touch());
+        let silence = live.known.silent_since(self.now).filter(|_| is_in_touch());
         let silence = silence.map(|since| {
             let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
             (InboxKind::PublisherSilent, at, Some(day_of(since)))
@@ -179,10 +182,10 @@ impl QueryView {
     }
 
     /// Returns the email addresses of the other adopters, confirmed ones first.
-    fn other_users(&self, subject: &Subject) -> Result<Vec<Foreign>, Failure> {
+    fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
         let mut counted = self
             .derived
-            .counted(subject, &self.membership, self.today());
+            .counted_adoptions(subject, &self.membership, self.today());
         counted.retain(|(_, adoption, class)| {
             *class != AdoptionClass::Ended
                 && adoption.adopter != self.membership.own
@@ -191,7 +194,7 @@ impl QueryView {
         counted.sort_by_key(|(_, _, class)| *class);
         let mut mailboxes = Vec::new();
         for (_, adoption, _) in counted {
-            if let Some(found) = self.live_of(&(adoption.adopter, adoption.slug.clone()))?
+            if let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
                 && let Some(contact) = self.contact(&found, "de")?
                 && !mailboxes.contains(&contact.email)
             {
@@ -203,8 +206,8 @@ impl QueryView {
 
     /// Returns the unread notices for all our adoptions, each paired with the adopted entry.
     pub(super) fn unread_notices(&self, lang: &str) -> Result<Vec<(Subject, InboxItem)>, Failure> {
-        let (read, mut unread) = (self.read_already()?, Vec::new());
-        for (subject, adoption) in self.derived.ledger.by(self.membership.own) {
+        let (read, mut unread) = (self.stored_read_ids()?, Vec::new());
+        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             let mut items = self.notices(subject, adoption, lang)?;
             items.retain(|item| !read.contains(&item.id));
             unread.extend(items.into_iter().map(|item| (subject.clone(), item)));
@@ -213,18 +216,18 @@ impl QueryView {
     }
 
     /// Returns the slugs of our entries that have not been changed or confirmed for a year.
-    fn old_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
+    fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
         let (id, limit) = (self.membership.own, self.today().saturating_sub(1.year()));
         let mut slugs = Vec::new();
         if own.last_confirmed() >= Some(limit) {
             return Ok(slugs);
         }
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            if schema::named(leaf.kind()).is_none_or(|schema| schema.goes_stale)
-                && let Some(held) = self.live_of(&(id, leaf.slug().clone()))?
-                && held.entry.mirror().is_none()
-                && !held.entry.is_discontinued()
-                && day_of(own.updated(leaf.rev(), Some(&held.entry))) < limit
+            if schema::by_name(leaf.kind()).is_none_or(|schema| schema.can_go_stale)
+                && let Some(live) = self.live_entry(&(id, leaf.slug().clone()))?
+                && live.entry.mirror().is_none()
+                && !live.entry.is_discontinued()
+                && day_of(own.updated_at(leaf.rev(), Some(&live.entry))) < limit
             {
                 slugs.push(leaf.slug().to_string());
             }
@@ -240,18 +243,18 @@ impl QueryView {
             .iter()
             .filter(|(_, item)| item.what.is_loss_of_support());
         let losses = losses.map(|(_, item)| {
-            let what = language.say(&format!("inbox-what-{}", item.what.name()));
-            format!("{} ({what})", item.reference)
+            let kind = language.say(&format!("inbox-what-{}", item.what.name()));
+            format!("{} ({kind})", item.reference)
         });
         for (id, mut names) in [
             (CheckId::SupportEnding, losses.collect()),
             (
                 CheckId::EntriesOld,
-                self.old_entries(own).unwrap_or_default(),
+                self.stale_entries(own).unwrap_or_default(),
             ),
         ] {
-            if names.len() > NAMED_MAX {
-                names.truncate(NAMED_MAX);
+            if names.len() > LISTED_MAX {
+                names.truncate(LISTED_MAX);
                 names.push("…".to_owned());
             }
             if !names.is_empty() {

@@ -43,18 +43,19 @@ impl Query for OverviewRequest {
                 let dates = others.filter_map(|(_, known)| Some(known.head.as_ref()?.issued));
                 dates.filter(|issued| *issued <= view.now).max()
             });
-        let is_young = compared_at.is_none()
+        let is_recent_start = compared_at.is_none()
             || node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
         let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
         news.retain(|item| {
             item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
         });
-        Ok(view.answer(OverviewData {
+        Ok(view.respond(OverviewData {
             own: view.membership.publisher(own),
             members,
             catalogs,
             expected_catalogs,
-            is_starting: is_young && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
+            is_starting: is_recent_start
+                && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
             entries: view.reader.entry_count().map_err(read_failure)?,
             compared_at: compared_at.map(moment_of),
             news,

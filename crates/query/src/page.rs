@@ -7,12 +7,12 @@ use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use serde::Serialize;
 
-use super::software_item::ADDRESS_MAX;
+use super::software_item::URL_MAX;
 
 /// Maximum page size.
 pub const PAGE_ITEMS_MAX: usize = 100;
 /// Default page size.
-const PAGE_ITEMS: usize = 25;
+const DEFAULT_PAGE_ITEMS: usize = 25;
 /// Accepted query parameters, for error messages.
 const PARAMETERS: &str = "all, from, page[after], page[before], page[size], to, url";
 
@@ -54,9 +54,9 @@ impl PageRequest {
     /// # Errors
     ///
     /// `unknown_field` for an unknown parameter, `usage` for an invalid value.
-    pub fn of(query: Option<&str>) -> Result<Self, Failure> {
+    pub fn parse(query: Option<&str>) -> Result<Self, Failure> {
         let mut request = Self {
-            size: PAGE_ITEMS,
+            size: DEFAULT_PAGE_ITEMS,
             after: None,
             before: None,
             all: false,
@@ -66,7 +66,7 @@ impl PageRequest {
         };
         for (name, value) in parameters(query) {
             match &*name {
-                "page[size]" => request.size = size(&value)?,
+                "page[size]" => request.size = parse_size(&value)?,
                 "page[after]" => {
                     request.after = Some(value.into_owned()).filter(|after| !after.is_empty())
                 }
@@ -76,15 +76,15 @@ impl PageRequest {
                 "all" => {
                     request.all = value
                         .parse()
-                        .map_err(|_| wrong(&name, &value, "true, false"))?
+                        .map_err(|_| invalid_value(&name, &value, "true, false"))?
                 }
-                "url" if (1..=ADDRESS_MAX).contains(&value.len()) => {
+                "url" if (1..=URL_MAX).contains(&value.len()) => {
                     request.url = Some(value.into_owned())
                 }
-                "url" => return Err(wrong(&name, &value, "https://…")),
-                "from" => request.from = Some(moment(&name, &value)?),
-                "to" => request.to = Some(moment(&name, &value)?),
-                other => return Err(unknown(other, PARAMETERS)),
+                "url" => return Err(invalid_value(&name, &value, "https://…")),
+                "from" => request.from = Some(parse_time(&name, &value)?),
+                "to" => request.to = Some(parse_time(&name, &value)?),
+                other => return Err(unknown_parameter(other, PARAMETERS)),
             }
         }
         Ok(request)
@@ -97,21 +97,26 @@ impl PageRequest {
             && self.to.is_none_or(|to| created.unix() < to.unix())
     }
 
-    /// Extracts this page from `all`, which must be sorted by id. Skips items for which `shown`
+    /// Extracts this page from `all`, which must be sorted by id. Skips items for which `render`
     /// returns `None`.
     ///
     /// A cursor remains valid even if its item has since been removed.
-    pub fn of_list<'a, T, U>(
+    pub fn paginate<'a, T, U>(
         &self,
         all: &'a [T],
         id: impl Fn(&T) -> &str,
-        shown: impl Fn(&T) -> Option<U>,
+        render: impl Fn(&T) -> Option<U>,
     ) -> Page<U> {
-        let behind = |last: &str| all.partition_point(|item| id(item) <= last);
-        let until = |first: &str| all.partition_point(|item| id(item) < first);
-        let begin = self.after.as_deref().map_or(0, behind);
-        let between = &all[begin..self.before.as_deref().map_or(all.len(), until).max(begin)];
-        let item = |item: &'a T| Some((id(item), shown(item)?));
+        let index_after = |last: &str| all.partition_point(|item| id(item) <= last);
+        let index_of = |first: &str| all.partition_point(|item| id(item) < first);
+        let begin = self.after.as_deref().map_or(0, index_after);
+        let between = &all[begin
+            ..self
+                .before
+                .as_deref()
+                .map_or(all.len(), index_of)
+                .max(begin)];
+        let item = |item: &'a T| Some((id(item), render(item)?));
         let mut page: Vec<(&str, U)> = if self.before.is_some() && self.after.is_none() {
             between
                 .iter()
@@ -123,13 +128,13 @@ impl PageRequest {
             between.iter().filter_map(item).take(self.size).collect()
         };
         page.sort_by_key(|(id, _)| *id);
-        let is_shown = |item: &T| shown(item).is_some();
+        let is_shown = |item: &T| render(item).is_some();
         let prev = page
             .first()
-            .filter(|(first, _)| all[..until(first)].iter().rev().any(is_shown));
+            .filter(|(first, _)| all[..index_of(first)].iter().rev().any(is_shown));
         let next = page
             .last()
-            .filter(|(last, _)| all[behind(last)..].iter().any(is_shown));
+            .filter(|(last, _)| all[index_after(last)..].iter().any(is_shown));
         let links = Links {
             prev: prev.map(|(id, _)| self.link("before", id)),
             next: next.map(|(id, _)| self.link("after", id)),
@@ -141,8 +146,8 @@ impl PageRequest {
     }
 
     /// Builds the query string for an adjacent page, preserving the filters.
-    fn link(&self, place: &str, id: &str) -> String {
-        let mut link = format!("?page[size]={}&page[{place}]={id}", self.size);
+    fn link(&self, direction: &str, id: &str) -> String {
+        let mut link = format!("?page[size]={}&page[{direction}]={id}", self.size);
         if self.all {
             link.push_str("&all=true");
         }
@@ -167,21 +172,21 @@ pub fn parameters(query: Option<&str>) -> impl Iterator<Item = (Cow<'_, str>, Co
 }
 
 /// Rejects any query parameter. For endpoints that take none.
-pub fn none(query: Option<&str>) -> Result<(), Failure> {
+pub fn reject_parameters(query: Option<&str>) -> Result<(), Failure> {
     parameters(query)
         .next()
-        .map_or(Ok(()), |(name, _)| Err(unknown(&name, "–")))
+        .map_or(Ok(()), |(name, _)| Err(unknown_parameter(&name, "–")))
 }
 
 /// Builds the error for an unknown parameter. Ignoring it would silently answer a different query.
-pub fn unknown(name: &str, known: &str) -> Failure {
+pub fn unknown_parameter(name: &str, known: &str) -> Failure {
     Failure::new(ErrorCode::UnknownField)
         .with("field", name)
         .with("known", known)
 }
 
 /// Builds the error for an invalid parameter value.
-pub fn wrong(name: &str, value: &str, allowed: &str) -> Failure {
+pub fn invalid_value(name: &str, value: &str, allowed: &str) -> Failure {
     Failure::new(ErrorCode::Usage)
         .detail("values")
         .with("flag", name)
@@ -189,18 +194,18 @@ pub fn wrong(name: &str, value: &str, allowed: &str) -> Failure {
         .with("allowed", allowed)
 }
 
-fn size(value: &str) -> Result<usize, Failure> {
-    let size = value
+fn parse_size(value: &str) -> Result<usize, Failure> {
+    let parsed = value
         .parse()
         .ok()
-        .filter(|size| (1..=PAGE_ITEMS_MAX).contains(size));
-    size.ok_or_else(|| wrong("page[size]", value, &format!("1..{PAGE_ITEMS_MAX}")))
+        .filter(|parsed| (1..=PAGE_ITEMS_MAX).contains(parsed));
+    parsed.ok_or_else(|| invalid_value("page[size]", value, &format!("1..{PAGE_ITEMS_MAX}")))
 }
 
-fn moment(name: &str, value: &str) -> Result<Moment, Failure> {
+fn parse_time(name: &str, value: &str) -> Result<Moment, Failure> {
     value
         .parse()
-        .map_err(|_| wrong(name, value, "2026-03-01T10:00:00Z"))
+        .map_err(|_| invalid_value(name, value, "2026-03-01T10:00:00Z"))
 }
 
 #[cfg(test)]
@@ -210,11 +215,11 @@ mod tests {
 
     /// Paginates the letters `a` to `e`, with `d` hidden.
     fn letters(query: &str) -> (String, Option<String>, Option<String>) {
-        let shown = |letter: &&'static str| (*letter != "d").then_some(*letter);
-        let page = PageRequest::of(Some(query)).unwrap().of_list(
+        let render = |letter: &&'static str| (*letter != "d").then_some(*letter);
+        let page = PageRequest::parse(Some(query)).unwrap().paginate(
             &["a", "b", "c", "d", "e"],
             |letter| letter,
-            shown,
+            render,
         );
         (page.data.concat(), page.links.prev, page.links.next)
     }
@@ -246,13 +251,13 @@ mod tests {
         assert_eq!(
             letters("page[size]=1&page[before]=c").0,
             "b",
-            "the nearest ones"
+            "the items closest to the cursor come first"
         );
         assert_eq!(letters("page[after]=a&page[before]=e").0, "bc");
         assert_eq!(
             letters("page[after]=&page[before]="),
             letters(""),
-            "no place is named"
+            "empty cursors are ignored"
         );
         assert_eq!(letters("page[after]=nobody"), linked("", None, None));
         assert_eq!(
@@ -270,12 +275,12 @@ mod tests {
     fn links_preserve_filters() {
         let query = "page[size]=1&all=true&url=https%3A%2F%2Fgit.example%2F%3Fa%26b&from=2026-01-01T00:00:00Z";
         let next = letters(query).2.unwrap();
-        let followed = PageRequest::of(next.strip_prefix('?')).unwrap();
+        let followed = PageRequest::parse(next.strip_prefix('?')).unwrap();
         assert_eq!(
             followed,
             PageRequest {
                 after: Some("a".to_owned()),
-                ..PageRequest::of(Some(query)).unwrap()
+                ..PageRequest::parse(Some(query)).unwrap()
             }
         );
     }
@@ -283,10 +288,10 @@ mod tests {
     #[test]
     fn rejects_unknown_and_invalid_parameters() {
         assert_eq!(
-            PageRequest::of(Some("seite=2")).unwrap_err().slug(),
+            PageRequest::parse(Some("seite=2")).unwrap_err().code(),
             ErrorCode::UnknownField
         );
-        for wrong in [
+        for invalid in [
             "page[size]=0",
             "page[size]=101",
             "page[size]=-1",
@@ -297,16 +302,16 @@ mod tests {
             "to=01.03.2026",
         ] {
             assert_eq!(
-                PageRequest::of(Some(wrong)).unwrap_err().slug(),
+                PageRequest::parse(Some(invalid)).unwrap_err().code(),
                 ErrorCode::Usage,
-                "{wrong}"
+                "{invalid}"
             );
         }
         assert_eq!(
-            none(Some("lang=de")).unwrap_err().slug(),
+            reject_parameters(Some("lang=de")).unwrap_err().code(),
             ErrorCode::UnknownField
         );
-        assert!(none(None).is_ok() && none(Some("")).is_ok());
-        assert_eq!(PageRequest::of(None).unwrap().size, PAGE_ITEMS);
+        assert!(reject_parameters(None).is_ok() && reject_parameters(Some("")).is_ok());
+        assert_eq!(PageRequest::parse(None).unwrap().size, DEFAULT_PAGE_ITEMS);
     }
 }

@@ -4,16 +4,16 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Admission, AdoptionCounts, Answer, ApiResult, Freshness, OpenPoint, PaperData, PaperItem,
-    PaperRequest, ShowData, ShowRequest, Sureness,
+    Admission, AdoptionCounts, ApiResponse, ApiResult, CostConfidence, Freshness, OpenPoint,
+    PaperData, PaperItem, PaperRequest, ShowData, ShowRequest,
 };
 use kreisnetz_entries::entry::{Entry, EntryRef};
 
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 
 /// Number of solutions that fit on one sheet.
-const ENTRIES: std::ops::RangeInclusive<usize> = 1..=4;
+const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
 /// Maintenance ending within this many months is flagged for renegotiation.
 const MAINTAINED_MONTHS: i32 = 24;
 
@@ -26,8 +26,8 @@ impl QueryView {
     ///
     /// `usage` for too few or too many references, or an entry that cannot be adopted. Also any
     /// error of [`show`](Self::show).
-    pub fn paper(&self, request: &PaperRequest) -> Result<Answer<PaperData>, Failure> {
-        if !ENTRIES.contains(&request.references.len()) {
+    pub fn paper(&self, request: &PaperRequest) -> Result<ApiResponse<PaperData>, Failure> {
+        if !ENTRY_COUNT.contains(&request.references.len()) {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("paper_number")
                 .with("number", request.references.len()));
@@ -35,40 +35,43 @@ impl QueryView {
         let (mut items, mut warnings) = (Vec::<PaperItem>::new(), Vec::new());
         for name in &request.references {
             let reference = self
-                .solution_behind(&self.find(name)?)
+                .underlying_solution(&self.find(name)?)
                 .unwrap_or_else(|| name.clone());
             let found = self.find(&reference)?;
-            let answer = self.show_brief(&ShowRequest {
+            let response = self.show_brief(&ShowRequest {
                 reference,
                 diff: false,
                 lang: request.lang.clone(),
             })?;
-            let shown = answer.data;
-            if !shown.entry.is_adoptable() {
+            let details = response.data;
+            if !details.entry.is_adoptable() {
                 return Err(Failure::new(ErrorCode::Usage)
                     .detail("paper_kind")
                     .hint("paper_kind")
-                    .with("ref", &shown.entry.reference)
-                    .with("kind", &shown.entry.kind));
+                    .with("ref", &details.entry.reference)
+                    .with("kind", &details.entry.kind));
             }
-            if items.iter().all(|item| item.shown.entry != shown.entry) {
-                let open_points = open_points(&shown, &found.entry, self.today());
-                items.push(PaperItem { shown, open_points });
-                warnings.extend(answer.warnings);
+            if items.iter().all(|item| item.shown.entry != details.entry) {
+                let open_points = open_points(&details, &found.entry, self.today());
+                items.push(PaperItem {
+                    shown: details,
+                    open_points,
+                });
+                warnings.extend(response.warnings);
             }
         }
         let county = self.own()?.claim().full_name();
-        let mut answer = self.answer(PaperData {
+        let mut response = self.respond(PaperData {
             county: county.into(),
             day: self.today().into(),
             items,
         });
         warnings.dedup();
-        answer.warnings.extend(warnings);
-        Ok(answer)
+        response.warnings.extend(warnings);
+        Ok(response)
     }
 
-    fn solution_behind(&self, found: &Found<'_>) -> Option<String> {
+    fn underlying_solution(&self, found: &ResolvedEntry<'_>) -> Option<String> {
         let entry = &found.entry;
         let about = entry
             .adoption()
@@ -76,15 +79,15 @@ impl QueryView {
             .or_else(|| entry.pilot()?.about().into_iter().next())
             .or_else(|| entry.evaluation()?.about().into_iter().next())
             .or_else(|| entry.feedback()?.about())
-            .or_else(|| self.software_behind(found))?;
-        Some(self.target_of(&about))
+            .or_else(|| self.underlying_software(found))?;
+        Some(self.target_name(&about))
     }
 
     /// For a service that has no adopters, returns the software it runs on. Only the software entry
     /// states costs, licence and maintenance.
-    fn software_behind(&self, found: &Found<'_>) -> Option<EntryRef> {
+    fn underlying_software(&self, found: &ResolvedEntry<'_>) -> Option<EntryRef> {
         let [used] = <[EntryRef; 1]>::try_from(found.entry.service()?.uses()).ok()?;
-        let asset = self.find(&self.target_of(&used)).ok()?;
+        let asset = self.find(&self.target_name(&used)).ok()?;
         let is_adopted = self.adoption_counts(&found.subject()) != AdoptionCounts::default();
         (!is_adopted && asset.entry.asset()?.asset_type() == Some("software")).then_some(used)
     }
@@ -96,10 +99,10 @@ impl Query for PaperRequest {
     }
 }
 
-fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
-    let freshness = match shown.entry.freshness {
+fn open_points(details: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
+    let freshness = match details.entry.freshness {
         Freshness::Current | Freshness::Silent => None,
-        Freshness::Unchanged => Some(OpenPoint::Unchanged(shown.entry.updated.day())),
+        Freshness::Unchanged => Some(OpenPoint::Unchanged(details.entry.updated.day())),
         Freshness::Expired => Some(OpenPoint::Expired),
         Freshness::Withdrawn => Some(OpenPoint::Recalled),
     };
@@ -110,20 +113,20 @@ fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
         Some("idea" | "development" | "planned" | "draft") => Some(OpenPoint::Unfinished),
         _ => None,
     };
-    let is_used = shown.adopters_list.iter().any(|adopter| {
+    let is_used = details.adopters_list.iter().any(|adopter| {
         adopter.stage == "operation" && adopter.publisher.admission != Admission::Own
     });
-    let is_estimated = shown
+    let is_estimated = details
         .costs
         .five_years
-        .is_some_and(|sum| sum.sureness >= Sureness::PartlyEstimated);
+        .is_some_and(|sum| sum.sureness >= CostConfidence::PartlyEstimated);
     let points = [
         freshness,
-        (shown.entry.silent_since).map(|since| OpenPoint::Silent(since.day())),
+        (details.entry.silent_since).map(|since| OpenPoint::Silent(since.day())),
         state,
-        shown.entry.mirror.as_ref().map(|_| OpenPoint::Mirrored),
+        details.entry.mirror.as_ref().map(|_| OpenPoint::Mirrored),
         (!is_used).then_some(OpenPoint::Unused),
-        missing_costs(shown),
+        missing_costs(details),
         is_estimated.then_some(OpenPoint::CostsEstimated),
         maintenance(entry, today),
         accessibility(entry),
@@ -132,14 +135,14 @@ fn open_points(shown: &ShowData, entry: &Entry, today: Date) -> Vec<OpenPoint> {
     points.into_iter().flatten().collect()
 }
 
-fn missing_costs(shown: &ShowData) -> Option<OpenPoint> {
-    if shown.costs.five_years.is_none() && shown.costs.unit_prices.is_empty() {
+fn missing_costs(details: &ShowData) -> Option<OpenPoint> {
+    if details.costs.five_years.is_none() && details.costs.unit_prices.is_empty() {
         return Some(OpenPoint::CostsUnknown);
     }
-    shown
+    details
         .all_adopters()
         .map(|adopter| &adopter.experience.costs)
-        .chain([&shown.costs.publisher])
+        .chain([&details.costs.publisher])
         .all(|costs| costs.five_years.is_none_or(|sum| sum.at_least))
         .then_some(OpenPoint::CostsIncomplete)
 }

@@ -12,6 +12,6 @@ impl Query for PeersRequest {
             return Err(Failure::new(ErrorCode::NodeNotRunning).with("socket", socket));
         };
         let items = node.peers()?;
-        Ok(context.catalogs.answer(PeersData { items }))
+        Ok(context.catalogs.respond(PeersData { items }))
     }
 }

@@ -3,7 +3,7 @@
 use kreisnetz_api::ProofRequest;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Evidence, Leaf, Proof, Since};
+use kreisnetz_catalog::{Leaf, Proof, ProofInput, Since};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 
@@ -22,7 +22,7 @@ impl QueryView {
     /// # Errors
     ///
     /// `usage`, `not_found`, `ambiguous`, `not_admitted`.
-    pub fn subject_of(&self, text: &str) -> Result<PublisherId, Failure> {
+    pub fn publisher_of(&self, text: &str) -> Result<PublisherId, Failure> {
         Ok(self.subject(text)?.0)
     }
 
@@ -35,9 +35,11 @@ impl QueryView {
     /// `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn proof(&self, text: &str) -> Result<Vec<u8>, Failure> {
         let (publisher, slug) = self.subject(text)?;
-        let (known, reference) = self.catalog_of(text)?;
-        self.membership
-            .require_unblocked(&(publisher, slug.clone()), &self.name_of(&publisher, &slug))?;
+        let (known, reference) = self.parse_reference(text)?;
+        self.membership.require_unblocked(
+            &(publisher, slug.clone()),
+            &self.qualified_name(&publisher, &slug),
+        )?;
         if reference.pin().is_some() {
             self.find(text)?;
         }
@@ -45,15 +47,15 @@ impl QueryView {
         // Read head and leaves from one snapshot, in case of a concurrent publication.
         let serving = self
             .reader
-            .delta(&publisher, Since::Nothing)
+            .delta(&publisher, Since::Start)
             .map_err(read_failure)?
             .ok_or_else(missing)?;
-        let entry = self.bytes_of(serving.leaves(), &slug)?;
+        let entry = self.leaf_entry_bytes(serving.leaves(), &slug)?;
         let witnesses = self
             .witnesses(serving.head())?
             .into_iter()
             .map(|(witness, identity)| (witness, identity.clone()));
-        let proof = Proof::of(Evidence {
+        let proof = Proof::build(ProofInput {
             head: serving.head(),
             identity: &known.identity,
             leaves: serving.leaves(),
@@ -63,10 +65,10 @@ impl QueryView {
         });
         proof
             .map(Proof::into_bytes)
-            .map_err(|error| Failure::internal(format!("the proof: {error}")))
+            .map_err(|error| Failure::internal(format!("failed to build proof: {error}")))
     }
 
-    fn bytes_of(&self, leaves: &[Leaf], slug: &Slug) -> Result<Option<Vec<u8>>, Failure> {
+    fn leaf_entry_bytes(&self, leaves: &[Leaf], slug: &Slug) -> Result<Option<Vec<u8>>, Failure> {
         let leaf = leaves.iter().find(|leaf| leaf.slug() == slug);
         let Some((digest, _)) = leaf.and_then(|leaf| leaf.entry()) else {
             return Ok(None);

@@ -4,8 +4,8 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Claim, DigitsState, FileState, Foreign, ProofFault, PublisherKind, Shown, ShownHead,
-    ShownPublisher, ShownWitness, VerifiedFile,
+    CheckDigitsMatch, Claim, ProofContents, ProofHead, ProofPublisher, ProofRejection, ProofState,
+    ProofWitness, PublisherKind, UntrustedText, VerifiedFile,
 };
 use kreisnetz_catalog::{
     Content, Proof, ProofError, ProofReport, ProvenClaim, ProvenPublisher, ProvenWitness,
@@ -41,38 +41,43 @@ pub fn parse_digits(text: &str) -> Result<String, Failure> {
 /// Verifies one proof file. An invalid proof is reported in the returned value.
 #[must_use]
 pub fn verify(file: &str, bytes: &[u8], digits: Option<&str>, lang: &str) -> VerifiedFile {
-    let item = |state, fault, digits, shown| VerifiedFile {
+    let item = |state, fault, digits, contents| VerifiedFile {
         file: file.to_owned(),
         state,
         fault,
         digits,
-        shown,
+        shown: contents,
     };
     let report = match Proof::verify(bytes, None) {
         Ok(report) => report,
         Err(error) => {
             return item(
-                FileState::Invalid,
-                Some(fault(&error)),
-                DigitsState::Unchecked,
+                ProofState::Invalid,
+                Some(rejection(&error)),
+                CheckDigitsMatch::Unchecked,
                 None,
             );
         }
     };
-    let compared = compared(&report, digits);
-    let shown = Some(summarize(&report, lang));
-    if compared == DigitsState::Different {
-        return item(FileState::Invalid, Some(other_digits()), compared, shown);
+    let digits_match = compare_digits(&report, digits);
+    let contents = Some(summarize(&report, lang));
+    if digits_match == CheckDigitsMatch::Different {
+        return item(
+            ProofState::Invalid,
+            Some(digits_mismatch()),
+            digits_match,
+            contents,
+        );
     }
     let state = if report.contradictions.is_empty() {
-        FileState::Valid
+        ProofState::Valid
     } else {
-        FileState::Contradicted
+        ProofState::Contradicted
     };
-    item(state, None, compared, shown)
+    item(state, None, digits_match, contents)
 }
 
-fn compared(report: &ProofReport, digits: Option<&str>) -> DigitsState {
+fn compare_digits(report: &ProofReport, digits: Option<&str>) -> CheckDigitsMatch {
     let actual: String = report
         .publisher
         .id
@@ -81,15 +86,15 @@ fn compared(report: &ProofReport, digits: Option<&str>) -> DigitsState {
         .split(' ')
         .collect();
     match digits {
-        None => DigitsState::Unchecked,
-        Some(digits) if digits == actual => DigitsState::Same,
-        Some(_) => DigitsState::Different,
+        None => CheckDigitsMatch::Unchecked,
+        Some(digits) if digits == actual => CheckDigitsMatch::Same,
+        Some(_) => CheckDigitsMatch::Different,
     }
 }
 
 /// Summarises a verified proof for output.
 #[must_use]
-pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
+pub fn summarize(report: &ProofReport, lang: &str) -> ProofContents {
     let publisher = publisher(&report.publisher);
     let (claim, leaf, bytes) = match &report.claim {
         ProvenClaim::Entry { leaf, bytes } => (Claim::Entry, Some(leaf), Some(bytes)),
@@ -102,7 +107,7 @@ pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
         Some(Content::Withdrawn { reason }) => Some(reason.clone()),
         _ => None,
     };
-    Shown {
+    ProofContents {
         claim,
         reference: format!("{}/{}", publisher.slug, report.slug),
         kind: leaf.map(|leaf| leaf.kind().to_owned()),
@@ -113,7 +118,7 @@ pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
             .map(|(_, title)| title.into()),
         version: entry
             .and_then(|entry| entry.content_version())
-            .map(Foreign::from),
+            .map(UntrustedText::from),
         rev: leaf.map(|leaf| leaf.rev()),
         digest: leaf
             .and_then(|leaf| leaf.entry())
@@ -128,9 +133,9 @@ pub fn summarize(report: &ProofReport, lang: &str) -> Shown {
     }
 }
 
-fn head(report: &ProofReport) -> ShownHead {
+fn head(report: &ProofReport) -> ProofHead {
     let head = &report.head;
-    ShownHead {
+    ProofHead {
         epoch: head.epoch,
         seq: head.seq,
         head: head.digest().to_string(),
@@ -140,10 +145,10 @@ fn head(report: &ProofReport) -> ShownHead {
     }
 }
 
-fn witness(witness: &ProvenWitness) -> ShownWitness {
+fn witness(witness: &ProvenWitness) -> ProofWitness {
     let position = witness.position;
     let (publisher, issued) = (publisher(&witness.publisher), moment_of(witness.issued));
-    ShownWitness {
+    ProofWitness {
         publisher,
         issued,
         key_epoch: witness.epoch,
@@ -153,13 +158,13 @@ fn witness(witness: &ProvenWitness) -> ShownWitness {
     }
 }
 
-fn publisher(proven: &ProvenPublisher) -> ShownPublisher {
+fn publisher(proven: &ProvenPublisher) -> ProofPublisher {
     let claim = naming::Claim {
         class: proven.class,
         ags: proven.ags,
         name: &proven.name,
     };
-    ShownPublisher {
+    ProofPublisher {
         id: proven.id.to_string(),
         ags: proven.ags.map(|ags| ags.to_string()),
         slug: claim.slug(&proven.id),
@@ -175,12 +180,12 @@ fn publisher(proven: &ProvenPublisher) -> ShownPublisher {
 
 /// Maps a verification error to an API error code and the part of the proof that failed.
 #[must_use]
-pub fn fault(error: &ProofError) -> ProofFault {
+pub fn rejection(error: &ProofError) -> ProofRejection {
     let (slug, part) = match error {
         ProofError::TooLarge => (ErrorCode::EncodingInvalid, "too_large"),
-        ProofError::Form(_) => (ErrorCode::EncodingInvalid, "form"),
+        ProofError::Malformed(_) => (ErrorCode::EncodingInvalid, "form"),
         ProofError::UnknownVersion(_) => (ErrorCode::ProofInvalid, "version"),
-        ProofError::Network => (ErrorCode::ProofInvalid, "network"),
+        ProofError::WrongNetwork => (ErrorCode::ProofInvalid, "network"),
         ProofError::Identity(_) => (ErrorCode::ProofInvalid, "identity"),
         ProofError::Head(_) => (ErrorCode::ProofInvalid, "head"),
         ProofError::Refused(_) => (ErrorCode::SignatureInvalid, "signature"),
@@ -190,17 +195,17 @@ pub fn fault(error: &ProofError) -> ProofFault {
         ProofError::Neighbours => (ErrorCode::ProofInvalid, "neighbours"),
         ProofError::Witness { .. }
         | ProofError::WitnessIdentity { .. }
-        | ProofError::WitnessPlace(_) => (ErrorCode::ProofInvalid, "witness"),
+        | ProofError::UnexpectedWitness(_) => (ErrorCode::ProofInvalid, "witness"),
     };
-    ProofFault {
+    ProofRejection {
         slug: slug.to_string(),
         part: part.to_owned(),
         message: error.to_string(),
     }
 }
 
-fn other_digits() -> ProofFault {
-    ProofFault {
+fn digits_mismatch() -> ProofRejection {
+    ProofRejection {
         slug: ErrorCode::ProofInvalid.to_string(),
         part: "digits".to_owned(),
         message: "the check digits given are not those of the publisher".to_owned(),
@@ -223,16 +228,16 @@ mod tests {
             parse_digits(&digits.replace(' ', "")).unwrap(),
             "48210937552011847702336190482275"
         );
-        for wrong in [
+        for invalid in [
             "",
             "4821",
             &format!("{digits} 1"),
             &digits.replace('4', "x"),
         ] {
             assert_eq!(
-                parse_digits(wrong).unwrap_err().slug(),
+                parse_digits(invalid).unwrap_err().code(),
                 ErrorCode::Usage,
-                "{wrong}"
+                "{invalid}"
             );
         }
     }
@@ -242,7 +247,7 @@ mod tests {
         let item = verify("x", b"junk", None, "en");
         assert_eq!(
             (item.state, item.fault.unwrap().part.as_str()),
-            (FileState::Invalid, "form")
+            (ProofState::Invalid, "form")
         );
     }
 }

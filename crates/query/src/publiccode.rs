@@ -4,12 +4,12 @@
 use kreisnetz_api::PubliccodeRequest;
 use kreisnetz_api::endpoint::Yaml;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::read_whole;
+use kreisnetz_blobs::read_complete;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_interop::publiccode::export::{Around, NoPubliccode, export};
-use kreisnetz_interop::publiccode::{BYTES_MAX, still_says};
+use kreisnetz_interop::publiccode::export::{ExportContext, ExportError, export};
+use kreisnetz_interop::publiccode::{BYTES_MAX, matches_file};
 
-use super::finding::Found;
+use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 
@@ -33,16 +33,16 @@ impl QueryView {
     /// `not_found`, `ambiguous`, `usage` if the entry cannot be expressed as publiccode.yml.
     pub fn publiccode(&self, request: &PubliccodeRequest) -> Result<Vec<u8>, Failure> {
         let found = self.find(&request.reference)?;
-        let came = if request.native {
+        let imported = if request.native {
             None
         } else {
-            self.came(&found)?
+            self.imported_publiccode(&found)?
         };
-        came.map_or_else(|| self.written(&found), Ok)
+        imported.map_or_else(|| self.generate_publiccode(&found), Ok)
     }
 
     /// Returns the imported file, if it is stored locally and still matches the entry.
-    fn came(&self, found: &Found<'_>) -> Result<Option<Vec<u8>>, Failure> {
+    fn imported_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<Option<Vec<u8>>, Failure> {
         let Some(asset) = found.entry.asset() else {
             return Ok(None);
         };
@@ -53,36 +53,40 @@ impl QueryView {
         else {
             return Ok(None);
         };
-        self.allow_files(found.known, &found.entry, &found.reference())?;
-        let Some(list) = self.list(found.known.identity.publisher(), &found.entry)? else {
+        self.check_file_access(found.known, &found.entry, &found.reference())?;
+        let Some(manifest) =
+            self.stored_manifest(found.known.identity.publisher(), &found.entry)?
+        else {
             return Ok(None);
         };
-        let file = list
+        let file = manifest
             .files()
             .iter()
             .find(|file| file.path().as_str() == path && file.size() <= BYTES_MAX as u64);
-        let held = file.map(|file| read_whole(&self.blobs, file)).transpose();
-        let held = held
+        let stored = file
+            .map(|file| read_complete(&self.blobs, file))
+            .transpose();
+        let stored = stored
             .map_err(|error| Failure::new(ErrorCode::StoreDamaged).with("why", error))?
             .flatten();
-        Ok(held.filter(|bytes| still_says(&found.entry, bytes)))
+        Ok(stored.filter(|bytes| matches_file(&found.entry, bytes)))
     }
 
-    fn written(&self, found: &Found<'_>) -> Result<Vec<u8>, Failure> {
+    fn generate_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<Vec<u8>, Failure> {
         let mut users: Vec<String> = Vec::new();
         for (known, _, class) in
             self.derived
-                .counted(&found.subject(), &self.membership, self.today())
+                .counted_adoptions(&found.subject(), &self.membership, self.today())
         {
             if class == AdoptionClass::Confirmed {
                 users.push(known.full_name());
             }
         }
         users.sort_unstable();
-        let profile = self.profile_of(found.known)?;
+        let profile = self.profile_entry(found.known)?;
         let name = found.known.full_name();
         let contractor = self.contractor(&found.entry)?;
-        let context = Around {
+        let context = ExportContext {
             id: found.known.identity.publisher(),
             ags: found.known.identity.ags(),
             name: &name,
@@ -96,18 +100,18 @@ impl QueryView {
         };
         let text = export(&found.entry, &context).map_err(|error| {
             let detail = match error {
-                NoPubliccode::Mirrored => {
+                ExportError::Mirrored => {
                     let repository = found.entry.asset().and_then(|asset| asset.repository());
                     return Failure::new(ErrorCode::Usage)
                         .detail("publiccode_mirrored")
                         .with("ref", found.reference())
                         .with("repository", repository.unwrap_or_default());
                 }
-                NoPubliccode::NoSoftware => "publiccode_software",
-                NoPubliccode::NoRepository => "publiccode_repository",
-                NoPubliccode::NoContractor => "publiccode_contractor",
-                NoPubliccode::NoContact => "publiccode_contact",
-                NoPubliccode::NoLanguage => "publiccode_language",
+                ExportError::NotSoftware => "publiccode_software",
+                ExportError::NoRepository => "publiccode_repository",
+                ExportError::NoContractor => "publiccode_contractor",
+                ExportError::NoContact => "publiccode_contact",
+                ExportError::NoLanguage => "publiccode_language",
             };
             Failure::new(ErrorCode::Usage)
                 .detail(detail)
@@ -118,10 +122,10 @@ impl QueryView {
     }
 
     /// Returns the publisher's `county` entry.
-    fn profile_of(&self, known: &KnownPublisher) -> Result<Option<Entry>, Failure> {
+    fn profile_entry(&self, known: &KnownPublisher) -> Result<Option<Entry>, Failure> {
         let slug = PROFILE.parse().map_err(Failure::internal)?;
         Ok(self
-            .live_of(&(known.identity.publisher(), slug))?
+            .live_entry(&(known.identity.publisher(), slug))?
             .map(|found| found.entry))
     }
 
@@ -131,7 +135,7 @@ impl QueryView {
             return Ok(None);
         };
         Ok(self
-            .live_of(&self.derived.resolve(&by))?
+            .live_entry(&self.derived.resolve(&by))?
             .map(|found| found.entry))
     }
 }

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Answer, ApiResult, ConflictHead, ConflictNote, HeadLink, HeadNote, Publisher, PublisherData,
-    PublisherRequest,
+    ApiResponse, ApiResult, ConflictHead, ConflictInfo, HeadInfo, HeadLink, Publisher,
+    PublisherData, PublisherRequest,
 };
 use kreisnetz_catalog::{Conflict, Head};
 use kreisnetz_identity::{Digest, Verified};
@@ -20,21 +20,21 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found`, `ambiguous`, `store_damaged`.
-    pub fn publisher_shown(
+    pub fn describe_publisher(
         &self,
         request: &PublisherRequest,
-    ) -> Result<Answer<PublisherData>, Failure> {
-        let known = self.named(&request.county)?;
-        let answer = self.answer(PublisherData {
+    ) -> Result<ApiResponse<PublisherData>, Failure> {
+        let known = self.any_publisher(&request.county)?;
+        let response = self.respond(PublisherData {
             silent_since: known.silent_since(self.now).map(moment_of),
             publisher: self.membership.publisher(known),
             check_digits: known.identity.publisher().check_digits().to_string(),
-            path: self.path(known),
-            heads: self.head_notes(known)?,
+            path: self.admission_path(known),
+            heads: self.head_infos(known)?,
             rivals: self.rivals(known),
-            conflict: known.conflict.as_deref().map(conflict_note),
+            conflict: known.conflict.as_deref().map(conflict_info),
         });
-        Ok(self.qualify_silence(answer, known.is_silent(self.now)))
+        Ok(self.warn_if_out_of_touch(response, known.is_silent(self.now)))
     }
 
     fn rivals(&self, known: &KnownPublisher) -> Vec<Publisher> {
@@ -51,11 +51,11 @@ impl QueryView {
             .collect()
     }
 
-    fn head_notes(&self, known: &KnownPublisher) -> Result<Vec<HeadNote>, Failure> {
+    fn head_infos(&self, known: &KnownPublisher) -> Result<Vec<HeadInfo>, Failure> {
         // Load one extra head to check the `prev` link of the oldest one shown.
         let heads = self
             .reader
-            .history_of(&known.identity, HISTORY_HEADS_MAX + 1)
+            .verified_history(&known.identity, HISTORY_HEADS_MAX + 1)
             .map_err(read_failure)?;
         let before = heads
             .iter()
@@ -66,37 +66,37 @@ impl QueryView {
             .iter()
             .zip(before)
             .take(HISTORY_HEADS_MAX)
-            .map(|(head, before)| head_note(head, before, known))
+            .map(|(head, before)| head_info(head, before, known))
             .collect())
     }
 }
 
 impl Query for PublisherRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PublisherData> {
-        let mut answer = context.catalogs.publisher_shown(self)?;
-        if let (Some(node), Ok(id)) = (context.node, answer.data.publisher.id.parse()) {
-            let heard = node.heard(id)?;
-            for note in &mut answer.data.heads {
+        let mut response = context.catalogs.describe_publisher(self)?;
+        if let (Some(node), Ok(id)) = (context.node, response.data.publisher.id.parse()) {
+            let heard = node.head_arrivals(id)?;
+            for info in &mut response.data.heads {
                 let moment = heard
                     .iter()
-                    .find(|(place, _)| (place.epoch, place.seq) == (note.epoch, note.seq));
-                note.heard_unix_ms =
+                    .find(|(position, _)| (position.epoch, position.seq) == (info.epoch, info.seq));
+                info.heard_unix_ms =
                     moment.and_then(|(_, moment)| u64::try_from(moment.as_millis()).ok());
             }
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
-fn head_note(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublisher) -> HeadNote {
-    HeadNote {
+fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublisher) -> HeadInfo {
+    HeadInfo {
         epoch: head.epoch,
         seq: head.seq,
         digest: head.digest().to_string(),
         prev: head.prev.map(|digest| digest.to_string()),
         issued: moment_of(head.issued),
         count: head.count,
-        link: link(head.prev, before),
+        link: classify_link(head.prev, before),
         received_unix_ms: known.received.unix_ms(head.position()),
         // Only the network layer knows this time. It is filled in later if a node is running.
         heard_unix_ms: None,
@@ -104,7 +104,7 @@ fn head_note(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
 }
 
 /// Classifies a head's `prev` link against `before`, the digest of the preceding stored head.
-fn link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
+fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,
         (Some(_), None) => HeadLink::Oldest,
@@ -113,9 +113,9 @@ fn link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     }
 }
 
-fn conflict_note(conflict: &Conflict) -> ConflictNote {
+fn conflict_info(conflict: &Conflict) -> ConflictInfo {
     let position = conflict.position();
-    ConflictNote {
+    ConflictInfo {
         epoch: position.epoch,
         seq: position.seq,
         heads: conflict.heads().each_ref().map(|head| ConflictHead {
@@ -132,11 +132,11 @@ mod tests {
     #[test]
     fn classifies_head_links() {
         let [named, other] = [Some(Digest::of(b"named")), Some(Digest::of(b"other"))];
-        assert_eq!(link(named, named), HeadLink::Linked);
-        assert_eq!(link(named, other), HeadLink::Gap);
-        assert_eq!(link(named, None), HeadLink::Oldest);
+        assert_eq!(classify_link(named, named), HeadLink::Linked);
+        assert_eq!(classify_link(named, other), HeadLink::Gap);
+        assert_eq!(classify_link(named, None), HeadLink::Oldest);
         assert_eq!(
-            (link(None, None), link(None, other)),
+            (classify_link(None, None), classify_link(None, other)),
             (HeadLink::First, HeadLink::First)
         );
     }

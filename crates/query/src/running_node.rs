@@ -4,13 +4,13 @@ use std::fmt;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::health::Part;
+use kreisnetz_api::health::Component;
 use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkStatus;
 
-use kreisnetz_home::Space;
+use kreisnetz_home::SpaceLevel;
 use kreisnetz_replica::files::NamedAsset;
 
 /// Data that only a running node has.
@@ -23,7 +23,7 @@ pub trait RunningNode: fmt::Debug + Sync {
     /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
     /// Returns the publisher's heads received since startup, with their arrival times.
-    fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
+    fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns an asset's files and how much of each is stored locally.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
 }
@@ -36,13 +36,13 @@ pub struct RuntimeStatus {
     /// Number of connected member nodes that have our latest head, if they were asked.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
-    pub failed: Vec<Part>,
+    pub failed: Vec<Component>,
     /// Missing files that are required for the next start.
     pub lost_files: Vec<String>,
     /// Whether the store file still contains data that should have been erased.
     pub is_erasure_overdue: bool,
     /// Free disk space level.
-    pub space: Space,
+    pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
     pub changed_settings: Option<ChangedSettings>,
 }

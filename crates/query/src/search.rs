@@ -4,12 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, ApiResult, FacetValue, Foreign, SearchData, SearchHit, SearchRequest};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, FacetValue, SearchData, SearchHit, SearchRequest, UntrustedText,
+};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_search::{Answer as Found, Hit, PublisherKey, Query, as_written};
+use kreisnetz_search::{Hit, PublisherKey, Query, SearchResults as Found, original_spelling};
 
-use super::filters::{SIMILAR, not_among, sort};
+use super::filters::{SIMILAR, invalid_value, parse_sort};
 use super::{Context, QueryView};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 use kreisnetz_replica::index::{IndexState, hidden};
@@ -23,8 +25,8 @@ impl QueryView {
     ///
     /// `usage` for an invalid value, `not_found` or `ambiguous` for a bad publisher name,
     /// `store_damaged`.
-    pub fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure> {
-        let begun = Instant::now();
+    pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
+        let started = Instant::now();
         let filters = self.filters(request)?;
         let silent = self
             .searched()
@@ -36,9 +38,9 @@ impl QueryView {
             updated_since: filters.updated_since,
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
             excluded: Vec::new(),
-            sort: sort(request.sort.as_deref())?,
+            sort: parse_sort(request.sort.as_deref())?,
             weights: match request.sort.as_deref() {
-                Some(SIMILAR) => self.use_by_similar_counties()?,
+                Some(SIMILAR) => self.similarity_scores()?,
                 _ => Vec::new(),
             },
             limit: bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?,
@@ -47,21 +49,21 @@ impl QueryView {
             silent_publishers: silent,
             hide_expired: !request.all,
             // An empty query lists all entries, so do not collapse hits.
-            fold: !request.q.trim().is_empty(),
+            collapse: !request.q.trim().is_empty(),
             now: i64::try_from(self.now.as_seconds()).ok(),
             lang: request.lang.clone(),
         };
         let found = self.search_index(&query)?;
         let items = self.hits(&found, request)?;
         let guesses = found
-            .guesses
+            .substituted_words
             .iter()
-            .map(|word| written(word, &items).to_owned());
+            .map(|word| display_spelling(word, &items).to_owned());
         let words = found
             .words
             .into_iter()
             .chain(guesses)
-            .map(Foreign::from)
+            .map(UntrustedText::from)
             .collect();
         let data = SearchData {
             query: request.q.clone(),
@@ -69,41 +71,41 @@ impl QueryView {
             words,
             not_found: found.unknown,
             suggestions: self.suggestions(&found.suggestions, &query)?,
-            filters: filters.given,
+            filters: filters.echoed,
             total: found.total,
             hidden_expired: found.hidden_expired,
             catalogs: self
                 .searched()
                 .filter(|(_, known)| known.head.is_some())
                 .count() as u64,
-            took_ms: u64::try_from(begun.elapsed().as_millis()).unwrap_or(u64::MAX),
-            facets: shown(found.facets),
+            took_ms: u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
+            facets: public_facets(found.facets),
             items,
         };
         let is_silent = data
             .items
             .iter()
             .any(|hit| hit.entry.silent_since.is_some());
-        let answer = self.qualify_silence(self.answer(data), is_silent);
+        let response = self.warn_if_out_of_touch(self.respond(data), is_silent);
         Ok(if self.index.state() == IndexState::Complete {
-            answer
+            response
         } else {
-            answer.warn("index_rebuilding", None)
+            response.warn("index_rebuilding", None)
         })
     }
 
     /// Returns the entries of silent publishers that an active member has confirmed using.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
-        let (ledger, today) = (&self.derived.ledger, self.today());
+        let (ledger, today) = (&self.derived.adoptions, self.today());
         let confirms = |adoption: &Adoption| {
             adoption.class(today) == AdoptionClass::Confirmed
-                && self.membership.is_searched(&adoption.adopter)
+                && self.membership.is_member_or_own(&adoption.adopter)
                 && !silent.contains(adoption.adopter.as_bytes())
         };
         ledger
             .subjects()
             .filter(|subject| silent.contains(subject.0.as_bytes()))
-            .filter(|subject| ledger.of(subject).into_iter().any(confirms))
+            .filter(|subject| ledger.for_subject(subject).into_iter().any(confirms))
             .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
             .collect()
     }
@@ -111,10 +113,10 @@ impl QueryView {
     /// Scores each adopted entry by its confirmed adopters, weighted by their similarity to this
     /// county. Scores are in millionths. They depend on the querying county, so they are not
     /// indexed.
-    fn use_by_similar_counties(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
-        let weights = self.weights()?;
-        let adopted = self.derived.ledger.subjects().map(|subject| {
-            let weight = (self.weighed(subject, &weights) * 1e6) as u32;
+    fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
+        let weights = self.similarity_weights()?;
+        let adopted = self.derived.adoptions.subjects().map(|subject| {
+            let weight = (self.weighted_adopters(subject, &weights) * 1e6) as u32;
             (*subject.0.as_bytes(), subject.1.to_string(), weight)
         });
         Ok(adopted.filter(|(.., weight)| *weight > 0).collect())
@@ -125,7 +127,7 @@ impl QueryView {
         self.derived
             .publishers
             .iter()
-            .filter(|(id, _)| self.membership.is_searched(id))
+            .filter(|(id, _)| self.membership.is_member_or_own(id))
     }
 
     fn hits(&self, found: &Found, request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
@@ -134,11 +136,11 @@ impl QueryView {
         for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
             let Ok(slug) = hit.slug.parse() else { continue };
             // The index may still contain an entry that was just withdrawn.
-            let held = self.live_of(&(PublisherId::from_bytes(hit.publisher), slug))?;
-            if let Some(entry) = held {
+            let live = self.live_entry(&(PublisherId::from_bytes(hit.publisher), slug))?;
+            if let Some(entry) = live {
                 let (stated, same_list) = (
-                    self.stated(&entry.subject()),
-                    self.published_elsewhere(&entry)?,
+                    self.reported_costs(&entry.subject()),
+                    self.confirmed_duplicates(&entry)?,
                 );
                 let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
                 let usage = self.usage(&entry, population, request.lang.as_deref())?;
@@ -166,16 +168,16 @@ impl crate::Query for SearchRequest {
 }
 
 /// Restores the spelling of a normalised word from the hits' titles and summaries.
-fn written<'a>(word: &'a str, items: &'a [SearchHit]) -> &'a str {
+fn display_spelling<'a>(word: &'a str, items: &'a [SearchHit]) -> &'a str {
     let mut texts = items
         .iter()
         .flat_map(|hit| std::iter::once(&hit.entry.title).chain(&hit.entry.summary));
     texts
-        .find_map(|text| as_written(word, text.as_untrusted()))
+        .find_map(|text| original_spelling(word, text.as_untrusted()))
         .unwrap_or(word)
 }
 
-fn snippet(hit: &Hit) -> Option<Foreign> {
+fn snippet(hit: &Hit) -> Option<UntrustedText> {
     if hit.snippet.text.is_empty() {
         None
     } else {
@@ -184,7 +186,9 @@ fn snippet(hit: &Hit) -> Option<Foreign> {
 }
 
 /// Drops the internal facets that exist only for filtering.
-fn shown(facets: BTreeMap<String, Vec<(String, u64)>>) -> BTreeMap<String, Vec<FacetValue>> {
+fn public_facets(
+    facets: BTreeMap<String, Vec<(String, u64)>>,
+) -> BTreeMap<String, Vec<FacetValue>> {
     let facets = facets
         .into_iter()
         .filter(|(name, _)| !hidden::contains(name));
@@ -201,9 +205,9 @@ fn shown(facets: BTreeMap<String, Vec<(String, u64)>>) -> BTreeMap<String, Vec<F
         .collect()
 }
 
-fn bounded(flag: &str, number: u64, most: usize) -> Result<usize, Failure> {
-    let fitting = usize::try_from(number)
+fn bounded(flag: &str, number: u64, limit: usize) -> Result<usize, Failure> {
+    let valid = usize::try_from(number)
         .ok()
-        .filter(|number| *number <= most);
-    fitting.ok_or_else(|| not_among(flag, &number.to_string(), &format!("0..{most}")))
+        .filter(|number| *number <= limit);
+    valid.ok_or_else(|| invalid_value(flag, &number.to_string(), &format!("0..{limit}")))
 }

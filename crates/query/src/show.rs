@@ -2,14 +2,14 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, ApiResult, FileCounts, Foreign, Link, ShowData, ShowRequest, Signed, VersionNote,
-    Warning,
+    ApiResponse, ApiResult, FileCounts, Link, ShowData, ShowRequest, SigningHead, UntrustedText,
+    VersionInfo, Warning,
 };
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 
-use super::finding::Found;
-use super::judging::evaluations;
+use super::judgements::evaluations;
+use super::resolve::ResolvedEntry;
 use super::{QueryView, evidence_of};
 use crate::{Context, Query};
 use kreisnetz_home::system::clock::moment_of;
@@ -23,14 +23,14 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
-    pub fn show(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure> {
-        let (mut answer, found) = (self.show_brief(request)?, self.find(&request.reference)?);
-        answer.data.alternative = self.alternative(&found);
-        answer.data.signed.witnesses = Some(self.witness_count(found.known, found.head)?);
+    pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
+        let (mut response, found) = (self.show_brief(request)?, self.find(&request.reference)?);
+        response.data.alternative = self.alternative(&found);
+        response.data.signed.witnesses = Some(self.witness_count(found.known, found.head)?);
         if self.unconfirmed_in_use()?.contains(&found.subject()) {
-            answer = answer.warn("files_unconfirmed", Some(found.reference()));
+            response = response.warn("files_unconfirmed", Some(found.reference()));
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Like `show`, but skips the expensive parts: the alternative (several searches) and the
@@ -78,7 +78,7 @@ impl QueryView {
                 .into_iter()
                 .map(str::to_owned)
                 .collect(),
-            stated: self.stated(&subject),
+            stated: self.reported_costs(&subject),
             similar_list: if is_county {
                 self.similar(found.known)?
             } else {
@@ -86,42 +86,42 @@ impl QueryView {
             },
             size: match self.own() {
                 Ok(own) if is_county && subject.0 != self.membership.own => {
-                    self.size(found.known, own)?
+                    self.relative_size(found.known, own)?
                 }
                 _ => None,
             },
             measures_list: self.measures(&found, &lang)?,
             matches_list: self.matches(&found, &lang)?,
-            same_list: self.same(&found, &lang)?,
+            same_list: self.duplicates(&found, &lang)?,
             diff: if request.diff {
                 Some(self.difference(&found)?)
             } else {
                 None
             },
             versions: versions(&found),
-            signed: signed(&found),
+            signed: signing_head(&found),
             entry,
         };
         let is_silent = data.entry.silent_since.is_some();
-        let mut answer = self.qualify_silence(self.answer(data), is_silent);
-        answer
+        let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
+        response
             .warnings
-            .extend(super::mirrors::warnings(&answer.data.entry));
+            .extend(super::mirrors::warnings(&response.data.entry));
         let named = self.subject(&request.reference)?;
-        if named.0 != subject.0 && self.membership.is_searched(&named.0) {
-            answer = answer.warn("continued", Some(self.name_of(&named.0, &named.1)));
+        if named.0 != subject.0 && self.membership.is_member_or_own(&named.0) {
+            response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
         }
         let successors = self.derived.successors(subject.0);
         let successors = successors.filter_map(|id| Some(self.derived.publisher(&id)?.slug()));
         let successors: Vec<String> = successors.collect();
         if !successors.is_empty() {
-            answer = answer.warn("succeeded", Some(successors.join(", ")));
+            response = response.warn("succeeded", Some(successors.join(", ")));
         }
         if found.is_recalled() {
-            answer = answer.warn("recalled", Some(found.reference()));
+            response = response.warn("recalled", Some(found.reference()));
         }
-        answer.warnings.extend(remarks(&found));
-        Ok(answer)
+        response.warnings.extend(visibility_warnings(&found));
+        Ok(response)
     }
 }
 
@@ -133,44 +133,44 @@ impl Query for ShowRequest {
 
 impl Context<'_> {
     /// Adds the file list and download progress, if a node is running.
-    pub(super) fn with_files(&self, mut answer: Answer<ShowData>) -> ApiResult<ShowData> {
-        let shown = &mut answer.data;
-        let Some(counts) = shown.entry.files.filter(|files| files.count > 0) else {
-            return Ok(answer);
+    pub(super) fn with_files(&self, mut response: ApiResponse<ShowData>) -> ApiResult<ShowData> {
+        let data = &mut response.data;
+        let Some(counts) = data.entry.files.filter(|files| files.count > 0) else {
+            return Ok(response);
         };
         let Some(node) = self.node else {
-            return Ok(answer);
+            return Ok(response);
         };
         let files = self
             .catalogs
-            .asset(&shown.entry.reference, None)
+            .asset(&data.entry.reference, None)
             .and_then(|asset| node.files(asset));
         match files {
-            Ok(files) => shown.files = files,
+            Ok(files) => data.files = files,
             Err(failure) => {
-                return match failure.slug() {
-                    ErrorCode::HashMismatch => Ok(answer.warn("false_checksum", None)),
+                return match failure.code() {
+                    ErrorCode::HashMismatch => Ok(response.warn("false_checksum", None)),
                     ErrorCode::Internal | ErrorCode::StoreDamaged => Err(failure),
                     // The response already shows why the files are unavailable.
-                    _ => Ok(answer),
+                    _ => Ok(response),
                 };
             }
         }
-        let held_bytes = shown.files.iter().map(|file| file.held_bytes).sum();
-        shown.entry.files = Some(FileCounts {
+        let held_bytes = data.files.iter().map(|file| file.held_bytes).sum();
+        data.entry.files = Some(FileCounts {
             held_bytes,
             ..counts
         });
-        Ok(answer)
+        Ok(response)
     }
 }
 
-fn links(found: &Found<'_>, lang: &str) -> Vec<Link> {
+fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
     let link = |link: kreisnetz_entries::entry::Link<'_>| {
         let label = link
             .label()
             .and_then(|label| label.best(lang))
-            .map(|(_, text)| Foreign::from(text));
+            .map(|(_, text)| UntrustedText::from(text));
         Some(Link {
             rel: link.rel()?.to_owned(),
             url: link.url()?.into(),
@@ -181,19 +181,19 @@ fn links(found: &Found<'_>, lang: &str) -> Vec<Link> {
 }
 
 /// Returns only the current version. Earlier ones are kept only by nodes that pinned them.
-fn versions(found: &Found<'_>) -> Vec<VersionNote> {
+fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
     let seq = found.leaf.rev();
-    let version = found.entry.content_version().map(Foreign::from);
-    vec![VersionNote {
+    let version = found.entry.content_version().map(UntrustedText::from);
+    vec![VersionInfo {
         version,
         seq,
-        at: Some(moment_of(found.known.updated(seq, Some(&found.entry)))),
+        at: Some(moment_of(found.known.updated_at(seq, Some(&found.entry)))),
     }]
 }
 
-fn signed(found: &Found<'_>) -> Signed {
+fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
     let head = found.head;
-    Signed {
+    SigningHead {
         epoch: head.epoch,
         seq: head.seq,
         prev: head.prev.map(|digest| digest.to_string()),
@@ -204,19 +204,19 @@ fn signed(found: &Found<'_>) -> Signed {
 }
 
 /// Returns warnings explaining why the entry or some of its fields are hidden.
-fn remarks(found: &Found<'_>) -> Vec<Warning> {
+fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
     let reference = found.reference();
     match &found.status {
         Status::NeedsUpgrade => vec![Warning::new("newer_version", Some(reference))],
-        Status::Invalid(faults) => faults
+        Status::Invalid(violations) => violations
             .iter()
-            .map(|fault| Warning::broken(&reference, fault))
+            .map(|violation| Warning::invalid_entry(&reference, violation))
             .collect(),
         Status::Readable { hidden } => {
-            let place = |path| Some(format!("{reference}: {path}"));
+            let location = |path| Some(format!("{reference}: {path}"));
             let hidden = hidden
                 .iter()
-                .map(|fault| Warning::new("field_hidden", place(fault.path())));
+                .map(|violation| Warning::new("field_hidden", location(violation.path())));
             let kind = (found.entry.kind().is_none())
                 .then(|| Warning::new("unknown_kind", Some(reference.clone())));
             kind.into_iter().chain(hidden).collect()

@@ -1,7 +1,7 @@
 //! Finds similar counties and their adoptions.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{CountySize, SimilarCounty, SimilarParts};
+use kreisnetz_api::{CountySize, DistanceComponents, SimilarCounty};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_identity::PublisherId;
@@ -18,16 +18,16 @@ impl QueryView {
         let Ok(slug) = Kind::County.name().parse() else {
             return Ok(None);
         };
-        let held = self.live_of(&(known.identity.publisher(), slug))?;
-        let own = held
+        let live = self.live_entry(&(known.identity.publisher(), slug))?;
+        let own = live
             .as_ref()
-            .and_then(|held| Profile::of_entry(&held.entry.county()?));
-        Ok(own.or_else(|| known.county().and_then(Profile::of_list)))
+            .and_then(|live| Profile::from_entry(&live.entry.county()?));
+        Ok(own.or_else(|| known.county().and_then(Profile::from_county)))
     }
 
     /// Returns the members at the same administrative level as `county`, most similar first. Ties
     /// are broken by AGS.
-    pub(super) fn like(
+    pub(super) fn rank_by_similarity(
         &self,
         county: &KnownPublisher,
     ) -> Result<Vec<(&KnownPublisher, Distance)>, Failure> {
@@ -53,17 +53,18 @@ impl QueryView {
 
     /// Returns the similar counties to show on a county's profile.
     pub(super) fn similar(&self, county: &KnownPublisher) -> Result<Vec<SimilarCounty>, Failure> {
-        let like = self.like(county)?;
-        like.into_iter()
+        let ranked = self.rank_by_similarity(county)?;
+        ranked
+            .into_iter()
             .take(SIMILAR_MAX)
             .map(|(known, distance)| {
-                Ok(self.similar_county(known, distance, self.size(known, county)?))
+                Ok(self.similar_county(known, distance, self.relative_size(known, county)?))
             })
             .collect()
     }
 
     /// Returns the population and density of `county`, also as percentages of `other`.
-    pub(super) fn size(
+    pub(super) fn relative_size(
         &self,
         county: &KnownPublisher,
         other: &KnownPublisher,
@@ -86,17 +87,17 @@ impl QueryView {
     ) -> SimilarCounty {
         let mut adopted: Vec<String> = self
             .derived
-            .ledger
-            .by(known.identity.publisher())
+            .adoptions
+            .by_adopter(known.identity.publisher())
             .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
-            .map(|(subject, _)| self.name_of(&subject.0, &subject.1))
+            .map(|(subject, _)| self.qualified_name(&subject.0, &subject.1))
             .collect();
         adopted.sort();
         adopted.dedup();
         SimilarCounty {
             publisher: self.membership.publisher(known),
             distance: distance.sum(),
-            parts: SimilarParts {
+            parts: DistanceComponents {
                 population: distance.population,
                 density: distance.density,
                 land: distance.land,
@@ -109,19 +110,23 @@ impl QueryView {
 
     /// Returns a similarity weight for each comparable publisher. The more it resembles our county,
     /// the closer the weight is to 1.
-    pub(super) fn weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
-        let like = self.like(self.own()?)?;
-        Ok(like
+    pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
+        let ranked = self.rank_by_similarity(self.own()?)?;
+        Ok(ranked
             .into_iter()
             .map(|(known, distance)| (known.identity.publisher(), distance.weight()))
             .collect())
     }
 
     /// Sums the similarity weights of an entry's confirmed adopters.
-    pub(super) fn weighed(&self, subject: &Subject, weights: &[(PublisherId, f64)]) -> f64 {
+    pub(super) fn weighted_adopters(
+        &self,
+        subject: &Subject,
+        weights: &[(PublisherId, f64)],
+    ) -> f64 {
         let counted = self
             .derived
-            .counted(subject, &self.membership, self.today());
+            .counted_adoptions(subject, &self.membership, self.today());
         let confirmed = counted
             .into_iter()
             .filter(|(_, _, class)| *class == AdoptionClass::Confirmed);

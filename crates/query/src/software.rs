@@ -4,12 +4,12 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Moment, PubliccodeRequest};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_interop::publiccode::same_place;
+use kreisnetz_interop::publiccode::same_location;
 
 use super::QueryView;
 use crate::{
-    ADDRESS_MAX, CodeHosting, PUBLICCODE_MAX, Page, PageRequest, PublisherItem, SoftwareItem, id,
-    publisher_id,
+    CodeHosting, PUBLICCODE_MAX, Page, PageRequest, PublisherItem, SoftwareItem, URL_MAX,
+    publisher_id, software_id,
 };
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{midnight, moment_of};
@@ -43,17 +43,20 @@ impl QueryView {
     ///
     /// `store_damaged`.
     pub fn software(&self, page: &PageRequest) -> Result<Page<SoftwareItem>, Failure> {
-        let is_at = |one: &Software<'_>, url: &str| {
-            same_place(&one.url, url)
-                || self.aliases(one).iter().any(|alias| same_place(alias, url))
+        let has_url = |one: &Software<'_>, url: &str| {
+            same_location(&one.url, url)
+                || self
+                    .aliases(one)
+                    .iter()
+                    .any(|alias| same_location(alias, url))
         };
-        let mut asked = self.all_software()?;
-        asked.retain(|one| {
+        let mut matching = self.all_software()?;
+        matching.retain(|one| {
             (page.all || one.is_active())
                 && page.covers(one.created)
-                && page.url.as_ref().is_none_or(|url| is_at(one, url))
+                && page.url.as_ref().is_none_or(|url| has_url(one, url))
         });
-        Ok(page.of_list(&asked, |one| &one.id, |one| self.software_item(one)))
+        Ok(page.paginate(&matching, |one| &one.id, |one| self.software_item(one)))
     }
 
     /// Looks up software by id.
@@ -61,7 +64,7 @@ impl QueryView {
     /// # Errors
     ///
     /// `store_damaged`.
-    pub fn one_software(&self, id: &str) -> Result<Option<SoftwareItem>, Failure> {
+    pub fn software_by_id(&self, id: &str) -> Result<Option<SoftwareItem>, Failure> {
         let found = self.all_software()?.into_iter().find(|one| one.id == id);
         Ok(found.and_then(|one| self.software_item(&one)))
     }
@@ -69,7 +72,7 @@ impl QueryView {
     fn all_software(&self) -> Result<Vec<Software<'_>>, Failure> {
         let mut all = Vec::new();
         for (_, known) in self.searched() {
-            all.extend(self.software_of(known)?);
+            all.extend(self.publisher_software(known)?);
         }
         all.retain(|one| {
             let subject = (one.known.identity.publisher(), one.entry.slug().clone());
@@ -82,7 +85,7 @@ impl QueryView {
     /// Loads or generates the publiccode.yml, returning `None` if there is none. Called lazily
     /// during pagination.
     fn software_item(&self, one: &Software<'_>) -> Option<SoftwareItem> {
-        let reference = self.name_of(&one.known.identity.publisher(), one.entry.slug());
+        let reference = self.qualified_name(&one.known.identity.publisher(), one.entry.slug());
         let file = |native| {
             let bytes = self
                 .publiccode(&PubliccodeRequest {
@@ -114,7 +117,7 @@ impl QueryView {
         };
         let repository = |to: &EntryRef| {
             let same = self
-                .going_out(self.derived.publisher(&to.publisher())?, to.slug())
+                .exportable_entry(self.derived.publisher(&to.publisher())?, to.slug())
                 .ok()??;
             same.entry.asset()?.repository().map(str::to_owned)
         };
@@ -128,7 +131,7 @@ impl QueryView {
                 aliases.push(address);
             }
         }
-        aliases.retain(|alias| alias.len() <= ADDRESS_MAX);
+        aliases.retain(|alias| alias.len() <= URL_MAX);
         aliases
     }
 
@@ -140,14 +143,14 @@ impl QueryView {
     pub fn software_publishers(&self, page: &PageRequest) -> Result<Page<PublisherItem>, Failure> {
         let mut items = self.all_software_publishers()?;
         items.retain(|item| page.covers(item.created_at));
-        Ok(page.of_list(&items, |item| &item.id, |item| Some(item.clone())))
+        Ok(page.paginate(&items, |item| &item.id, |item| Some(item.clone())))
     }
 
     /// Looks up a software publisher by id or AGS.
     ///
     /// # Errors
     ///
-    /// See [`Self::one_software`].
+    /// See [`Self::software_by_id`].
     pub fn software_publisher(&self, id: &str) -> Result<Option<PublisherItem>, Failure> {
         let mut publishers = self.all_software_publishers()?.into_iter();
         Ok(publishers.find(|item| item.id == id || item.alternative_id == id))
@@ -156,7 +159,7 @@ impl QueryView {
     fn all_software_publishers(&self) -> Result<Vec<PublisherItem>, Failure> {
         let mut items = Vec::new();
         for (id, known) in self.searched() {
-            let software = self.software_of(known)?.into_iter().take(ADDRESS_MAX);
+            let software = self.publisher_software(known)?.into_iter().take(URL_MAX);
             let code_hosting: Vec<CodeHosting> = software
                 .map(|one| CodeHosting {
                     url: one.url,
@@ -185,7 +188,10 @@ impl QueryView {
         Ok(items)
     }
 
-    fn software_of<'a>(&'a self, known: &'a KnownPublisher) -> Result<Vec<Software<'a>>, Failure> {
+    fn publisher_software<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+    ) -> Result<Vec<Software<'a>>, Failure> {
         let publisher = known.identity.publisher();
         let mut all = Vec::new();
         for leaf in self.reader.leaves(&publisher).map_err(read_failure)? {
@@ -193,7 +199,10 @@ impl QueryView {
             if leaf.kind() != Kind::Asset.name() {
                 continue;
             }
-            let Some(entry) = self.going_out(known, leaf.slug())?.map(|found| found.entry) else {
+            let Some(entry) = self
+                .exportable_entry(known, leaf.slug())?
+                .map(|found| found.entry)
+            else {
                 continue;
             };
             // Skip mirrors. Otherwise a directory that harvests this list would re-import its own
@@ -207,11 +216,11 @@ impl QueryView {
             let Some(url) = asset.and_then(|asset| asset.repository().map(str::to_owned)) else {
                 continue;
             };
-            if url.len() <= ADDRESS_MAX {
-                let updated = moment_of(known.updated(leaf.rev(), Some(&entry)));
+            if url.len() <= URL_MAX {
+                let updated = moment_of(known.updated_at(leaf.rev(), Some(&entry)));
                 let created = entry.issued().map_or(updated, midnight);
                 all.push(Software {
-                    id: id(&publisher, entry.slug().as_str()),
+                    id: software_id(&publisher, entry.slug().as_str()),
                     known,
                     entry,
                     url,

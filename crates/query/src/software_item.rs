@@ -8,7 +8,7 @@ use serde::Serialize;
 use uuid::{Builder, Uuid};
 
 /// Maximum length of a URL, and maximum number of URLs in a list.
-pub const ADDRESS_MAX: usize = 255;
+pub const URL_MAX: usize = 255;
 /// Maximum length of a publiccode.yml, in characters.
 pub const PUBLICCODE_MAX: usize = 99_999;
 
@@ -69,7 +69,7 @@ pub struct CodeHosting {
 
 /// Derives a software UUID from publisher and slug.
 #[must_use]
-pub fn id(publisher: &PublisherId, slug: &str) -> String {
+pub fn software_id(publisher: &PublisherId, slug: &str) -> String {
     uuid(&format!("{publisher}/{slug}"))
 }
 
@@ -94,12 +94,15 @@ mod tests {
     #[test]
     fn ids_are_stable_and_distinct() {
         let uelzen = PublisherId::from_bytes([7; 32]);
-        assert_eq!(id(&uelzen, "kuubu"), id(&uelzen, "kuubu"));
-        assert_ne!(id(&uelzen, "kuubu"), id(&uelzen, "kuubu-2"));
+        assert_eq!(software_id(&uelzen, "kuubu"), software_id(&uelzen, "kuubu"));
         assert_ne!(
-            id(&uelzen, "kuubu"),
-            id(&PublisherId::from_bytes([8; 32]), "kuubu")
+            software_id(&uelzen, "kuubu"),
+            software_id(&uelzen, "kuubu-2")
         );
-        assert_ne!(id(&uelzen, "kuubu"), publisher_id(&uelzen));
+        assert_ne!(
+            software_id(&uelzen, "kuubu"),
+            software_id(&PublisherId::from_bytes([8; 32]), "kuubu")
+        );
+        assert_ne!(software_id(&uelzen, "kuubu"), publisher_id(&uelzen));
     }
 }

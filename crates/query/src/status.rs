@@ -3,11 +3,12 @@
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::health::state_of;
+use kreisnetz_api::health::overall_state;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox, KeysStatus,
-    Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus, TrafficStatus,
+    ApiResponse, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox,
+    KeysStatus, Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
+    TrafficStatus,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
@@ -43,15 +44,15 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_initialised`, `store_damaged`.
-    pub fn status(&self, context: &StatusContext<'_>) -> Result<Answer<StatusData>, Failure> {
+    pub fn status(&self, context: &StatusContext<'_>) -> Result<ApiResponse<StatusData>, Failure> {
         let known = self.own()?;
-        let disk = Disk::of(context.store);
+        let disk = Disk::measure(context.store);
         let home = Home::new(context.store.parent().unwrap_or(context.store));
         let keys = self.keys(known, &home)?;
         let checks = self.checks(known, context, disk, &keys, &home);
         let node = context.node;
         let data = StatusData {
-            state: state_of(&checks),
+            state: overall_state(&checks),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             revision: option_env!("KREISNETZ_REVISION").map(str::to_owned),
             uptime_s: node.map(|node| node.uptime_seconds),
@@ -71,7 +72,7 @@ impl QueryView {
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
-            proposals: ProposalFolder::among(context.drafts)
+            proposals: ProposalFolder::new(context.drafts)
                 .slugs()
                 .ok()
                 .map(|slugs| slugs.len() as u64),
@@ -84,7 +85,7 @@ impl QueryView {
             backup: self.last_backup(known, context.backups),
             checks,
         };
-        Ok(self.answer(data))
+        Ok(self.respond(data))
     }
 
     fn keys(&self, own: &KnownPublisher, home: &Home) -> Result<KeysStatus, Failure> {
@@ -93,7 +94,7 @@ impl QueryView {
         Ok(KeysStatus {
             check_digits: self.membership.own.check_digits().to_string(),
             epoch: delegation.as_ref().map(|signed| signed.claims().epoch),
-            moved: signed.is_some_and(|(head, delegation)| !head.is_under(delegation)),
+            moved: signed.is_some_and(|(head, delegation)| !head.has_delegation(delegation)),
             foreign_heads: foreign_heads(&self.reader)?,
         })
     }
@@ -105,7 +106,8 @@ impl QueryView {
     ) -> BackupStatus {
         let now = moment_of(self.now);
         let last_at = folder.and_then(|folder| newest(folder, &known.stable_slug(), now));
-        let age_s = last_at.map(|made| u64::try_from(now.unix() - made.unix()).unwrap_or_default());
+        let age_s =
+            last_at.map(|created| u64::try_from(now.unix() - created.unix()).unwrap_or_default());
         BackupStatus { last_at, age_s }
     }
 
@@ -129,7 +131,7 @@ impl QueryView {
     }
 
     fn replica(&self, node: Option<&RuntimeStatus>) -> Result<Replica, Failure> {
-        let figures = self.reader.figures().map_err(read_failure)?;
+        let figures = self.reader.stats().map_err(read_failure)?;
         let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
@@ -160,11 +162,11 @@ impl Query for StatusRequest {
 pub(super) struct Disk {
     store_bytes: u64,
     pub(super) free_bytes: Option<u64>,
-    pub(super) all_bytes: u64,
+    pub(super) total_bytes: u64,
 }
 
 impl Disk {
-    fn of(store: &Path) -> Self {
+    fn measure(store: &Path) -> Self {
         let store_bytes = std::fs::metadata(store)
             .map(|file| file.len())
             .unwrap_or_default();
@@ -172,7 +174,7 @@ impl Disk {
             Ok(disk) => Self {
                 store_bytes,
                 free_bytes: Some(disk.f_bavail.saturating_mul(disk.f_frsize)),
-                all_bytes: disk.f_blocks.saturating_mul(disk.f_frsize),
+                total_bytes: disk.f_blocks.saturating_mul(disk.f_frsize),
             },
             Err(_) => Self {
                 store_bytes,
@@ -207,7 +209,7 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
 pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
     let foreign = reader.foreign_heads().map_err(read_failure)?;
     let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
-    let own = reader.own().map_err(read_failure)?;
+    let own = reader.own_publisher().map_err(read_failure)?;
     let mut listed = Vec::new();
     for head in &foreign.listed {
         let (mut withdrawn, mut recalled) = (Vec::new(), Vec::new());

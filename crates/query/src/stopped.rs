@@ -13,12 +13,12 @@ use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::Reader;
 
 use crate::QueryView;
-use kreisnetz_home::store::{open_reader, own_identity_of, read_failure};
+use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::derived::derive;
-use kreisnetz_replica::index::{IndexView, index_in_memory, synonyms};
-use kreisnetz_replica::storage::membership_of;
+use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
+use kreisnetz_replica::storage::compute_membership;
 
 /// Opens a stopped node's store for reading, repairing it first after a crash.
 ///
@@ -38,34 +38,40 @@ pub fn open_stopped(
     HomeLock::require_no_writer(home)?;
     let reader = open_reader(home)?;
     charter_file::require_network(&charter, reader.network())?;
-    let own = own_identity_of(&reader)?.publisher();
+    let own = read_own_identity(&reader)?.publisher();
     let is_blocked = |id: &_| *id != own && (charter.blocked.contains(id) || policy.blocks(id));
-    let reader = reader.hiding(charter.blocked_entries.clone(), is_blocked);
+    let reader = reader.with_hidden(charter.blocked_entries.clone(), is_blocked);
     let reader = reader.map_err(read_failure)?;
     let mut derived = derive(&reader)?;
-    let membership = membership_of(own, charter, policy, &mut derived);
+    let membership = compute_membership(own, charter, policy, &mut derived);
     // Replaced identities are known only once admission has been computed.
     let is_blocked = |id: &_| membership.blocks_catalog(id);
-    let reader = reader.hiding(membership.blocked_entries(&derived), is_blocked);
+    let reader = reader.with_hidden(membership.blocked_entries(&derived), is_blocked);
     let reader = reader.map_err(read_failure)?;
     let (derived, membership) = (Arc::new(derived), Arc::new(membership));
     let index = {
         let (home, reader) = (home.clone(), reader.clone());
         let (derived, membership) = (Arc::clone(&derived), Arc::clone(&membership));
         IndexView::on_demand(move || {
-            if let Some(searcher) = held_index(&home.index(), &reader)? {
+            if let Some(searcher) = open_current_index(&home.index(), &reader)? {
                 return Ok(searcher);
             }
-            let give_way = || {
+            let abort_if_starting = || {
                 HomeLock::require_no_writer(&home)
                     .map_err(|_| Failure::new(ErrorCode::NodeStarting))
             };
-            let searcher = index_in_memory(&reader, &derived, &membership, day_of(now), give_way)?;
-            Ok(searcher.with_synonyms(synonyms(&home.index())))
+            let searcher = index_in_memory(
+                &reader,
+                &derived,
+                &membership,
+                day_of(now),
+                abort_if_starting,
+            )?;
+            Ok(searcher.with_synonyms(load_synonyms(&home.index())))
         })
     };
     // Every commit updates the file's mtime, including the final one at shutdown.
-    let as_of = last_written(&home.store()).unwrap_or(moment_of(now));
+    let as_of = modified_time(&home.store()).unwrap_or(moment_of(now));
     Ok(QueryView {
         reader,
         index,
@@ -79,7 +85,7 @@ pub fn open_stopped(
 }
 
 /// Opens the on-disk index if it is up to date with the store.
-fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failure> {
+fn open_current_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failure> {
     let sequence = reader.sequence().map_err(read_failure)?;
     let Ok(index) = Index::open_read_only(folder) else {
         return Ok(None);
@@ -87,11 +93,11 @@ fn held_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failur
     Ok(index
         .watermark()
         .is_ok_and(|watermark| watermark == sequence)
-        .then(|| index.searcher().with_synonyms(synonyms(folder))))
+        .then(|| index.searcher().with_synonyms(load_synonyms(folder))))
 }
 
 /// Returns a file's modification time.
-pub(super) fn last_written(file: &Path) -> Option<Moment> {
+pub(super) fn modified_time(file: &Path) -> Option<Moment> {
     let written = std::fs::metadata(file)
         .ok()?
         .modified()

@@ -7,7 +7,7 @@ use kreisnetz_identity::Timestamp;
 use crate::{Context, HomeView, Query, QueryView, open_stopped};
 use kreisnetz_home::config::Config;
 use kreisnetz_home::policy;
-use kreisnetz_home::store::ask_store;
+use kreisnetz_home::store::query_store;
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::bundle::Export;
 
@@ -26,10 +26,10 @@ impl StoppedNode {
     ///
     /// Same as [`open_stopped`].
     pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
-        let charter = charter_file::of_home(home)?;
+        let charter = charter_file::load(home)?;
         let policy = policy::read(&policy::path(home, config))?;
         Ok(Self {
-            catalogs: ask_store(home, || open_stopped(home, charter, policy, now))?,
+            catalogs: query_store(home, || open_stopped(home, charter, policy, now))?,
             view: HomeView::new(home, config),
             home: home.clone(),
         })
@@ -66,16 +66,16 @@ impl StoppedNode {
     ///
     /// Same as for a running node, plus `home_in_use`.
     pub fn charter(&self, operation: &CharterOperation) -> ApiResult<CharterData> {
-        let (answer, update) = self.read(|catalogs| catalogs.charter(operation))?;
+        let (response, update) = self.read(|catalogs| catalogs.charter(operation))?;
         if let Some(update) = update {
             let _lock = HomeLock::acquire(&self.home)?;
-            let current = charter_file::of_home(&self.home)?;
+            let current = charter_file::load(&self.home)?;
             update.store(&current, &self.home.charter())?;
         }
-        Ok(answer)
+        Ok(response)
     }
 
     fn read<T>(&self, read: impl FnOnce(&QueryView) -> Result<T, Failure>) -> Result<T, Failure> {
-        ask_store(&self.home, || read(&self.catalogs))
+        query_store(&self.home, || read(&self.catalogs))
     }
 }

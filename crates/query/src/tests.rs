@@ -2,28 +2,28 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod adopter_counts;
 mod catalogue;
 mod charter;
 mod compare;
-mod costs;
-mod counting;
-mod deciding;
-mod demo;
-mod entries;
-mod judging;
-mod later_versions;
 #[allow(unreachable_pub)]
-mod offices;
+mod contacts;
+mod costs;
+mod decision_support;
+mod demo;
+mod duplicates;
+mod entries;
+mod evaluations;
+mod inbox;
+mod later_versions;
 mod pages;
 mod programme;
 mod proofs;
 mod publiccode;
 mod reading;
 mod recovery;
-mod same;
-mod searching;
-mod standing;
-mod staying;
+mod search_quality;
+mod status;
 mod succession;
 mod upkeep;
 mod world;

@@ -5,9 +5,9 @@ use kreisnetz_api::{Amount, CostRange, CostSummary, Costs, Usage};
 use kreisnetz_entries::kind::Kind;
 
 use super::QueryView;
-use super::finding::Found;
-use super::judging::range;
+use super::judgements::range;
 use super::notices::maintained_until;
+use super::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::{AdoptionClass, Effort};
 
 impl QueryView {
@@ -17,7 +17,7 @@ impl QueryView {
         let (Ok(own), Ok(slug)) = (self.own(), Kind::County.name().parse()) else {
             return Ok(None);
         };
-        let profile = self.live_of(&(self.membership.own, slug))?;
+        let profile = self.live_entry(&(self.membership.own, slug))?;
         let stated = profile.and_then(|profile| Some(profile.entry.county()?.population()?.0));
         // The official list contains only counties. A municipality's costs must not be based on the
         // population of its whole county.
@@ -31,17 +31,17 @@ impl QueryView {
     /// adopters.
     pub(super) fn usage(
         &self,
-        found: &Found<'_>,
+        found: &ResolvedEntry<'_>,
         population: Option<u64>,
         lang: Option<&str>,
     ) -> Result<Usage, Failure> {
-        let counted = self
-            .derived
-            .counted(&found.subject(), &self.membership, self.today());
+        let counted =
+            self.derived
+                .counted_adoptions(&found.subject(), &self.membership, self.today());
         let offered = found
             .entry
             .asset()
-            .map(|asset| Effort::of(&asset.costs(), asset.effort_days()));
+            .map(|asset| Effort::from_costs(&asset.costs(), asset.effort_days()));
         let adopters: Vec<Costs> = counted
             .iter()
             .map(|(_, adoption, _)| adoption.effort.costs(population))
@@ -53,7 +53,7 @@ impl QueryView {
             .collect();
         used_by.sort();
         Ok(Usage {
-            costs: summary(
+            costs: cost_summary(
                 offered.unwrap_or_default().costs(population),
                 &adopters,
                 population,
@@ -66,9 +66,9 @@ impl QueryView {
     }
 }
 
-fn summary(publisher: Costs, adopters: &[Costs], population: Option<u64>) -> CostSummary {
+fn cost_summary(publisher: Costs, adopters: &[Costs], population: Option<u64>) -> CostSummary {
     let all = || std::iter::once(&publisher).chain(adopters);
-    let year = span(all().filter_map(|costs| costs.year));
+    let year = cost_range(all().filter_map(|costs| costs.year));
     // Exclude reports without yearly costs from the five-year range, where they would wrongly look
     // cheapest.
     let comparable = all().filter(|costs| costs.year.is_some() || year.is_none());
@@ -76,9 +76,9 @@ fn summary(publisher: Costs, adopters: &[Costs], population: Option<u64>) -> Cos
     days.sort_unstable();
     CostSummary {
         population,
-        once: span(all().filter_map(|costs| costs.once)),
+        once: cost_range(all().filter_map(|costs| costs.once)),
         year,
-        five_years: span(comparable.filter_map(|costs| costs.five_years)),
+        five_years: cost_range(comparable.filter_map(|costs| costs.five_years)),
         unit_prices: all()
             .map(|costs| &costs.unit_prices)
             .find(|prices| !prices.is_empty())
@@ -89,13 +89,13 @@ fn summary(publisher: Costs, adopters: &[Costs], population: Option<u64>) -> Cos
     }
 }
 
-fn span(amounts: impl Iterator<Item = Amount>) -> Option<CostRange> {
+fn cost_range(amounts: impl Iterator<Item = Amount>) -> Option<CostRange> {
     amounts.map(CostRange::from).reduce(|a, b| CostRange {
         min_cents: a.min_cents.min(b.min_cents),
         max_cents: a.max_cents.max(b.max_cents),
-        sureness: a.sureness.and(b.sureness),
+        sureness: a.sureness.combine(b.sureness),
         at_least: a.at_least || b.at_least,
-        missing: a.missing.or(b.missing),
+        missing: a.missing.union(b.missing),
         sources: a.sources + b.sources,
     })
 }

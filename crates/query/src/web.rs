@@ -3,9 +3,9 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResult, CompareData, CompareRequest, Foreign, OverviewData, OverviewRequest, PaperData,
-    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    ShowRequest, StatusData, StatusRequest,
+    ApiResult, CompareData, CompareRequest, OverviewData, OverviewRequest, PaperData, PaperRequest,
+    PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
+    StatusRequest, UntrustedText,
 };
 
 use super::{Context, Query};
@@ -14,11 +14,13 @@ impl Context<'_> {
     /// Rejects references to non-members. The CLI shows a non-member's entries when given its id.
     /// On the web, anyone could use such a link to make a non-member's text appear on our county's
     /// site.
-    fn refuse_strangers(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
+    fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
-            if let Ok((known, _)) = view.catalog_of(reference.as_ref())
-                && !view.membership.is_searched(&known.identity.publisher())
+            if let Ok((known, _)) = view.parse_reference(reference.as_ref())
+                && !view
+                    .membership
+                    .is_member_or_own(&known.identity.publisher())
             {
                 return Err(Failure::new(ErrorCode::NotAdmitted)
                     .with("publisher", known.identity.publisher().to_string()));
@@ -38,22 +40,22 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn show(&self, request: &ShowRequest) -> ApiResult<ShowData> {
-        self.refuse_strangers(&[&request.reference])?;
+        self.reject_non_members(&[&request.reference])?;
         request.run(self)
     }
 
     fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
-        self.refuse_strangers(&[&request.reference])?;
+        self.reject_non_members(&[&request.reference])?;
         self.with_files(self.catalogs.show_brief(request)?)
     }
 
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
-        self.refuse_strangers(&request.references)?;
+        self.reject_non_members(&request.references)?;
         request.run(self)
     }
 
     fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData> {
-        self.refuse_strangers(&request.references)?;
+        self.reject_non_members(&request.references)?;
         request.run(self)
     }
 
@@ -66,11 +68,11 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
-        self.refuse_strangers(&[reference])?;
+        self.reject_non_members(&[reference])?;
         self.catalogs.proof(reference)
     }
 
-    fn title(&self, reference: &str, language: Language) -> Option<Foreign> {
+    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         // Require an exact reference, since the surrounding text may contain other words with a
         // slash.
         let (publisher, slug) = reference.split_once('/')?;
@@ -78,7 +80,10 @@ impl kreisnetz_web::Source for Context<'_> {
             .catalogs
             .searched()
             .find(|(_, known)| known.slug() == publisher)?;
-        let found = self.catalogs.live_of(&(*id, slug.parse().ok()?)).ok()??;
+        let found = self
+            .catalogs
+            .live_entry(&(*id, slug.parse().ok()?))
+            .ok()??;
         Some(self.catalogs.title(&found, language.tag()))
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::{Head, Sight, VerifiedWitness, Witness};
+use kreisnetz_catalog::{Head, HeadRelation, VerifiedWitness, Witness};
 use kreisnetz_identity::{Identity, Verified};
 
 use super::QueryView;
@@ -21,15 +21,17 @@ impl QueryView {
             .reader
             .witnesses(&head.publisher)
             .map_err(read_failure)?;
-        let own = self.own_word(head)?.into_iter();
-        let others = collected.iter().filter_map(|bytes| self.word(bytes));
+        let own = self.own_witness(head)?.into_iter();
+        let others = collected
+            .iter()
+            .filter_map(|bytes| self.verify_witness(bytes));
         let is_current = |witness: &VerifiedWitness| {
-            let newest = self.derived.head(&witness.witness());
+            let newest = self.derived.head(&witness.author());
             newest.is_none_or(|newest| newest.epoch <= witness.head().epoch)
         };
         Ok(own
             .chain(others)
-            .filter(|(witness, _)| witness.sight(head).is_some() && is_current(witness))
+            .filter(|(witness, _)| witness.relation_to(head).is_some() && is_current(witness))
             .collect())
     }
 
@@ -41,7 +43,10 @@ impl QueryView {
     ) -> Result<u64, Failure> {
         let provider = known.identity.ags().map(|ags| ags.county());
         let saw = |witness: &VerifiedWitness| {
-            matches!(witness.sight(head), Some(Sight::This | Sight::Later))
+            matches!(
+                witness.relation_to(head),
+                Some(HeadRelation::Same | HeadRelation::Later)
+            )
         };
         let witnesses = self.witnesses(head)?;
         let counties: BTreeSet<_> = witnesses
@@ -53,15 +58,15 @@ impl QueryView {
         Ok(counties.len() as u64)
     }
 
-    fn own_word(
+    fn own_witness(
         &self,
         head: &Verified<Head>,
     ) -> Result<Option<(VerifiedWitness, &Identity)>, Failure> {
-        let word = self
+        let witness = self
             .reader
             .witness_since(&head.publisher, head.position())
             .map_err(read_failure)?;
-        Ok(word.zip(
+        Ok(witness.zip(
             self.derived
                 .publisher(&self.membership.own)
                 .map(|own| own.identity.as_ref()),
@@ -70,16 +75,16 @@ impl QueryView {
 
     /// Verifies a stored witness statement. Returns `None` if it is invalid or not from another
     /// member.
-    fn word(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
-        let speaker = Witness::parse(bytes).ok()?.witness();
-        if speaker == self.membership.own || !self.membership.is_searched(&speaker) {
+    fn verify_witness(&self, bytes: &[u8]) -> Option<(VerifiedWitness, &Identity)> {
+        let speaker = Witness::parse(bytes).ok()?.author();
+        if speaker == self.membership.own || !self.membership.is_member_or_own(&speaker) {
             return None;
         }
         let identity = self.derived.publisher(&speaker)?.identity.as_ref();
         match Witness::verify(bytes, identity) {
             Ok(witness) => Some((witness, identity)),
             Err(error) => {
-                tracing::warn!(event = "witness_refused", %speaker, %error, "a kept witness does not verify");
+                tracing::warn!(event = "witness_refused", %speaker, %error, "stored witness statement failed verification");
                 None
             }
         }

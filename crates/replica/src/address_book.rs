@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
-use kreisnetz_entries::ThisNode;
-use kreisnetz_entries::entry::{Entry, OnePeer};
+use kreisnetz_entries::LocalNode;
+use kreisnetz_entries::entry::{Entry, PeerView};
 use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
@@ -21,15 +21,15 @@ use crate::storage::{StoreView, throttle};
 use kreisnetz_home::system::clock::Clock;
 
 /// Slug of the entry that names a publisher's nodes.
-pub const NODE: &str = "node";
+pub const NODE_SLUG: &str = "node";
 /// Window for batching updates, since every incoming catalog can trigger one.
-const GATHERED: Duration = Duration::from_millis(250);
+const DEBOUNCE: Duration = Duration::from_millis(250);
 /// Interval for updating which nodes belong to silent publishers.
-const SILENT_EVERY: Duration = Duration::from_secs(60);
+const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A member's node, as listed in its `node` entry.
 #[derive(Clone, Debug)]
-pub struct PledgingNode {
+pub struct MemberNode {
     pub contact: Contact,
     /// Storage pledged for other publishers' files, in GiB.
     pub storage_gib: Option<u64>,
@@ -39,18 +39,18 @@ pub struct PledgingNode {
 #[derive(Clone, Debug)]
 pub struct AddressBook {
     store_view: StoreView,
-    pages: Arc<Mutex<BTreeMap<PublisherId, Page>>>,
+    cache: Arc<Mutex<BTreeMap<PublisherId, CachedNodes>>>,
 }
 
 /// Cached nodes of one publisher, as of the head with rank `at`.
 #[derive(Debug)]
-struct Page {
-    at: Rank,
+struct CachedNodes {
+    rank: Rank,
     /// Digest of the charter used. Nodes listed in the charter need no proof.
     charter: Digest,
     /// Digest of the publisher's `node` entry.
     entry: Option<Digest>,
-    nodes: Vec<PledgingNode>,
+    nodes: Vec<MemberNode>,
 }
 
 impl AddressBook {
@@ -58,7 +58,7 @@ impl AddressBook {
     pub fn new(store_view: StoreView) -> Self {
         Self {
             store_view,
-            pages: Arc::default(),
+            cache: Arc::default(),
         }
     }
 
@@ -71,7 +71,9 @@ impl AddressBook {
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
         let trustees = membership.charter.trustees.iter();
         trustees
-            .filter(|it| membership.is_searched(&it.publisher()) && !has_recovered(it.publisher()))
+            .filter(|it| {
+                membership.is_member_or_own(&it.publisher()) && !has_recovered(it.publisher())
+            })
             .flat_map(|it| {
                 contacts_of(it)
                     .into_iter()
@@ -89,18 +91,18 @@ impl AddressBook {
     }
 
     /// Returns each member's nodes with their storage pledges.
-    pub fn pledging(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
-        self.up_to_date(&self.store_view.membership())
+    pub fn member_nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
+        self.refresh(&self.store_view.membership())
             .iter()
-            .map(|(id, page)| (*id, page.nodes.clone()))
+            .map(|(id, cached)| (*id, cached.nodes.clone()))
             .collect()
     }
 
     /// Returns the contacts from all members' `node` entries.
     pub fn contacts(&self) -> Vec<Contact> {
-        self.up_to_date(&self.store_view.membership())
+        self.refresh(&self.store_view.membership())
             .values()
-            .flat_map(Page::contacts)
+            .flat_map(CachedNodes::contacts)
             .cloned()
             .collect()
     }
@@ -108,10 +110,10 @@ impl AddressBook {
     /// Maps peers to members, based on the charter and the `node` entries. All other peers are
     /// guests.
     pub fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
-        let pages = self.up_to_date(membership);
-        let named = pages
+        let cache = self.refresh(membership);
+        let named = cache
             .iter()
-            .flat_map(|(id, page)| page.contacts().map(|contact| (contact.peer(), *id)));
+            .flat_map(|(id, cached)| cached.contacts().map(|contact| (contact.peer(), *id)));
         let trustees = self.trustee_nodes(membership).into_iter();
         let trustees = trustees.map(|(id, contact)| (contact.peer(), id));
         trustees.chain(named).collect()
@@ -133,69 +135,69 @@ impl AddressBook {
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let used = derived
-            .ledger
-            .by(membership.own)
+            .adoptions
+            .by_adopter(membership.own)
             .map(|(subject, _)| subject);
         let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
         let providers: BTreeSet<PublisherId> = used.map(|(publisher, _)| *publisher).collect();
         if providers.is_empty() {
             return BTreeMap::new();
         }
-        let pages = self.up_to_date(&membership);
+        let cache = self.refresh(&membership);
         let nodes_of =
-            |id: PublisherId| Some((id, pages.get(&id)?.contacts().map(Contact::peer).collect()));
+            |id: PublisherId| Some((id, cache.get(&id)?.contacts().map(Contact::peer).collect()));
         providers.into_iter().filter_map(nodes_of).collect()
     }
 
     /// Returns the nodes of silent publishers.
-    fn silent(&self, now: Timestamp) -> BTreeSet<PeerId> {
+    fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
         let derived = self.store_view.derived();
         let is_silent =
             |id: &PublisherId| derived.publisher(id).is_some_and(|it| it.is_silent(now));
-        let pages = self.up_to_date(&self.store_view.membership());
-        let silent = pages.iter().filter(|(id, _)| is_silent(id));
+        let cache = self.refresh(&self.store_view.membership());
+        let silent = cache.iter().filter(|(id, _)| is_silent(id));
         silent
-            .flat_map(|(_, page)| page.contacts().map(Contact::peer))
+            .flat_map(|(_, cached)| cached.contacts().map(Contact::peer))
             .collect()
     }
 
     /// Returns the digest of each member's `node` entry.
-    fn entries(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
-        self.up_to_date(membership)
+    fn entry_digests(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
+        self.refresh(membership)
             .iter()
-            .map(|(id, page)| (*id, page.entry))
+            .map(|(id, cached)| (*id, cached.entry))
             .collect()
     }
 
-    fn up_to_date(
+    fn refresh(
         &self,
         membership: &MembershipView,
-    ) -> MutexGuard<'_, BTreeMap<PublisherId, Page>> {
+    ) -> MutexGuard<'_, BTreeMap<PublisherId, CachedNodes>> {
         let derived = self.store_view.derived();
-        // Poisoning is harmless, since pages are replaced in one step.
-        let mut pages = self.pages.lock().unwrap_or_else(PoisonError::into_inner);
+        // Poisoning is harmless, since cache entries are replaced in one step.
+        let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         let charter = &membership.charter;
         let digest = charter.digest();
-        pages.retain(|id, page| membership.is_searched(id) && page.charter == digest);
+        cache.retain(|id, cached| membership.is_member_or_own(id) && cached.charter == digest);
         for (id, known) in derived
             .publishers
             .iter()
-            .filter(|(id, _)| membership.is_searched(id))
+            .filter(|(id, _)| membership.is_member_or_own(id))
         {
-            let Some(at) = known.head.as_ref().map(Ranked::rank) else {
+            let Some(rank) = known.head.as_ref().map(Ranked::rank) else {
                 continue;
             };
-            if pages.get(id).is_none_or(|page| page.at != at) {
-                match self.read(id, at, charter, pages.get(id)) {
-                    Ok(page) => drop(pages.insert(*id, page)),
-                    // Keep the previous page and retry on the next call.
+            if cache.get(id).is_none_or(|cached| cached.rank != rank) {
+                match self.read(id, rank, charter, cache.get(id)) {
+                    Ok(cached) => drop(cache.insert(*id, cached)),
+                    // Keep the cached nodes and retry on the next call.
                     Err(error) => {
-                        tracing::warn!(publisher = %id, %error, "where a node is reached could not be read")
+                        tracing::warn!(publisher = %id, %error, "failed to read node addresses")
                     }
                 }
             }
         }
-        pages
+        cache
     }
 
     /// Returns the nodes in `entry` that provably belong to `publisher`, by the node's signature or
@@ -203,7 +205,7 @@ impl AddressBook {
     ///
     /// Without this check, a member could list another member's peer id and misdirect connections
     /// to it.
-    pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<PledgingNode> {
+    pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<MemberNode> {
         let Some(view) = entry.node() else {
             return Vec::new();
         };
@@ -211,13 +213,13 @@ impl AddressBook {
             .trustee(publisher)
             .map(contacts_of)
             .unwrap_or_default();
-        let node = |node: OnePeer<'_>| {
+        let node = |node: PeerView<'_>| {
             let contact = Contact::of(node.peer_id()?, node.addresses()).ok()?;
-            let is_its_own = confirmed.iter().any(|it| it.peer() == contact.peer())
+            let is_proven = confirmed.iter().any(|it| it.peer() == contact.peer())
                 || node.proof().is_some_and(|proof| {
-                    contact.has_signed(&ThisNode::statement(publisher), &proof)
+                    contact.has_signed(&LocalNode::statement(publisher), &proof)
                 });
-            is_its_own.then(|| PledgingNode {
+            is_proven.then(|| MemberNode {
                 contact,
                 storage_gib: node.storage_gib(),
             })
@@ -228,12 +230,12 @@ impl AddressBook {
     fn read(
         &self,
         id: &PublisherId,
-        at: Rank,
+        rank: Rank,
         charter: &Chain,
-        before: Option<&Page>,
-    ) -> Result<Page, ReadError> {
+        before: Option<&CachedNodes>,
+    ) -> Result<CachedNodes, ReadError> {
         let reader = &self.store_view.reader;
-        let leaf = NODE
+        let leaf = NODE_SLUG
             .parse()
             .map_or(Ok(None), |slug| reader.leaf(id, &slug))?;
         let entry = leaf
@@ -249,8 +251,8 @@ impl AddressBook {
                 .unwrap_or_default(),
             (_, None) => Vec::new(),
         };
-        Ok(Page {
-            at,
+        Ok(CachedNodes {
+            rank,
             charter: charter.digest(),
             entry,
             nodes,
@@ -264,7 +266,7 @@ fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
 }
 
-impl Page {
+impl CachedNodes {
     fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.nodes.iter().map(|node| &node.contact)
     }
@@ -273,13 +275,16 @@ impl Page {
 /// Forwards changes to the network task: the charter, addresses, peer owners and peers to follow.
 ///
 /// `charter` is the version that the network was started with.
-pub async fn follow(
+pub async fn forward_changes(
     book: AddressBook,
     network: NetworkHandle,
     mut charter: Arc<Chain>,
     stop: CancellationToken,
 ) {
-    let (mut changes, mut memberships) = (book.store_view.changes(), book.store_view.memberships());
+    let (mut changes, mut memberships) = (
+        book.store_view.changes(),
+        book.store_view.membership_changes(),
+    );
     let reading = book.clone();
     let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
         return;
@@ -296,30 +301,30 @@ pub async fn follow(
             changed = changes.changed() => if changed.is_err() { return },
             changed = memberships.changed() => if changed.is_err() { return },
         }
-        let (reading, began) = (book.clone(), Instant::now());
+        let (reading, start) = (book.clone(), Instant::now());
         let admitted = Arc::clone(&seen);
         let read = tokio::task::spawn_blocking(move || {
             let membership = reading.store_view.membership();
-            let entries = Some(reading.entries(&membership));
+            let entries = Some(reading.entry_digests(&membership));
             // Most changes do not affect `node` entries.
             let is_new = entries != before
                 || membership.admission != admitted.admission
                 || !Arc::ptr_eq(&membership.charter, &admitted.charter);
-            let news = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
-            (entries, news, reading.providers(), membership)
+            let update = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
+            (entries, update, reading.providers(), membership)
         });
-        let Ok((entries, news, providers, membership)) = read.await else {
+        let Ok((entries, update, providers, membership)) = read.await else {
             return;
         };
-        let rest = throttle::rest_after(began.elapsed(), GATHERED);
-        let told = async {
+        let pause = throttle::pause_after(start.elapsed(), DEBOUNCE);
+        let forward = async {
             if !Arc::ptr_eq(&charter, &membership.charter) {
                 charter = Arc::clone(&membership.charter);
                 network.set_charter(Arc::clone(&charter)).await?;
                 let contacts = AddressBook::charter_contacts(&charter);
                 network.learn(AddressSource::Charter, contacts).await?;
             }
-            if let Some((contacts, owners)) = news {
+            if let Some((contacts, owners)) = update {
                 network.learn(AddressSource::Entry, contacts).await?;
                 network
                     .set_admission(Arc::new(membership.admission.clone()), owners)
@@ -331,26 +336,26 @@ pub async fn follow(
             }
             Ok::<_, NetworkStopped>(())
         };
-        if told.await.is_err() {
+        if forward.await.is_err() {
             return;
         }
         (before, followed, seen) = (entries, providers, membership);
         tokio::select! {
             () = stop.cancelled() => return,
-            () = tokio::time::sleep(rest) => {}
+            () = tokio::time::sleep(pause) => {}
         }
     }
 }
 
 /// Periodically passes the nodes of silent publishers to the dialler, until the network stops.
-pub async fn follow_silence(book: AddressBook, network: NetworkHandle, clock: Clock) {
+pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();
-        let silent = tokio::task::spawn_blocking(move || reading.silent(clock.now()));
+        let silent = tokio::task::spawn_blocking(move || reading.silent_peers(clock.now()));
         let Ok(silent) = silent.await else { return };
         if network.set_silent(silent).await.is_err() {
             return;
         }
-        tokio::time::sleep(SILENT_EVERY).await;
+        tokio::time::sleep(SILENCE_CHECK_INTERVAL).await;
     }
 }

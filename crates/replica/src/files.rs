@@ -9,7 +9,7 @@ pub use sightings::{Sighting, unconfirmed};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{BlobStore, KeepError, Limits, Promised, Reserve, WriteError};
+use kreisnetz_blobs::{BlobStore, Limits, ManifestSummary, Reserve, RetainError, WriteError};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -21,26 +21,26 @@ use kreisnetz_home::config::{Assets as Settings, Share};
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
     pub subject: Subject,
-    pub promised: Promised,
+    pub summary: ManifestSummary,
 }
 
 impl AssetFiles {
     /// Returns the publisher and manifest digest, which determine the stewards.
     pub const fn key(&self) -> (PublisherId, Digest) {
-        (self.subject.0, self.promised.digest)
+        (self.subject.0, self.summary.digest)
     }
 
     /// Returns `None` if the entry has no files.
-    pub fn of(publisher: PublisherId, entry: &Entry) -> Option<Self> {
+    pub fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
         let summary = entry.manifest()?;
-        let promised = Promised {
+        let promised = ManifestSummary {
             digest: summary.digest(),
             bytes: summary.bytes(),
             files: summary.files(),
         };
         Some(Self {
             subject: (publisher, entry.slug().clone()),
-            promised,
+            summary: promised,
         })
     }
 }
@@ -61,7 +61,7 @@ pub struct NamedAsset {
 }
 
 impl NamedAsset {
-    pub fn of(
+    pub fn new(
         reference: String,
         publisher: PublisherId,
         entry: &Entry,
@@ -72,7 +72,7 @@ impl NamedAsset {
         Self {
             reference,
             version,
-            files: AssetFiles::of(publisher, entry),
+            files: AssetFiles::from_entry(publisher, entry),
             entry: digest,
             epoch,
         }
@@ -102,23 +102,23 @@ pub fn write_failure(error: &WriteError) -> Failure {
     }
 }
 
-pub fn false_checksum() -> Failure {
+pub fn checksum_mismatch() -> Failure {
     Failure::new(ErrorCode::HashMismatch).detail("checksum")
 }
 
-pub fn keep_failure(error: &KeepError) -> Failure {
+pub fn keep_failure(error: &RetainError) -> Failure {
     let quota = |limit: u64, needed: u64| {
         Failure::new(ErrorCode::Quota)
             .with("limit", limit)
             .with("needed", needed)
     };
     match error {
-        KeepError::Quota { limit, needed } => quota(*limit, *needed)
+        RetainError::Quota { limit, needed } => quota(*limit, *needed)
             .detail("publisher")
             .with("key", "assets.quota_per_publisher"),
-        KeepError::Total { limit, needed } => quota(*limit, *needed)
+        RetainError::Total { limit, needed } => quota(*limit, *needed)
             .detail("total")
             .with("key", "assets.total"),
-        KeepError::Write(error) => write_failure(error),
+        RetainError::Write(error) => write_failure(error),
     }
 }

@@ -8,9 +8,9 @@ pub(crate) mod backlog;
 mod document;
 pub mod folder;
 pub(crate) mod indexer;
-pub(crate) mod indexing;
+pub(crate) mod updater;
 mod view;
 
 pub use document::{MIN_ADOPTERS_MAX, hidden};
-pub use indexing::{SYNONYMS, index_in_memory, synonyms};
+pub use updater::{SYNONYMS_FILE, index_in_memory, load_synonyms};
 pub use view::{IndexState, IndexView};

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::init::{InitRequest, RootKeys, Unattended, init};
+use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
@@ -22,7 +22,7 @@ pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> 
         proxy: "none".to_owned(),
         dry_run: false,
     };
-    let clock = Clock::standing("2026-11-23T13:00:00Z").unwrap();
-    init(&request, clock, &mut Unattended).unwrap();
+    let clock = Clock::fixed("2026-11-23T13:00:00Z").unwrap();
+    init(&request, clock, &mut NonInteractive).unwrap();
     Home::new(request.home)
 }

@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use tantivy::DocId;
 
-use crate::limits::COMPOUND_BYTES_REMEMBERED;
+use crate::limits::COMPOUND_CACHE_BYTES;
 use crate::schema::ClassMask;
 
 /// Approximate memory overhead per cache key, in bytes.
-const BESIDE_LETTERS: usize = 64;
+const KEY_OVERHEAD_BYTES: usize = 64;
 
 /// The indexed compounds that contain a given word.
 #[derive(Debug, Default, Eq, PartialEq)]
@@ -52,7 +52,7 @@ impl CompoundCache {
     }
 
     /// Inserts an entry, evicting the oldest ones if the cache is full.
-    pub(crate) fn keep(&mut self, word: &str, compounds: &Arc<Compounds>) {
+    pub(crate) fn insert(&mut self, word: &str, compounds: &Arc<Compounds>) {
         if self
             .by_word
             .insert(word.to_owned(), Arc::clone(compounds))
@@ -61,26 +61,26 @@ impl CompoundCache {
             return;
         }
         self.order.push_back(word.to_owned());
-        self.bytes += bytes(word, compounds);
-        while self.bytes > COMPOUND_BYTES_REMEMBERED {
+        self.bytes += entry_bytes(word, compounds);
+        while self.bytes > COMPOUND_CACHE_BYTES {
             let Some(oldest) = self.order.pop_front() else {
                 break;
             };
             self.bytes -= self
                 .by_word
                 .remove(&oldest)
-                .map_or(0, |compounds| bytes(&oldest, &compounds));
+                .map_or(0, |compounds| entry_bytes(&oldest, &compounds));
         }
     }
 }
 
-fn bytes(word: &str, compounds: &Compounds) -> usize {
+fn entry_bytes(word: &str, compounds: &Compounds) -> usize {
     let words: usize = compounds
         .words
         .iter()
         .map(|word| word.len() + size_of::<String>())
         .sum();
-    2 * (word.len() + BESIDE_LETTERS)
+    2 * (word.len() + KEY_OVERHEAD_BYTES)
         + words
         + size_of_val(&*compounds.documents)
         + size_of_val(&*compounds.classes)
@@ -93,24 +93,22 @@ mod tests {
     #[test]
     fn evicts_oldest_when_full() {
         let large = Arc::new(Compounds {
-            documents: vec![0; COMPOUND_BYTES_REMEMBERED / 10],
+            documents: vec![0; COMPOUND_CACHE_BYTES / 10],
             ..Compounds::default()
         });
         let (mut cache, words) = (CompoundCache::default(), ["bus", "amt", "rad"]);
         for word in words {
-            cache.keep(word, &large);
-            cache.keep(word, &large);
+            cache.insert(word, &large);
+            cache.insert(word, &large);
         }
         assert_eq!(
             words.map(|word| cache.get(word).is_some()),
             [false, true, true]
         );
         for number in 0..200_000 {
-            cache.keep(&number.to_string(), &Arc::default());
+            cache.insert(&number.to_string(), &Arc::default());
         }
         assert!(cache.get("rad").is_none() && cache.get("99999").is_some());
-        assert!(
-            cache.bytes <= COMPOUND_BYTES_REMEMBERED && cache.by_word.len() == cache.order.len()
-        );
+        assert!(cache.bytes <= COMPOUND_CACHE_BYTES && cache.by_word.len() == cache.order.len());
     }
 }

@@ -23,11 +23,11 @@ impl Snapshot {
                 .lock()
                 .unwrap_or_else(PoisonError::into_inner)
         };
-        if let Some(known) = cache().get(&word.surface) {
-            return Ok(known);
+        if let Some(cached) = cache().get(&word.surface) {
+            return Ok(cached);
         }
         let compounds = Arc::new(self.read_compounds(&self.find_compounds(word)?)?);
-        cache().keep(&word.surface, &compounds);
+        cache().insert(&word.surface, &compounds);
         Ok(compounds)
     }
 
@@ -35,12 +35,12 @@ impl Snapshot {
     fn find_compounds(&self, word: &Word) -> tantivy::Result<Vec<(&str, usize)>> {
         let (bases, words) = (compound::bases(word), self.words()?);
         let mut candidates = Vec::new();
-        for (number, (_, segment)) in self.segments().enumerate() {
+        for (segment_index, (_, segment)) in self.segments().enumerate() {
             let lines = words
                 .get(&segment.segment_id())
-                .map_or("", |words| words.of(Language::German));
+                .map_or("", |words| words.lines_for(Language::German));
             for_each_line_with(lines, &bases, &mut |line| {
-                candidates.push((&lines[line], number))
+                candidates.push((&lines[line], segment_index))
             });
         }
         candidates.sort_unstable_by_key(|&(line, segment)| (line.len(), line, segment));
@@ -49,10 +49,10 @@ impl Snapshot {
             stem::may_be_form_of(line, &word.stem)
                 && stem::word(line.to_owned(), Language::German).stem == word.stem
         };
-        let search = compound::Search::new(word, &bases, self);
+        let search = compound::Matcher::new(word, &bases, self);
         let found = candidates
             .chunk_by(|(one, _), (other, _)| one == other)
-            .filter(|same| search.finds(same[0].0) && !is_form(same[0].0));
+            .filter(|group| search.matches(group[0].0) && !is_form(group[0].0));
         Ok(found.take(COMPOUNDS_MAX).flatten().copied().collect())
     }
 
@@ -62,21 +62,21 @@ impl Snapshot {
         }
         let segments: Vec<_> = self.segments().collect();
         let (mut masks, mut live_documents) = (vec![ClassMask::default(); self.len()], 0);
-        for (surface, number) in found {
-            let (first, segment) = segments[*number];
+        for (surface, segment_index) in found {
+            let (first, segment) = segments[*segment_index];
             let term = Term::from_field_text(self.fields.vocabulary_german, surface);
             for_each_posting(segment, &term, |document, count| {
                 let mask = &mut masks[first + document as usize];
                 live_documents +=
                     u64::from(*mask == ClassMask::default() && !segment.is_deleted(document));
-                mask.join(ClassMask::of_count(count));
+                mask.merge(ClassMask::from_term_freq(count));
             })?;
         }
         let documents = positions(&masks, |mask| *mask != ClassMask::default());
         Ok(Compounds {
             words: found
                 .chunk_by(|(one, _), (other, _)| one == other)
-                .map(|same| same[0].0.to_owned())
+                .map(|group| group[0].0.to_owned())
                 .collect(),
             live_documents,
             classes: documents.iter().map(|at| masks[*at]).collect(),

@@ -37,7 +37,7 @@ pub struct Document {
     pub is_evaluated: bool,
     /// Whether a county deployed the solution, but has neither confirmed nor ended its use in the
     /// past year.
-    pub was_in_use: bool,
+    pub has_unconfirmed_use: bool,
 }
 
 /// Links between documents, expressed as numeric anchors.

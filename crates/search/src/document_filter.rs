@@ -11,8 +11,8 @@ use crate::snapshot::Snapshot;
 
 /// Visibility of a document after the expiry check.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Age {
-    Shown,
+pub(crate) enum Visibility {
+    Visible,
     /// The document has expired and the query sets `hide_expired`.
     Hidden,
 }
@@ -41,22 +41,22 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
 
 /// Returns each document's visibility, or `None` if it does not match or is older than
 /// `updated_since`.
-pub(crate) fn ages(
+pub(crate) fn visibilities(
     snapshot: &Snapshot,
     query: &Query,
     matches: impl Fn(usize) -> bool,
-) -> tantivy::Result<Vec<Option<Age>>> {
+) -> tantivy::Result<Vec<Option<Visibility>>> {
     let [since, now] = [query.updated_since, query.now].map(|time| time.unwrap_or(i64::MIN));
     let rows = snapshot.rows()?.iter().enumerate();
-    let ages = rows.map(|(document, row)| {
-        let age = if query.hide_expired & (row.expires < now) {
-            Age::Hidden
+    let states = rows.map(|(document, row)| {
+        let visibility = if query.hide_expired & (row.expires < now) {
+            Visibility::Hidden
         } else {
-            Age::Shown
+            Visibility::Visible
         };
-        (matches(document) & (row.updated >= since)).then_some(age)
+        (matches(document) & (row.updated >= since)).then_some(visibility)
     });
-    Ok(ages.collect())
+    Ok(states.collect())
 }
 
 /// Flags the documents of the publishers in `silent_publishers`, except those listed in

@@ -13,23 +13,23 @@ use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
 /// Name of the facet that every document has.
 const KIND: &str = "kind";
 
-pub(crate) fn stored(document: &Document, fields: &Fields) -> TantivyDocument {
-    let mut stored = TantivyDocument::new();
-    stored.add_text(fields.key, schema::key(&document.publisher, &document.slug));
-    stored.add_bytes(fields.publisher, &document.publisher);
-    stored.add_text(fields.slug, &document.slug);
-    stored.add_text(fields.reference, &document.reference);
-    stored.add_i64(fields.updated, document.updated);
+pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocument {
+    let mut doc = TantivyDocument::new();
+    doc.add_text(fields.key, schema::key(&document.publisher, &document.slug));
+    doc.add_bytes(fields.publisher, &document.publisher);
+    doc.add_text(fields.slug, &document.slug);
+    doc.add_text(fields.reference, &document.reference);
+    doc.add_i64(fields.updated, document.updated);
     if let Some(expires) = document.expires {
-        stored.add_i64(fields.expires, expires);
+        doc.add_i64(fields.expires, expires);
     }
-    stored.add_u64(fields.adopters, document.adopters_confirmed);
-    stored.add_bool(fields.evaluated, document.is_evaluated);
-    stored.add_bool(fields.was_in_use, document.was_in_use);
+    doc.add_u64(fields.adopters, document.adopters_confirmed);
+    doc.add_bool(fields.evaluated, document.is_evaluated);
+    doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
     let labels = analysis::words(&document.labels, Language::German);
-    stored.add_text(fields.labels, stems(&labels));
-    for name in names::of_document(document) {
-        stored.add_text(fields.name, name);
+    doc.add_text(fields.labels, stems(&labels));
+    for name in names::document_terms(document) {
+        doc.add_text(fields.name, name);
     }
     let Family {
         anchors,
@@ -41,33 +41,31 @@ pub(crate) fn stored(document: &Document, fields: &Fields) -> TantivyDocument {
         (fields.part_of, part_of),
         (fields.report_on, report_on),
     ] {
-        values
-            .iter()
-            .for_each(|value| stored.add_u64(field, *value));
+        values.iter().for_each(|value| doc.add_u64(field, *value));
     }
     for facet in facets(document) {
-        stored.add_text(fields.facet, facet);
+        doc.add_text(fields.facet, facet);
     }
     for link in document
         .links
         .iter()
         .filter(|link| link.len() <= FACET_VALUE_BYTES_MAX)
     {
-        stored.add_text(fields.link, link);
+        doc.add_text(fields.link, link);
     }
     for text in &document.texts {
-        add_passages(&mut stored, text, fields);
+        add_passages(&mut doc, text, fields);
     }
-    add_words(&mut stored, &document.texts, fields);
-    stored
+    add_words(&mut doc, &document.texts, fields);
+    doc
 }
 
 fn facets(document: &Document) -> BTreeSet<String> {
-    let stated = document
+    let custom = document
         .facets
         .iter()
         .filter(|(name, _)| name.as_str() != KIND && !name.contains(FACET_SEPARATOR));
-    let mut facets: BTreeSet<String> = stated
+    let mut facets: BTreeSet<String> = custom
         .flat_map(|(name, values)| values.iter().map(move |value| schema::facet(name, value)))
         .collect();
     facets.insert(schema::facet(KIND, &document.kind));
@@ -75,11 +73,11 @@ fn facets(document: &Document) -> BTreeSet<String> {
     facets
 }
 
-fn add_passages(stored: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
+fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
     for passage in [&text.summary, &text.description] {
         let end = passage.floor_char_boundary(SNIPPET_SOURCE_BYTES_MAX);
         if !passage.trim().is_empty() {
-            stored.add_text(
+            doc.add_text(
                 fields.passage,
                 format!("{}\n{}", text.lang, &passage[..end]),
             );
@@ -89,40 +87,40 @@ fn add_passages(stored: &mut TantivyDocument, text: &LocalText, fields: &Fields)
 
 /// Indexes the texts. All texts analyzed as the same language share one field value per class, so
 /// the field length covers them all.
-fn add_words(stored: &mut TantivyDocument, texts: &[LocalText], fields: &Fields) {
+fn add_words(doc: &mut TantivyDocument, texts: &[LocalText], fields: &Fields) {
     for language in [Language::German, Language::English] {
         let mut vocabulary: BTreeMap<String, ClassMask> = BTreeMap::new();
-        let ours: Vec<&LocalText> = texts
+        let in_language: Vec<&LocalText> = texts
             .iter()
-            .filter(|text| Language::of(&text.lang) == language)
+            .filter(|text| Language::from_tag(&text.lang) == language)
             .collect();
         for (index, class) in fields.classes.iter().enumerate() {
-            let words: Vec<Word> = ours
+            let words: Vec<Word> = in_language
                 .iter()
-                .flat_map(|text| analysis::words(of_class(text, index), language))
+                .flat_map(|text| analysis::words(class_text(text, index), language))
                 .collect();
             if !words.is_empty() {
-                stored.add_text(class.field(language), stems(&words));
+                doc.add_text(class.field(language), stems(&words));
             }
             for word in words {
                 vocabulary
                     .entry(word.surface)
                     .or_default()
-                    .join(ClassMask::of_class(index));
+                    .merge(ClassMask::from_class(index));
             }
         }
         if !vocabulary.is_empty() {
-            let times = |mask: ClassMask| {
+            let repetitions = |mask: ClassMask| {
                 if language == Language::German {
-                    mask.count()
+                    mask.to_term_freq()
                 } else {
                     1
                 }
             };
             let words = vocabulary
                 .iter()
-                .flat_map(|(word, mask)| std::iter::repeat_n(word.as_str(), times(*mask)));
-            stored.add_text(
+                .flat_map(|(word, mask)| std::iter::repeat_n(word.as_str(), repetitions(*mask)));
+            doc.add_text(
                 fields.vocabulary(language),
                 words.collect::<Vec<_>>().join(" "),
             );
@@ -139,7 +137,7 @@ fn stems(words: &[Word]) -> String {
 }
 
 /// Returns the text for the class at `index` in [`Fields::classes`].
-fn of_class(text: &LocalText, index: usize) -> &str {
+fn class_text(text: &LocalText, index: usize) -> &str {
     match index {
         0 => &text.title,
         1 => &text.other,

@@ -17,7 +17,7 @@ pub(crate) type FacetCounts = BTreeMap<String, Vec<(String, u64)>>;
 /// Decoded once, at four bytes per value, because every query counts them for every hit.
 pub(crate) struct FacetTable {
     /// Maps `name U+001F value` to a value ID.
-    numbers: BTreeMap<String, u32>,
+    ids: BTreeMap<String, u32>,
     /// Start offset into `values` for each document, followed by the end offset.
     starts: Vec<u32>,
     values: Vec<u32>,
@@ -27,7 +27,7 @@ pub(crate) struct FacetTable {
 
 impl FacetTable {
     pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Self> {
-        let (mut numbers, mut starts, mut values) = (BTreeMap::new(), vec![0], Vec::new());
+        let (mut ids, mut starts, mut values) = (BTreeMap::new(), vec![0], Vec::new());
         for segment in segments {
             let Some(column) = segment.fast_fields().str(column::FACET)? else {
                 starts.extend((0..segment.max_doc()).map(|_| values.len() as u32));
@@ -36,10 +36,9 @@ impl FacetTable {
             let mut by_ordinal = Vec::new();
             let mut names = column.dictionary().stream()?;
             while names.advance() {
-                let next = numbers.len() as u32;
+                let next = ids.len() as u32;
                 by_ordinal.push(
-                    *numbers
-                        .entry(String::from_utf8_lossy(names.key()).into_owned())
+                    *ids.entry(String::from_utf8_lossy(names.key()).into_owned())
                         .or_insert(next),
                 );
             }
@@ -53,11 +52,11 @@ impl FacetTable {
             }
         }
         values.shrink_to_fit();
-        let mut totals = vec![0; numbers.len()];
+        let mut totals = vec![0; ids.len()];
         values.iter().for_each(|value| totals[*value as usize] += 1);
         Ok(Self {
             totals,
-            numbers,
+            ids,
             starts,
             values,
         })
@@ -68,16 +67,17 @@ impl FacetTable {
     /// A `folded` document is normally represented by its solution. It is counted only for the
     /// values that the solution lacks, because filtering by such a value would hide the solution
     /// and show the document instead.
-    pub(crate) fn count(&self, shown: &[usize], folded: &[Member]) -> FacetCounts {
-        let mut counts = self.among(shown);
+    pub(crate) fn count(&self, visible: &[usize], folded: &[Member]) -> FacetCounts {
+        let mut counts = self.count_values(visible);
         for member in folded {
-            for value in self.of(member.document) {
-                counts[*value as usize] += u64::from(!self.of(member.solution).contains(value));
+            for value in self.values_of(member.document) {
+                counts[*value as usize] +=
+                    u64::from(!self.values_of(member.solution).contains(value));
             }
         }
         let mut facets = FacetCounts::new();
-        for (facet, number) in &self.numbers {
-            let count = counts[*number as usize];
+        for (facet, id) in &self.ids {
+            let count = counts[*id as usize];
             if count > 0
                 && let Some((name, value)) = facet.split_once(FACET_SEPARATOR)
             {
@@ -97,13 +97,13 @@ impl FacetTable {
     /// Counts the facet values of `documents`, which must be sorted. If `documents` covers more
     /// than half of the snapshot, counts the remaining documents instead and subtracts the result
     /// from the totals.
-    fn among(&self, documents: &[usize]) -> Vec<u64> {
+    fn count_values(&self, documents: &[usize]) -> Vec<u64> {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {
             let mut counts = vec![0; self.totals.len()];
             documents
                 .iter()
-                .flat_map(|document| self.of(*document))
+                .flat_map(|document| self.values_of(*document))
                 .for_each(|value| counts[*value as usize] += 1);
             return counts;
         }
@@ -117,7 +117,7 @@ impl FacetTable {
         counts
     }
 
-    fn of(&self, document: usize) -> &[u32] {
+    fn values_of(&self, document: usize) -> &[u32] {
         &self.values[self.starts[document] as usize..self.starts[document + 1] as usize]
     }
 }

@@ -35,11 +35,12 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     let members = links
         .iter()
         .filter_map(|(&document, &(parent, is_folded))| {
-            let ancestors = std::iter::successors(Some(parent), |at| Some(links.get(at)?.0));
+            let ancestors =
+                std::iter::successors(Some(parent), |document_id| Some(links.get(document_id)?.0));
             // Chains that are cyclic or too long have no solution.
             let solution = ancestors
                 .take(DEPTH_MAX)
-                .find(|at| !links.contains_key(at))?;
+                .find(|document_id| !links.contains_key(document_id))?;
             Some(Member {
                 document,
                 solution,

@@ -11,32 +11,30 @@ use tantivy::{IndexSettings, TantivyDocument, TantivyError};
 
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
-use crate::writer::{MARK, WriteError, Writer, payload};
+use crate::writer::{PAYLOAD_MARKER, WriteError, Writer, payload};
 
 /// Error opening an index.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// The directory or one of its files is inaccessible.
-    #[error("the index directory {path} cannot be used: {reason}")]
+    #[error("cannot access index directory {path}: {reason}")]
     Directory {
         path: PathBuf,
         /// The underlying error message.
         reason: String,
     },
     /// The directory contains no index (read-only mode).
-    #[error("there is no index in {0}")]
+    #[error("no index found in {0}")]
     Missing(PathBuf),
     /// The index has a different format version. Delete the directory and rebuild from the store.
-    #[error(
-        "the index is of version {found}, this program reads {INDEX_VERSION}; it must be rebuilt"
-    )]
-    OtherVersion {
+    #[error("index version is {found}, expected {INDEX_VERSION}; it must be rebuilt")]
+    VersionMismatch {
         /// The version found on disk.
         found: String,
     },
     /// The index is corrupt. Delete the directory and rebuild from the store.
     #[error("the index is damaged and must be rebuilt: {reason}")]
-    Damaged { reason: String },
+    Corrupt { reason: String },
 }
 
 /// An open search index.
@@ -58,23 +56,23 @@ impl Index {
     /// # Errors
     ///
     /// See [`OpenError`]. An index whose creation was interrupted by a crash yields
-    /// [`OpenError::OtherVersion`].
+    /// [`OpenError::VersionMismatch`].
     pub fn open_or_create(dir: &Path) -> Result<Self, OpenError> {
-        fs::create_dir_all(dir).map_err(|error| unusable(dir, &error))?;
-        let directory = MmapDirectory::open(dir).map_err(|error| unusable(dir, &error))?;
-        if !tantivy::Index::exists(&directory).map_err(|error| unusable(dir, &error))? {
+        fs::create_dir_all(dir).map_err(|error| directory_error(dir, &error))?;
+        let directory = MmapDirectory::open(dir).map_err(|error| directory_error(dir, &error))?;
+        if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
             return Self::create(
                 tantivy::Index::builder()
                     .schema(schema::schema().0)
                     .settings(IndexSettings::default())
                     .open_or_create(directory),
             )
-            .map_err(|error| failed(dir, error));
+            .map_err(|error| open_error(dir, error));
         }
-        read_through(dir).map_err(|error| unusable(dir, &error))?;
-        let inner = tantivy::Index::open(directory).map_err(|error| failed(dir, error))?;
-        check(&inner, dir)?;
-        Self::with_searcher(inner).map_err(|error| failed(dir, error))
+        probe_files(dir).map_err(|error| directory_error(dir, &error))?;
+        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
+        verify(&inner, dir)?;
+        Self::with_searcher(inner).map_err(|error| open_error(dir, error))
     }
 
     /// Opens an existing index for searching. Another process may be writing to it.
@@ -89,13 +87,13 @@ impl Index {
         if !dir.is_dir() {
             return Err(OpenError::Missing(dir.to_owned()));
         }
-        let directory = MmapDirectory::open(dir).map_err(|error| unusable(dir, &error))?;
-        if !tantivy::Index::exists(&directory).map_err(|error| unusable(dir, &error))? {
+        let directory = MmapDirectory::open(dir).map_err(|error| directory_error(dir, &error))?;
+        if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
             return Err(OpenError::Missing(dir.to_owned()));
         }
-        let inner = tantivy::Index::open(directory).map_err(|error| failed(dir, error))?;
-        check(&inner, dir)?;
-        Self::with_searcher(inner).map_err(|error| failed(dir, error))
+        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
+        verify(&inner, dir)?;
+        Self::with_searcher(inner).map_err(|error| open_error(dir, error))
     }
 
     /// Creates an empty in-memory index, for tests and temporary data.
@@ -126,15 +124,15 @@ impl Index {
     ///
     /// # Errors
     ///
-    /// Returns [`OpenError::Damaged`] if the index metadata is unreadable.
+    /// Returns [`OpenError::Corrupt`] if the index metadata is unreadable.
     pub fn watermark(&self) -> Result<u64, OpenError> {
         let metas = self
             .inner
             .load_metas()
-            .map_err(|error| OpenError::Damaged {
+            .map_err(|error| OpenError::Corrupt {
                 reason: error.to_string(),
             })?;
-        watermark_of(metas.payload.as_deref())
+        parse_payload(metas.payload.as_deref())
     }
 
     fn create(inner: tantivy::Result<tantivy::Index>) -> tantivy::Result<Self> {
@@ -154,39 +152,41 @@ impl Index {
     }
 }
 
-fn watermark_of(payload: Option<&str>) -> Result<u64, OpenError> {
+fn parse_payload(payload: Option<&str>) -> Result<u64, OpenError> {
     let mut words = payload.unwrap_or_default().split(' ');
     let found = match (words.next(), words.next(), words.next()) {
-        (Some(MARK), Some(version), Some(watermark)) if version == INDEX_VERSION.to_string() => {
-            return parsed(watermark);
+        (Some(PAYLOAD_MARKER), Some(version), Some(watermark))
+            if version == INDEX_VERSION.to_string() =>
+        {
+            return parse_watermark(watermark);
         }
-        (Some(MARK), Some(version), _) => version.to_owned(),
+        (Some(PAYLOAD_MARKER), Some(version), _) => version.to_owned(),
         _ => "unknown".to_owned(),
     };
-    Err(OpenError::OtherVersion { found })
+    Err(OpenError::VersionMismatch { found })
 }
 
-fn parsed(watermark: &str) -> Result<u64, OpenError> {
-    watermark.parse().map_err(|_| OpenError::Damaged {
-        reason: "its watermark is no number".to_owned(),
+fn parse_watermark(watermark: &str) -> Result<u64, OpenError> {
+    watermark.parse().map_err(|_| OpenError::Corrupt {
+        reason: "invalid watermark".to_owned(),
     })
 }
 
 /// Verifies the format version, schema and file checksums.
-fn check(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
-    let metas = index.load_metas().map_err(|error| failed(dir, error))?;
-    watermark_of(metas.payload.as_deref())?;
+fn verify(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
+    let metas = index.load_metas().map_err(|error| open_error(dir, error))?;
+    parse_payload(metas.payload.as_deref())?;
     if metas.schema != schema::schema().0 {
-        return Err(OpenError::OtherVersion {
-            found: "other fields".to_owned(),
+        return Err(OpenError::VersionMismatch {
+            found: "different schema".to_owned(),
         });
     }
-    let damaged = index
+    let corrupt = index
         .validate_checksum()
-        .map_err(|error| failed(dir, error))?;
-    match damaged.iter().min() {
-        Some(file) => Err(OpenError::Damaged {
-            reason: format!("{} has a wrong checksum", file.display()),
+        .map_err(|error| open_error(dir, error))?;
+    match corrupt.iter().min() {
+        Some(file) => Err(OpenError::Corrupt {
+            reason: format!("checksum mismatch in {}", file.display()),
         }),
         None => Ok(()),
     }
@@ -194,7 +194,7 @@ fn check(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
 
 /// Reads all files with `read` to surface I/O errors. Tantivy uses mmap, where a bad sector would
 /// kill the process with SIGBUS on every start.
-fn read_through(dir: &Path) -> io::Result<()> {
+fn probe_files(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
         if entry.file_type()?.is_file() {
@@ -204,7 +204,7 @@ fn read_through(dir: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn unusable(dir: &Path, error: &dyn std::fmt::Display) -> OpenError {
+fn directory_error(dir: &Path, error: &dyn std::fmt::Display) -> OpenError {
     OpenError::Directory {
         path: dir.to_owned(),
         reason: error.to_string(),
@@ -212,19 +212,19 @@ fn unusable(dir: &Path, error: &dyn std::fmt::Display) -> OpenError {
 }
 
 /// Classifies a tantivy error as an access problem, a version mismatch or corruption.
-fn failed(dir: &Path, error: TantivyError) -> OpenError {
+fn open_error(dir: &Path, error: TantivyError) -> OpenError {
     match error {
-        TantivyError::LockFailure(LockError::IoError(error), _) => unusable(dir, &error),
+        TantivyError::LockFailure(LockError::IoError(error), _) => directory_error(dir, &error),
         TantivyError::OpenReadError(OpenReadError::IoError { io_error, .. })
             if io_error.kind() == io::ErrorKind::PermissionDenied =>
         {
-            unusable(dir, &io_error)
+            directory_error(dir, &io_error)
         }
         TantivyError::OpenReadError(OpenReadError::IncompatibleIndex(found))
-        | TantivyError::IncompatibleIndex(found) => OpenError::OtherVersion {
+        | TantivyError::IncompatibleIndex(found) => OpenError::VersionMismatch {
             found: format!("{found:?}"),
         },
-        other => OpenError::Damaged {
+        other => OpenError::Corrupt {
             reason: other.to_string(),
         },
     }

@@ -4,16 +4,16 @@
 //! spell-corrected or split. Related words are added if no entry has the word in its title,
 //! keywords or summary, or if the query has too few hits.
 
-use crate::analysis::compound::{self, BEGINNING_LETTERS, Lexicon};
+use crate::analysis::compound::{self, Lexicon, PREFIX_LETTERS};
 use crate::analysis::fold::fold;
-use crate::analysis::{Form, Language, Typed, Word, stem, typos, words};
+use crate::analysis::{Language, QueryForm, Token, Word, stem, typos, words};
 use crate::limits::{COMPOUND_PARTS_MAX, SIMILAR_WORDS_MAX};
-use crate::meaning::{Expansion, Meaning};
 use crate::query::Relation;
 use crate::query_word::{Certainty, QueryWord, Reading};
-use crate::scores::{Scope, joined};
+use crate::scores::{Scope, combine_scores};
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
+use crate::term_expr::{Expansion, TermExpr};
 use crate::thesaurus;
 
 /// Expands query words against one snapshot and set of admitted publishers.
@@ -27,42 +27,42 @@ pub(crate) struct Interpreter<'a> {
 }
 
 impl Interpreter<'_> {
-    pub(crate) fn word(&self, typed: &Typed) -> tantivy::Result<QueryWord> {
-        let mut word = QueryWord {
-            typed: typed.clone(),
-            is_general: typed
+    pub(crate) fn expand(&self, token: &Token) -> tantivy::Result<QueryWord> {
+        let mut query_word = QueryWord {
+            token: token.clone(),
+            is_generic: token
                 .parts
                 .iter()
-                .all(|part| words::is_general(&part.german)),
+                .all(|part| words::is_generic(&part.german)),
             is_widened: false,
             readings: Vec::new(),
             scores: vec![0.0; self.snapshot.len()],
-            found_by: vec![0; self.snapshot.len()],
+            best_reading: vec![0; self.snapshot.len()],
         };
         let literal = Reading {
-            meaning: self.literal(typed)?,
+            expr: self.literal_expr(token)?,
             relation: None,
-            words: vec![typed.whole.clone()],
+            words: vec![token.text.clone()],
             certainty: Certainty::Literal,
-            scope: Scope::Everywhere,
+            scope: Scope::All,
         };
-        self.add(&mut word, literal)?;
-        if let Some(form) = typed.as_one_word() {
-            for reading in self.synonyms(&form.german)? {
-                self.add(&mut word, reading)?;
+        self.add(&mut query_word, literal)?;
+        if let Some(form) = token.as_one_word() {
+            for reading in self.synonym_readings(&form.german)? {
+                self.add(&mut query_word, reading)?;
             }
-            if word.readings.is_empty() {
-                self.correct(&mut word, form)?;
+            if query_word.readings.is_empty() {
+                self.correct(&mut query_word, form)?;
             }
         }
-        let mut is_subject = word.is_general;
-        for reading in &word.readings {
-            is_subject = is_subject || self.is_subject(&reading.meaning)?;
+        let mut is_subject = query_word.is_generic;
+        for reading in &query_word.readings {
+            is_subject = is_subject || self.is_subject(&reading.expr)?;
         }
         if !is_subject {
-            self.widen(&mut word)?;
+            self.widen(&mut query_word)?;
         }
-        Ok(word)
+        Ok(query_word)
     }
 
     /// Adds readings for related words and for the parts of a compound.
@@ -72,18 +72,18 @@ impl Interpreter<'_> {
         }
 
         let mut parts: Vec<Word> = word
-            .typed
+            .token
             .parts
             .iter()
             .map(|part| part.german.clone())
             .collect();
         let is_known = !word.readings.is_empty();
         let mut is_listed = false;
-        if let Some(whole) = word.typed.as_one_word().map(|form| form.german.clone()) {
-            for reading in self.official(&whole)? {
+        if let Some(whole) = word.token.as_one_word().map(|form| form.german.clone()) {
+            for reading in self.official_readings(&whole)? {
                 self.add(word, reading)?;
             }
-            if word.typed.whole.starts_with(char::is_lowercase) {
+            if word.token.text.starts_with(char::is_lowercase) {
                 self.add_derivations(word, &whole)?;
             }
             let similar = thesaurus::similar_words(&whole);
@@ -99,13 +99,13 @@ impl Interpreter<'_> {
                 } else {
                     Certainty::Vague
                 };
-                if !word.searches(&longer) {
+                if !word.covers(&longer) {
                     self.add(
                         word,
                         Reading {
                             scope: Scope::Subject,
                             ..reading(
-                                alone(&longer, Language::German),
+                                stem_only(&longer, Language::German),
                                 &longer.surface,
                                 Relation::Related,
                                 certainty,
@@ -135,18 +135,19 @@ impl Interpreter<'_> {
         let certainty = reading.certainty;
         let mut is_found = false;
         self.snapshot
-            .for_each_match(&reading.meaning, reading.scope, &mut |document, score| {
+            .for_each_match(&reading.expr, reading.scope, &mut |document, score| {
                 if !self.admitted[document] {
                     return;
                 }
                 is_found = true;
-                let earlier = word.readings.get(usize::from(word.found_by[document]));
+                let previous = word.readings.get(usize::from(word.best_reading[document]));
                 if word.scores[document] == 0.0
-                    || earlier.is_some_and(|earlier| earlier.certainty < certainty)
+                    || previous.is_some_and(|previous| previous.certainty < certainty)
                 {
-                    word.found_by[document] = number;
+                    word.best_reading[document] = number;
                 }
-                word.scores[document] = joined(word.scores[document], score * certainty.factor());
+                word.scores[document] =
+                    combine_scores(word.scores[document], score * certainty.factor());
             })?;
         if is_found {
             word.readings.push(reading);
@@ -156,20 +157,20 @@ impl Interpreter<'_> {
 
     /// Builds the literal reading. For example, *E-Akte* matches documents that contain *eAkte*,
     /// and documents that contain both *E* and *Akte*.
-    fn literal(&self, typed: &Typed) -> tantivy::Result<Meaning> {
-        let parts = typed.parts.iter().map(|part| self.in_both_languages(part));
+    fn literal_expr(&self, token: &Token) -> tantivy::Result<TermExpr> {
+        let parts = token.parts.iter().map(|part| self.expand_bilingual(part));
         let mut any = parts.collect::<tantivy::Result<Vec<_>>>()?;
         if any.len() > 1 {
-            any = vec![Meaning::All(any)];
+            any = vec![TermExpr::All(any)];
         }
-        if let Some(joined) = &typed.joined {
-            any.push(self.in_both_languages(joined)?);
+        if let Some(joined) = &token.joined {
+            any.push(self.expand_bilingual(joined)?);
         }
-        Ok(Meaning::Any(any))
+        Ok(TermExpr::Any(any))
     }
 
-    fn in_both_languages(&self, form: &Form) -> tantivy::Result<Meaning> {
-        let mut expansion = self.german(&form.german)?;
+    fn expand_bilingual(&self, form: &QueryForm) -> tantivy::Result<TermExpr> {
+        let mut expansion = self.expand_german(&form.german)?;
         if self
             .snapshot
             .frequency(Language::English, &form.english.stem)?
@@ -187,27 +188,31 @@ impl Interpreter<'_> {
                 .stems
                 .push((Language::English, form.english.stem.clone()));
         }
-        Ok(Meaning::Word(expansion))
+        Ok(TermExpr::Word(expansion))
     }
 
     /// Expands a German word to its stem, its compounds and matching labels.
-    fn german(&self, word: &Word) -> tantivy::Result<Expansion> {
+    fn expand_german(&self, word: &Word) -> tantivy::Result<Expansion> {
         let compounds = self.snapshot.compounds_of(word)?;
         Ok(Expansion {
             label: Some(word.stem.clone()),
             compounds: (!compounds.is_empty()).then_some(compounds),
-            ..alone(word, Language::German)
+            ..stem_only(word, Language::German)
         })
     }
 
-    fn synonyms(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
+    fn synonym_readings(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
         let mut readings = Vec::new();
-        for other in self.synonyms.of(&word.stem) {
-            let Form { typed, german, .. } = &other.form;
-            let expansion = if other.is_alone {
-                alone(german, Language::German)
+        for other in self.synonyms.get(&word.stem) {
+            let QueryForm {
+                original: typed,
+                german,
+                ..
+            } = &other.form;
+            let expansion = if other.excludes_compounds {
+                stem_only(german, Language::German)
             } else {
-                self.german(german)?
+                self.expand_german(german)?
             };
             readings.push(reading(
                 expansion,
@@ -219,20 +224,20 @@ impl Interpreter<'_> {
         Ok(readings)
     }
 
-    fn official(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
+    fn official_readings(&self, word: &Word) -> tantivy::Result<Vec<Reading>> {
         let mut readings = Vec::new();
-        for written in thesaurus::official_words(word) {
-            let other = stem::word(fold(written, Language::German), Language::German);
+        for term in thesaurus::official_words(word) {
+            let other = stem::word(fold(term, Language::German), Language::German);
             if other.stem != word.stem {
                 // Do not match related words against labels, because topics like *Umwelt, Wasser
                 // und Abfall* are too broad.
                 let expansion = Expansion {
                     label: None,
-                    ..self.german(&other)?
+                    ..self.expand_german(&other)?
                 };
                 readings.push(reading(
                     expansion,
-                    written,
+                    term,
                     Relation::Related,
                     Certainty::Likely,
                 ));
@@ -244,25 +249,25 @@ impl Interpreter<'_> {
     /// Finds words by prefix, so *Strom* matches *Stromsparcheck* even though *Sparcheck* is
     /// unknown.
     fn longer_words(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
-        if word.stem.len() < BEGINNING_LETTERS {
+        if word.stem.len() < PREFIX_LETTERS {
             return Ok(Vec::new());
         }
-        self.snapshot.beginning_with(&word.stem)
+        self.snapshot.words_with_prefix(&word.stem)
     }
 
     fn add_derivations(&self, word: &mut QueryWord, verb: &Word) -> tantivy::Result<()> {
         for form in stem::derivations(&verb.surface) {
-            if form.stem != verb.stem && !word.searches(&form) && words::is_specific(&form) {
+            if form.stem != verb.stem && !word.covers(&form) && words::is_specific(&form) {
                 self.add(
                     word,
                     reading(
-                        self.german(&form)?,
+                        self.expand_german(&form)?,
                         &form.surface,
                         Relation::Related,
                         Certainty::Likely,
                     ),
                 )?;
-                for reading in self.official(&form)? {
+                for reading in self.official_readings(&form)? {
                     self.add(word, reading)?;
                 }
             }
@@ -288,17 +293,17 @@ impl Interpreter<'_> {
             )
         };
         for other in &similar {
-            if !word.searches(other) {
-                self.add(word, vague(alone(other, Language::German), other))?;
+            if !word.covers(other) {
+                self.add(word, vague(stem_only(other, Language::German), other))?;
             }
         }
         for other in similar
             .iter()
-            .filter(|other| other.stem.len() > BEGINNING_LETTERS)
+            .filter(|other| other.stem.len() > PREFIX_LETTERS)
             .take(SIMILAR_WORDS_MAX / 4)
         {
             if word.readings.is_empty() {
-                self.add(word, vague(self.german(other)?, other))?;
+                self.add(word, vague(self.expand_german(other)?, other))?;
             }
         }
         Ok(())
@@ -306,7 +311,7 @@ impl Interpreter<'_> {
 
     /// Adds spelling corrections. A dictionary word is only corrected if it is long and sounds like
     /// the correction, so *Flug* does not become *Flur*.
-    fn correct(&self, word: &mut QueryWord, form: &Form) -> tantivy::Result<()> {
+    fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
         for (typed, language) in [
@@ -321,8 +326,8 @@ impl Interpreter<'_> {
                     continue;
                 }
                 let expansion = match language {
-                    Language::German => self.german(&other)?,
-                    Language::English => alone(&other, language),
+                    Language::German => self.expand_german(&other)?,
+                    Language::English => stem_only(&other, language),
                 };
                 self.add(
                     word,
@@ -353,7 +358,7 @@ impl Interpreter<'_> {
             part.len() + 2 < word.surface.len()
                 && (listed.contains(part)
                     || thesaurus::is_everyday(part)
-                    || self.snapshot.knows(part))
+                    || self.snapshot.contains(part))
         };
         let splits = indexed
             .into_iter()
@@ -367,13 +372,13 @@ impl Interpreter<'_> {
     /// Splits a two-part compound in which one part is misspelled.
     fn split_misspelt(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let german = |part: &str| stem::word(part.to_owned(), Language::German);
-        let cuts = BEGINNING_LETTERS..=word.surface.len().saturating_sub(BEGINNING_LETTERS);
-        for (front, rest) in cuts
+        let cuts = PREFIX_LETTERS..=word.surface.len().saturating_sub(PREFIX_LETTERS);
+        for (prefix, rest) in cuts
             .rev()
             .filter_map(|at| word.surface.split_at_checked(at))
         {
-            for (known, other) in [(front, rest), (rest, front)] {
-                if self.snapshot.knows(known)
+            for (known, other) in [(prefix, rest), (rest, prefix)] {
+                if self.snapshot.contains(known)
                     && let Some(corrected) = self
                         .snapshot
                         .corrections_of(&german(other), Language::German)?
@@ -400,46 +405,49 @@ impl Interpreter<'_> {
         parts: &[Word],
         is_listed: bool,
     ) -> tantivy::Result<()> {
-        let mut meanings = Vec::new();
+        let mut exprs = Vec::new();
         for part in parts {
-            let others = self.synonyms(part)?.into_iter().chain(self.official(part)?);
-            let mut any = vec![Meaning::Word(self.german(part)?)];
-            any.extend(others.map(|other| other.meaning));
-            meanings.push((part, Meaning::Any(any)));
+            let others = self
+                .synonym_readings(part)?
+                .into_iter()
+                .chain(self.official_readings(part)?);
+            let mut any = vec![TermExpr::Word(self.expand_german(part)?)];
+            any.extend(others.map(|other| other.expr));
+            exprs.push((part, TermExpr::Any(any)));
         }
-        let together = |parts: &[(&Word, Meaning)], certainty| Reading {
-            meaning: Meaning::All(parts.iter().map(|(_, meaning)| meaning.clone()).collect()),
+        let all_of = |parts: &[(&Word, TermExpr)], certainty| Reading {
+            expr: TermExpr::All(parts.iter().map(|(_, expr)| expr.clone()).collect()),
             relation: Some(Relation::Part),
             words: parts.iter().map(|(part, _)| part.surface.clone()).collect(),
             certainty,
-            scope: Scope::Everywhere,
+            scope: Scope::All,
         };
         let certainty = if word.readings.is_empty() {
             Certainty::Close
         } else {
             Certainty::Likely
         };
-        self.add(word, together(&meanings, certainty))?;
-        meanings.retain(|(part, _)| words::is_specific(part));
-        if meanings.len() < parts.len() {
-            self.add(word, together(&meanings, Certainty::Likely))?;
+        self.add(word, all_of(&exprs, certainty))?;
+        exprs.retain(|(part, _)| words::is_specific(part));
+        if exprs.len() < parts.len() {
+            self.add(word, all_of(&exprs, Certainty::Likely))?;
         }
-        if meanings.len() < 2 {
+        if exprs.len() < 2 {
             return Ok(());
         }
         let mut scope = Scope::Subject;
-        for (_, meaning) in &meanings {
-            if !self.is_subject(meaning)? {
+        for (_, expr) in &exprs {
+            if !self.is_subject(expr)? {
                 scope = Scope::Heading;
             }
         }
         if scope == Scope::Subject || !is_listed {
-            for part in meanings.chunks(1) {
+            for part in exprs.chunks(1) {
                 self.add(
                     word,
                     Reading {
                         scope,
-                        ..together(part, Certainty::Vague)
+                        ..all_of(part, Certainty::Vague)
                     },
                 )?;
             }
@@ -448,21 +456,21 @@ impl Interpreter<'_> {
     }
 
     /// Returns indexed words that share a prefix with `word` and are the subject of some entry.
-    pub(crate) fn look_alikes(&self, word: &Word) -> tantivy::Result<Vec<String>> {
+    pub(crate) fn similar_prefix_words(&self, word: &Word) -> tantivy::Result<Vec<String>> {
         let mut found = Vec::new();
-        for other in self.snapshot.beginning_alike(word)? {
-            if self.is_subject(&Meaning::Word(alone(&other, Language::German)))? {
+        for other in self.snapshot.words_sharing_prefix(word)? {
+            if self.is_subject(&TermExpr::Word(stem_only(&other, Language::German)))? {
                 found.push(other.surface);
             }
         }
         Ok(found)
     }
 
-    /// Whether `meaning` matches the title, keywords or summary of any admitted entry.
-    fn is_subject(&self, meaning: &Meaning) -> tantivy::Result<bool> {
+    /// Whether `expr` matches the title, keywords or summary of any admitted entry.
+    fn is_subject(&self, expr: &TermExpr) -> tantivy::Result<bool> {
         let mut exists = false;
         self.snapshot
-            .for_each_match(meaning, Scope::Subject, &mut |document, _| {
+            .for_each_match(expr, Scope::Subject, &mut |document, _| {
                 exists |= self.admitted[document]
             })?;
         Ok(exists)
@@ -470,7 +478,7 @@ impl Interpreter<'_> {
 }
 
 /// Expands a word to its stem only, without compounds.
-fn alone(word: &Word, language: Language) -> Expansion {
+fn stem_only(word: &Word, language: Language) -> Expansion {
     Expansion {
         stems: vec![(language, word.stem.clone())],
         ..Expansion::default()
@@ -479,14 +487,14 @@ fn alone(word: &Word, language: Language) -> Expansion {
 
 fn reading(expansion: Expansion, word: &str, relation: Relation, certainty: Certainty) -> Reading {
     Reading {
-        meaning: Meaning::Word(expansion),
+        expr: TermExpr::Word(expansion),
         relation: Some(relation),
         words: vec![word.to_owned()],
         certainty,
         scope: if certainty == Certainty::Vague {
             Scope::Subject
         } else {
-            Scope::Everywhere
+            Scope::All
         },
     }
 }

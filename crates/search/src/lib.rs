@@ -19,8 +19,8 @@
 //! writer.replace(&Document { slug: "buergerbus".into(), texts: vec![text], ..Document::default() })?;
 //! writer.commit(1)?;
 //!
-//! let answer = index.searcher().search(&Query { text: "Bus".into(), limit: 20, ..Query::default() })?;
-//! assert_eq!(answer.hits[0].slug, "buergerbus");
+//! let results = index.searcher().search(&Query { text: "Bus".into(), limit: 20, ..Query::default() })?;
+//! assert_eq!(results.hits[0].slug, "buergerbus");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
@@ -37,7 +37,6 @@ mod index;
 mod interpret;
 pub mod limits;
 mod matching;
-mod meaning;
 mod names;
 mod positions;
 mod query;
@@ -52,15 +51,16 @@ mod snapshot;
 mod snippet;
 mod spelling;
 mod synonyms;
+mod term_expr;
 mod thesaurus;
 mod vocabulary;
 mod writer;
 
 pub use document::{Document, Family, LocalText, PublisherKey};
 pub use index::{Index, OpenError};
-pub use query::{Answer, Hit, Query, Relation, SearchError, Snippet, Sort, Substitute};
+pub use query::{Hit, Query, Relation, SearchError, SearchResults, Snippet, Sort, Substitute};
 pub use searcher::Searcher;
-pub use spelling::{as_part, as_written};
+pub use spelling::{original_spelling, part_spelling};
 pub use synonyms::{SYNONYMS_BYTES_MAX, Synonyms, SynonymsError};
 pub use thesaurus::THESAURUS_NOTICE;
 pub use writer::{WriteError, Writer};

@@ -25,7 +25,7 @@ pub const WORD_BYTES_MAX: usize = 80;
 pub const HYPHENATED_PARTS_MAX: usize = 5;
 
 /// Minimum length of a query word for edit-distance correction.
-pub const TYPING_ERROR_LETTERS_MIN: usize = 5;
+pub const TYPO_LETTERS_MIN: usize = 5;
 
 /// Maximum number of corrections searched per misspelled word.
 pub const CORRECTIONS_MAX: usize = 8;
@@ -47,7 +47,7 @@ pub const COMPOUNDS_MAX: usize = 1_024;
 
 /// Capacity of the compound cache in bytes. At 5 bytes per matching document, it fits several
 /// hundred common words for an index of 100,000 entries.
-pub const COMPOUND_BYTES_REMEMBERED: usize = 32 * 1024 * 1024;
+pub const COMPOUND_CACHE_BYTES: usize = 32 * 1024 * 1024;
 
 /// Maximum bytes of a description stored for snippets. Text beyond this is searchable but never
 /// shown.
@@ -57,16 +57,16 @@ pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;
 pub const SNIPPET_CHARS_MAX: usize = 160;
 
 /// Bytes buffered by the indexing thread before it flushes a segment. This is tantivy's minimum.
-pub const WRITER_BYTES: usize = 15_000_000;
+pub const WRITER_BUFFER_BYTES: usize = 15_000_000;
 
 /// Number of decompressed document store blocks (16 KiB each) cached per segment.
-pub const STORED_BLOCKS_CACHED: usize = 2;
+pub const STORE_CACHE_BLOCKS: usize = 2;
 
 const _: () = assert!(
     QUERY_WORDS_MAX * 2 <= QUERY_BYTES_MAX,
-    "the most words must fit a query"
+    "QUERY_WORDS_MAX words must fit in QUERY_BYTES_MAX"
 );
-const _: () = assert!(COMPOUND_BASE_LETTERS_MIN < TYPING_ERROR_LETTERS_MIN);
+const _: () = assert!(COMPOUND_BASE_LETTERS_MIN < TYPO_LETTERS_MIN);
 
 /// Maximum length in bytes of a link, or of a facet name plus value. Longer ones are not indexed.
 pub const FACET_VALUE_BYTES_MAX: usize = 512;

@@ -5,7 +5,7 @@
 
 use tantivy::Term;
 
-use crate::analysis::{self, Typed, words};
+use crate::analysis::{self, Token, words};
 use crate::families::Member;
 use crate::interpret::Interpreter;
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
@@ -15,16 +15,16 @@ use crate::query_word::{Certainty, QueryWord};
 use crate::{names, thesaurus};
 
 /// Queries with fewer hits than this are expanded with related words.
-const FEW_HITS: usize = 3;
+const WIDEN_BELOW_HITS: usize = 3;
 
 /// Score multiplier for generic words.
-const GENERAL_FACTOR: f32 = 0.4;
+const GENERIC_FACTOR: f32 = 0.4;
 
 /// Score multiplier for verbs and adjectives in a natural-language query.
 const NON_NOUN_FACTOR: f32 = 0.7;
 
 /// Multiplier for the score that a solution inherits from a member document.
-const INHERITED: f32 = 0.9;
+const INHERITED_FACTOR: f32 = 0.9;
 
 /// Quality of a match. Ordered by tier first.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
@@ -57,12 +57,12 @@ pub(crate) struct Matches {
 impl Matches {
     /// Matches `text` against the index. Blank text matches everything, and text with only stop
     /// words matches nothing.
-    pub(crate) fn of(text: &str, interpreter: &Interpreter<'_>) -> Result<Self, SearchError> {
+    pub(crate) fn find_all(text: &str, interpreter: &Interpreter<'_>) -> Result<Self, SearchError> {
         if text.len() > QUERY_BYTES_MAX {
             return Err(SearchError::TooLong { bytes: text.len() });
         }
-        let typed = meaningful(text)?;
-        let words = typed.iter().map(|typed| interpreter.word(typed));
+        let tokens = significant_tokens(text)?;
+        let words = tokens.iter().map(|tokens| interpreter.expand(tokens));
         let mut matches = Self {
             words: words.collect::<tantivy::Result<_>>()?,
             by_document: vec![None; interpreter.admitted.len()],
@@ -71,8 +71,8 @@ impl Matches {
             for document in (0..interpreter.admitted.len()).filter(|at| interpreter.admitted[*at]) {
                 matches.set(document, Tier::Literal, 1.0);
             }
-        } else if !typed.is_empty() {
-            let is_sentence = text.split_whitespace().count() >= typed.len() + 2;
+        } else if !tokens.is_empty() {
+            let is_sentence = text.split_whitespace().count() >= tokens.len() + 2;
             matches.find(is_sentence, interpreter)?;
             matches.find_named(text, interpreter)?;
         }
@@ -87,7 +87,7 @@ impl Matches {
             };
             let mut inherited = Match {
                 tier: found.tier.min(Tier::Literal),
-                score: found.score * INHERITED,
+                score: found.score * INHERITED_FACTOR,
                 ..found
             };
             let own = &mut self.by_document[member.solution];
@@ -104,23 +104,23 @@ impl Matches {
 
     fn find(&mut self, is_sentence: bool, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {
         // Give generic words full weight if the query consists mostly of them.
-        let is_useless = |word: &QueryWord| word.readings.is_empty() && !is_sentence;
-        let general = self.words.iter().filter(|word| word.is_general).count();
-        if 2 * general > self.words.len()
+        let is_unmatched = |word: &QueryWord| word.readings.is_empty() && !is_sentence;
+        let generic = self.words.iter().filter(|word| word.is_generic).count();
+        if 2 * generic > self.words.len()
             && self
                 .words
                 .iter()
-                .all(|word| word.is_general || is_useless(word))
+                .all(|word| word.is_generic || is_unmatched(word))
         {
             self.words
                 .iter_mut()
-                .for_each(|word| word.is_general = false);
+                .for_each(|word| word.is_generic = false);
         }
         let complete = self.find_complete(is_sentence);
-        if complete >= FEW_HITS || (complete > 0 && self.words.len() == 1) {
+        if complete >= WIDEN_BELOW_HITS || (complete > 0 && self.words.len() == 1) {
             return Ok(());
         }
-        for word in self.words.iter_mut().filter(|word| !word.is_general) {
+        for word in self.words.iter_mut().filter(|word| !word.is_generic) {
             interpreter.widen(word)?;
         }
         if complete == 0 {
@@ -136,27 +136,29 @@ impl Matches {
     /// Generic words are optional in a sentence, but required in a keyword query, where each was
     /// chosen deliberately.
     fn find_complete(&mut self, is_sentence: bool) -> usize {
-        let mut sure = 0;
-        let is_required = |word: &QueryWord| !(is_sentence && word.is_general);
+        let mut confident = 0;
+        let is_required = |word: &QueryWord| !(is_sentence && word.is_generic);
         let required = self.words.iter().filter(|word| is_required(word)).count();
         for document in self.candidates(is_required, required) {
             let mut required = self.words.iter().filter(|word| is_required(word));
-            let least = required.try_fold(Certainty::Literal, |least, word| {
-                Some(least.min(word.reading(document)?.certainty))
+            let min_certainty = required.try_fold(Certainty::Literal, |min_certainty, word| {
+                Some(min_certainty.min(word.reading(document)?.certainty))
             });
-            let Some(least) = least else { continue };
-            sure += usize::from(least >= Certainty::Close);
-            let tier = if least == Certainty::Literal {
+            let Some(min_certainty) = min_certainty else {
+                continue;
+            };
+            confident += usize::from(min_certainty >= Certainty::Close);
+            let tier = if min_certainty == Certainty::Literal {
                 Tier::Literal
             } else {
                 Tier::Approximate
             };
             let scores = self.words.iter().map(|word| {
-                word.scores[document] * if word.is_general { GENERAL_FACTOR } else { 1.0 }
+                word.scores[document] * if word.is_generic { GENERIC_FACTOR } else { 1.0 }
             });
             self.set(document, tier, scores.sum());
         }
-        sure
+        confident
     }
 
     /// Matches documents containing at least half of the significant words.
@@ -165,15 +167,15 @@ impl Matches {
     /// none of the nouns occurs in the index, a document must contain more than half of the words.
     fn find_partial(&mut self, is_sentence: bool) {
         let is_noun = |word: &QueryWord| {
-            is_sentence && !word.is_general && word.typed.whole.starts_with(char::is_uppercase)
+            is_sentence && !word.is_generic && word.token.text.starts_with(char::is_uppercase)
         };
         let nouns: Vec<bool> = self.words.iter().map(is_noun).collect();
         let noun_count = nouns.iter().filter(|is_noun| **is_noun).count();
-        let word_count = self.words.iter().filter(|word| !word.is_general).count();
+        let word_count = self.words.iter().filter(|word| !word.is_generic).count();
         let may_be_name = |word: &QueryWord| {
             word.readings[0].relation.is_none()
                 && word
-                    .typed
+                    .token
                     .parts
                     .iter()
                     .any(|part| thesaurus::similar_words(&part.german).is_empty())
@@ -181,12 +183,12 @@ impl Matches {
         let mut known = self
             .words
             .iter()
-            .filter(|word| !word.is_general && !word.readings.is_empty());
+            .filter(|word| !word.is_generic && !word.readings.is_empty());
         let lacks_nouns = noun_count > 0 && !known.any(|word| is_noun(word) || may_be_name(word));
         let known_count = self
             .words
             .iter()
-            .filter(|word| !word.is_general && !word.readings.is_empty())
+            .filter(|word| !word.is_generic && !word.readings.is_empty())
             .count();
         // Long sentences contain irrelevant words, so discount those that are not in the index.
         let counted = if is_sentence {
@@ -195,7 +197,7 @@ impl Matches {
             word_count
         };
         let halves_needed = counted + usize::from(lacks_nouns);
-        let mut candidates = self.candidates(|word| !word.is_general, halves_needed.div_ceil(2));
+        let mut candidates = self.candidates(|word| !word.is_generic, halves_needed.div_ceil(2));
         if noun_count > 0 {
             candidates.extend(self.candidates(is_noun, noun_count.div_ceil(2)));
         }
@@ -205,8 +207,8 @@ impl Matches {
                 let Some(reading) = word.reading(document) else {
                     continue;
                 };
-                if word.is_general {
-                    score += GENERAL_FACTOR * word.scores[document];
+                if word.is_generic {
+                    score += GENERIC_FACTOR * word.scores[document];
                     continue;
                 }
                 let is_vague = reading.certainty == Certainty::Vague;
@@ -227,21 +229,21 @@ impl Matches {
         }
     }
 
-    /// Returns the documents that match, with any certainty, at least `least` of the words selected
-    /// by `counts`.
-    fn candidates(&self, counts: impl Fn(&QueryWord) -> bool, least: usize) -> Vec<usize> {
+    /// Returns the documents that match, with any certainty, at least `min_words` of the words selected
+    /// by `is_counted`.
+    fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
         let mut present = vec![0_u8; self.by_document.len()];
-        for word in self.words.iter().filter(|word| counts(word)) {
+        for word in self.words.iter().filter(|word| is_counted(word)) {
             for (present, score) in present.iter_mut().zip(&word.scores) {
                 *present = present.saturating_add(u8::from(*score > 0.0));
             }
         }
-        positions(&present, |present| usize::from(*present) >= least)
+        positions(&present, |present| usize::from(*present) >= min_words)
     }
 
     fn find_named(&mut self, text: &str, interpreter: &Interpreter<'_>) -> tantivy::Result<()> {
         let snapshot = interpreter.snapshot;
-        for name in names::of_query(text) {
+        for name in names::query_terms(text) {
             let mut is_found = false;
             snapshot.for_each_with(
                 &Term::from_field_text(snapshot.fields.name, &name),
@@ -271,10 +273,10 @@ impl Matches {
 }
 
 /// Tokenizes the query and drops filler words, unless the query is a single word.
-fn meaningful(text: &str) -> Result<Vec<Typed>, SearchError> {
-    let mut typed = analysis::typed(text);
+fn significant_tokens(text: &str) -> Result<Vec<Token>, SearchError> {
+    let mut typed = analysis::tokenize_query(text);
     if text.split_whitespace().nth(1).is_some() {
-        typed.retain(|typed| !words::is_filler(&typed.whole));
+        typed.retain(|typed| !words::is_filler(&typed.text));
     }
     let words = typed.iter().map(|typed| typed.parts.len()).sum();
     if words > QUERY_WORDS_MAX {

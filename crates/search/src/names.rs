@@ -5,10 +5,10 @@ use crate::analysis::{Language, words};
 use crate::document::Document;
 
 /// Optional prefixes of county names, which are ignored.
-const DESIGNATIONS: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
+const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
 /// Returns the terms for a document's reference and for its titles.
-pub(crate) fn of_document(document: &Document) -> Vec<String> {
+pub(crate) fn document_terms(document: &Document) -> Vec<String> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
     let titles = titles.map(|text| term('t', &format!("{publisher} {}", text.title)));
@@ -16,7 +16,7 @@ pub(crate) fn of_document(document: &Document) -> Vec<String> {
 }
 
 /// Returns the terms to look up for a query. A reference is unique, so it comes first.
-pub(crate) fn of_query(text: &str) -> [String; 2] {
+pub(crate) fn query_terms(text: &str) -> [String; 2] {
     [term('r', text), term('t', text)]
 }
 
@@ -24,11 +24,11 @@ pub(crate) fn of_query(text: &str) -> [String; 2] {
 fn term(class: char, text: &str) -> String {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded
-        .split(|sign: char| !sign.is_alphanumeric())
+        .split(|c: char| !c.is_alphanumeric())
         .filter(|word| {
             !word.is_empty()
-                && !DESIGNATIONS.contains(word)
-                && !words::is_stop(word, Language::German)
+                && !COUNTY_PREFIXES.contains(word)
+                && !words::is_stop_word(word, Language::German)
         })
         .collect();
     words.sort_unstable();

@@ -51,10 +51,10 @@ pub struct Query {
     pub silent_publishers: BTreeSet<PublisherKey>,
     /// Documents exempt from the `silent_publishers` demotion, as `(publisher, slug)`.
     pub still_used: Vec<(PublisherKey, String)>,
-    /// Whether to omit expired documents and count them in [`Answer::hidden_expired`].
+    /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
     /// Whether to collapse documents into the solution they are part of. See [`crate::Family`].
-    pub fold: bool,
+    pub collapse: bool,
     /// Current time in Unix seconds. If `None`, there is no recency boost and nothing counts as
     /// expired.
     pub now: Option<i64>,
@@ -64,14 +64,14 @@ pub struct Query {
 
 /// The result of a search.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Answer {
+pub struct SearchResults {
     /// The stems that were searched, in query order.
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
     /// Folded words that were substituted for query words without matches. See
-    /// [`crate::as_written`].
-    pub guesses: Vec<String>,
+    /// [`crate::original_spelling`].
+    pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
     pub unknown: Vec<String>,
     /// Alternative words to try if the text matches nothing. Some may be folded.
@@ -107,15 +107,15 @@ pub struct Hit {
     /// Publisher and slug of the member document that matched, if the hit inherited its match.
     pub found_in: Option<(PublisherKey, String)>,
     /// Number of other matching documents collapsed into this hit.
-    pub folded: u64,
+    pub collapsed: u64,
 }
 
 /// Words that matched in place of a query word.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Substitute {
     /// The original query word.
-    pub typed: String,
-    /// The substitutes, possibly folded. See [`crate::as_written`].
+    pub original: String,
+    /// The substitutes, possibly folded. See [`crate::original_spelling`].
     pub found: Vec<String>,
     pub relation: Relation,
 }
@@ -148,22 +148,22 @@ pub struct Snippet {
 #[derive(Debug, thiserror::Error)]
 pub enum SearchError {
     /// The text is too long.
-    #[error("the query has {bytes} bytes, at most {QUERY_BYTES_MAX} are searched")]
+    #[error("query too long: {bytes} bytes, limit is {QUERY_BYTES_MAX}")]
     TooLong { bytes: usize },
     /// The text has too many words.
-    #[error("the query has {words} words, at most {QUERY_WORDS_MAX} are searched")]
+    #[error("too many query words: {words}, limit is {QUERY_WORDS_MAX}")]
     TooManyWords { words: usize },
     /// Too many values in the filters.
-    #[error("the query filters by {values} values, at most {FILTER_VALUES_MAX} are allowed")]
+    #[error("too many filter values: {values}, limit is {FILTER_VALUES_MAX}")]
     TooManyFilters {
         /// Total number of filter values.
         values: usize,
     },
     /// The offset is too large.
-    #[error("{offset} hits are to be skipped, at most {OFFSET_MAX} can be")]
-    TooFar { offset: usize },
+    #[error("offset too large: {offset}, limit is {OFFSET_MAX}")]
+    OffsetTooLarge { offset: usize },
     /// The index cannot be read.
-    #[error("the index cannot be read: {0}")]
+    #[error("failed to read the index: {0}")]
     Unreadable(String),
 }
 

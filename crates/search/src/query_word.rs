@@ -1,13 +1,13 @@
 //! A query word with its readings and per-document scores.
 
-use crate::analysis::{Typed, Word};
-use crate::meaning::Meaning;
+use crate::analysis::{Token, Word};
 use crate::query::Relation;
 use crate::scores::Scope;
+use crate::term_expr::TermExpr;
 
 /// One interpretation of a query word.
 pub(crate) struct Reading {
-    pub(crate) meaning: Meaning,
+    pub(crate) expr: TermExpr,
     /// `None` for the literal reading.
     pub(crate) relation: Option<Relation>,
     /// The words searched for. Folded, unless the query or a word list provides the original
@@ -43,9 +43,9 @@ impl Certainty {
 
 /// A query token and its matches.
 pub(crate) struct QueryWord {
-    pub(crate) typed: Typed,
+    pub(crate) token: Token,
     /// Whether the word is generic, like *digital*.
-    pub(crate) is_general: bool,
+    pub(crate) is_generic: bool,
     /// Whether related words have been added.
     pub(crate) is_widened: bool,
     /// Readings that match at least one document. Indexed by `u8`.
@@ -53,16 +53,16 @@ pub(crate) struct QueryWord {
     /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
     /// Per matching document, the index of the most certain reading that matches it.
-    pub(crate) found_by: Vec<u8>,
+    pub(crate) best_reading: Vec<u8>,
 }
 
 impl QueryWord {
     /// Whether an existing reading already covers `word`.
-    pub(crate) fn searches(&self, word: &Word) -> bool {
+    pub(crate) fn covers(&self, word: &Word) -> bool {
         let mut searched = self
             .readings
             .iter()
-            .flat_map(|reading| reading.meaning.expansions());
+            .flat_map(|reading| reading.expr.expansions());
         searched.any(|searched| {
             searched.stems.iter().any(|(_, stem)| *stem == word.stem)
                 || searched
@@ -74,6 +74,7 @@ impl QueryWord {
 
     /// Returns the most certain reading that matches `document`.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
-        (self.scores[document] > 0.0).then(|| &self.readings[usize::from(self.found_by[document])])
+        (self.scores[document] > 0.0)
+            .then(|| &self.readings[usize::from(self.best_reading[document])])
     }
 }

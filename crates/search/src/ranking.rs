@@ -11,22 +11,22 @@ use crate::query::{Query, Sort};
 use crate::schema::column;
 use crate::snapshot::Snapshot;
 
-/// Boost for each doubling of the number of confirmed adopters, up to `LIFT_BY_ADOPTERS_MAX`.
+/// Boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
 ///
 /// A keyword match with two adopters outranks a title match with none. A match in the description
 /// never outranks a title match.
-const LIFT_PER_DOUBLING: f64 = 0.8;
-const LIFT_BY_ADOPTERS_MAX: f64 = 2.0;
+const BOOST_PER_DOUBLING: f64 = 0.8;
+const ADOPTER_BOOST_MAX: f64 = 2.0;
 
 /// Boost for unconfirmed use. Smaller than the boost for one confirmed adopter.
-const LIFT_BY_UNCONFIRMED_USE: f64 = 0.6;
+const UNCONFIRMED_USE_BOOST: f64 = 0.6;
 
 /// Boost for an independent evaluation.
-const LIFT_BY_EVALUATION: f64 = 0.1;
+const EVALUATION_BOOST: f64 = 0.1;
 
-/// Boost for a just-updated entry. Decays to zero over [`FRESH_SECONDS`].
-const LIFT_BY_FRESHNESS: f64 = 0.1;
-const FRESH_SECONDS: f64 = 365.0 * 86_400.0;
+/// Boost for a just-updated entry. Decays to zero over [`RECENCY_WINDOW_SECONDS`].
+const RECENCY_BOOST: f64 = 0.1;
+const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 
 /// Score multiplier for entries with a silent publisher and no confirmed use. They rank below
 /// comparable hits, but above entries that merely mention the words.
@@ -41,7 +41,7 @@ const SCORE_STEPS: f64 = 1_000.0;
 struct SortKey {
     weight: u32,
     /// The requested sort field, or 0 when sorting by relevance.
-    chosen: i64,
+    sort_value: i64,
     tier: Tier,
     score: i64,
 }
@@ -62,45 +62,51 @@ pub(crate) fn page(
     let abandoned = abandoned(snapshot, query)?;
     let mut ranked: Vec<(Reverse<SortKey>, String, usize)> = Vec::new();
     for (first, segment) in snapshot.segments() {
-        let here;
-        (here, hits) =
+        let segment_hits;
+        (segment_hits, hits) =
             hits.split_at(hits.partition_point(|at| *at < first + segment.max_doc() as usize));
         let Some(references) = segment.fast_fields().str(column::REFERENCE)? else {
             continue;
         };
-        let mut floor = ranked.get(keep - 1).map(|(key, ..)| (*key, u32::MAX));
+        let mut threshold = ranked.get(keep - 1).map(|(key, ..)| (*key, u32::MAX));
         let mut best = BinaryHeap::new();
-        for &document in here {
+        for &document in segment_hits {
             let Some(found) = matches[document] else {
                 continue;
             };
             let row = &rows[document];
-            let lift = lift(row, query.now);
+            let boost = boost_factor(row, query.now);
             // Dampen the boost for partial matches, which may be off topic.
-            let lift = if found.is_partial { lift.sqrt() } else { lift };
-            let lift = if abandoned[document] {
-                lift * ABANDONED_FACTOR
+            let boost = if found.is_partial {
+                boost.sqrt()
             } else {
-                lift
+                boost
+            };
+            let boost = if abandoned[document] {
+                boost * ABANDONED_FACTOR
+            } else {
+                boost
             };
             let key = SortKey {
                 weight: weights.get(document).copied().unwrap_or_default(),
-                chosen: match query.sort {
+                sort_value: match query.sort {
                     Sort::Relevance => 0,
                     Sort::Fresh => row.updated,
                     Sort::Adopters => i64::from(row.adopters),
                 },
                 tier: found.tier,
-                score: (f64::from(found.score) * lift * SCORE_STEPS + 0.5) as i64,
+                score: (f64::from(found.score) * boost * SCORE_STEPS + 0.5) as i64,
             };
-            if floor.is_some_and(|floor| (Reverse(key), row.reference).cmp(&floor).is_gt()) {
+            if threshold
+                .is_some_and(|threshold| (Reverse(key), row.reference).cmp(&threshold).is_gt())
+            {
                 continue;
             }
             let candidate = (Reverse(key), row.reference, document);
             if best.len() < keep {
                 best.push(candidate);
             } else if let Some(mut worst) = best.peek_mut() {
-                floor = Some((worst.0, worst.1));
+                threshold = Some((worst.0, worst.1));
                 if candidate < *worst {
                     *worst = candidate;
                 }
@@ -134,19 +140,21 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
 
 /// Returns the score multiplier for adoption, evaluation and recency.
 #[allow(clippy::cast_precision_loss)]
-fn lift(row: &Row, now: Option<i64>) -> f64 {
+fn boost_factor(row: &Row, now: Option<i64>) -> f64 {
     let by_adopters = match row.adopters {
-        0 if row.was_in_use => LIFT_BY_UNCONFIRMED_USE,
+        0 if row.was_in_use => UNCONFIRMED_USE_BOOST,
         0 => 0.0,
-        _ => (LIFT_PER_DOUBLING * (1.0 + f64::from(row.adopters)).log2()).min(LIFT_BY_ADOPTERS_MAX),
+        _ => (BOOST_PER_DOUBLING * (1.0 + f64::from(row.adopters)).log2()).min(ADOPTER_BOOST_MAX),
     };
     let age = now.map_or(f64::INFINITY, |now| {
         now.saturating_sub(row.updated).max(0) as f64
     });
     let by_evaluation = if row.is_evaluated {
-        LIFT_BY_EVALUATION
+        EVALUATION_BOOST
     } else {
         0.0
     };
-    1.0 + by_adopters + by_evaluation + LIFT_BY_FRESHNESS * (1.0 - age / FRESH_SECONDS).max(0.0)
+    1.0 + by_adopters
+        + by_evaluation
+        + RECENCY_BOOST * (1.0 - age / RECENCY_WINDOW_SECONDS).max(0.0)
 }

@@ -27,7 +27,7 @@ pub(crate) struct TextClass {
     pub(crate) weight: f32,
     /// Typical length in words. BM25 uses this instead of the actual average, so scores are
     /// unaffected by rebuilds and deleted documents.
-    pub(crate) usual_words: f32,
+    pub(crate) typical_words: f32,
 }
 
 impl TextClass {
@@ -49,37 +49,37 @@ impl ClassMask {
     /// Number of possible masks.
     pub(crate) const COUNT: usize = 1 << CLASSES;
 
-    /// Returns the mask for the class at index `place` in [`Fields::classes`].
-    pub(crate) const fn of_class(place: usize) -> Self {
-        Self(1 << (CLASSES - 1 - place))
+    /// Returns the mask for the class at index `index` in [`Fields::classes`].
+    pub(crate) const fn from_class(index: usize) -> Self {
+        Self(1 << (CLASSES - 1 - index))
     }
 
     /// Decodes a mask from a term frequency.
-    pub(crate) fn of_count(count: u32) -> Self {
+    pub(crate) fn from_term_freq(count: u32) -> Self {
         Self(u8::try_from(count).unwrap_or_default() & (Self::COUNT as u8 - 1))
     }
 
     /// Encodes the mask as a term frequency.
-    pub(crate) fn count(self) -> usize {
+    pub(crate) fn to_term_freq(self) -> usize {
         self.0.into()
     }
 
     /// Converts the mask to an array index.
-    pub(crate) fn place(self) -> usize {
+    pub(crate) fn to_index(self) -> usize {
         self.0.into()
     }
 
     /// Converts an array index to a mask.
-    pub(crate) fn at(place: usize) -> Self {
-        Self::of_count(u32::try_from(place).unwrap_or_default())
+    pub(crate) fn from_index(index: usize) -> Self {
+        Self::from_term_freq(u32::try_from(index).unwrap_or_default())
     }
 
-    pub(crate) fn join(&mut self, other: Self) {
+    pub(crate) fn merge(&mut self, other: Self) {
         self.0 |= other.0;
     }
 
-    pub(crate) fn has(self, class: usize) -> bool {
-        self.0 & Self::of_class(class).0 != 0
+    pub(crate) fn contains(self, class: usize) -> bool {
+        self.0 & Self::from_class(class).0 != 0
     }
 }
 
@@ -175,11 +175,11 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
 /// Builds the schema for [`INDEX_VERSION`] and its field handles.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
-    let mut class = |name: &str, weight: f32, usual_words: f32| TextClass {
+    let mut class = |name: &str, weight: f32, typical_words: f32| TextClass {
         german: builder.add_text_field(&format!("{name}_de"), text(IndexRecordOption::WithFreqs)),
         english: builder.add_text_field(&format!("{name}_en"), text(IndexRecordOption::WithFreqs)),
         weight,
-        usual_words,
+        typical_words,
     };
     let classes = [
         class("title", 5.0, 4.0),
@@ -208,7 +208,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         report_on: builder.add_u64_field(column::REPORT_ON, FAST),
         labels: builder.add_text_field("labels", text(IndexRecordOption::Basic)),
         passage: builder.add_text_field("passage", STORED),
-        vocabulary_german: builder.add_text_field("vocabulary_de", counted()),
+        vocabulary_german: builder.add_text_field("vocabulary_de", freqs_only()),
         vocabulary_english: builder.add_text_field("vocabulary_en", text(IndexRecordOption::Basic)),
         classes,
     };
@@ -217,7 +217,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
 
 /// Indexes term frequencies but no field norms, since the frequencies encode masks rather than text
 /// length.
-fn counted() -> TextOptions {
+fn freqs_only() -> TextOptions {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)
         .set_index_option(IndexRecordOption::WithFreqs)

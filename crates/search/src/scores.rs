@@ -8,10 +8,10 @@ use tantivy::query::Bm25Weight;
 
 use crate::analysis::Language;
 use crate::compound_cache::Compounds;
-use crate::meaning::{Expansion, Meaning};
 use crate::positions::positions;
 use crate::schema::{CLASSES, ClassMask, TextClass};
 use crate::snapshot::{Snapshot, for_each_posting};
+use crate::term_expr::{Expansion, TermExpr};
 
 /// Score multiplier for a match inside a compound. For comparison, BM25 multiplies a direct match
 /// in a short text by up to 1.7.
@@ -31,35 +31,37 @@ pub(crate) enum Scope {
     /// Title, keywords and summary.
     Subject,
     /// All texts and labels.
-    Everywhere,
+    All,
 }
 
 /// Combines the scores of two matches of the same word.
-pub(crate) fn joined(one: f32, other: f32) -> f32 {
+pub(crate) fn combine_scores(one: f32, other: f32) -> f32 {
     one.max(other) + TIE_BREAKER * one.min(other)
 }
 
 impl Snapshot {
-    /// Calls `found` with the document number and positive score of each match. Documents may
+    /// Calls `on_match` with the document number and positive score of each match. Documents may
     /// repeat, and deleted ones are included.
     pub(crate) fn for_each_match(
         &self,
-        meaning: &Meaning,
+        expr: &TermExpr,
         scope: Scope,
-        found: &mut dyn FnMut(usize, f32),
+        on_match: &mut dyn FnMut(usize, f32),
     ) -> tantivy::Result<()> {
-        match meaning {
-            Meaning::Word(expansion) => self.word_matches(expansion, scope, found),
-            Meaning::Any(meanings) => meanings
+        match expr {
+            TermExpr::Word(expansion) => self.word_matches(expansion, scope, on_match),
+            TermExpr::Any(exprs) => exprs
                 .iter()
-                .try_for_each(|meaning| self.for_each_match(meaning, scope, found)),
-            Meaning::All(only) if only.len() == 1 => self.for_each_match(&only[0], scope, found),
-            Meaning::All(meanings) => {
+                .try_for_each(|expr| self.for_each_match(expr, scope, on_match)),
+            TermExpr::All(only) if only.len() == 1 => {
+                self.for_each_match(&only[0], scope, on_match)
+            }
+            TermExpr::All(exprs) => {
                 let mut sums = vec![0.0; self.len()];
-                for meaning in meanings {
+                for expr in exprs {
                     let mut scores = vec![0.0; self.len()];
-                    self.for_each_match(meaning, scope, &mut |document, score| {
-                        scores[document] = joined(scores[document], score);
+                    self.for_each_match(expr, scope, &mut |document, score| {
+                        scores[document] = combine_scores(scores[document], score);
                     })?;
                     for (sum, score) in sums.iter_mut().zip(scores) {
                         *sum += if score > 0.0 {
@@ -70,7 +72,7 @@ impl Snapshot {
                     }
                 }
                 for document in positions(&sums, |sum| *sum > 0.0) {
-                    found(document, sums[document]);
+                    on_match(document, sums[document]);
                 }
                 Ok(())
             }
@@ -81,27 +83,27 @@ impl Snapshot {
         &self,
         word: &Expansion,
         scope: Scope,
-        found: &mut dyn FnMut(usize, f32),
+        on_match: &mut dyn FnMut(usize, f32),
     ) -> tantivy::Result<()> {
         let classes = match scope {
             Scope::Heading => &self.fields.classes[..2],
             Scope::Subject => &self.fields.classes[..CLASSES - 1],
-            Scope::Everywhere => &self.fields.classes,
+            Scope::All => &self.fields.classes,
         };
         // Score compounds and labels as if they were at least as frequent as the word itself.
         // Otherwise their rarity could make them outrank a direct match.
         let mut frequency = 0;
         for (language, stem) in &word.stems {
-            frequency = frequency.max(self.stem_matches(*language, stem, classes, found)?);
+            frequency = frequency.max(self.stem_matches(*language, stem, classes, on_match)?);
         }
         if let Some(compounds) = &word.compounds {
             frequency = frequency.max(compounds.live_documents);
-            self.compound_matches(compounds, frequency, classes, found);
+            self.compound_matches(compounds, frequency, classes, on_match);
         }
-        if let (Some(label), Scope::Everywhere) = (&word.label, scope) {
+        if let (Some(label), Scope::All) = (&word.label, scope) {
             let term = Term::from_field_text(self.fields.labels, label);
-            let score = LABEL_WEIGHT * self.rarity(frequency.max(self.documents_with(&term)?));
-            self.for_each_with(&term, |document| found(document, score))?;
+            let score = LABEL_WEIGHT * self.idf(frequency.max(self.doc_freq(&term)?));
+            self.for_each_with(&term, |document| on_match(document, score))?;
         }
         Ok(())
     }
@@ -112,7 +114,7 @@ impl Snapshot {
         language: Language,
         stem: &str,
         classes: &[TextClass],
-        found: &mut dyn FnMut(usize, f32),
+        on_match: &mut dyn FnMut(usize, f32),
     ) -> tantivy::Result<u64> {
         let frequency = self.frequency(language, stem)?;
         if frequency == 0 {
@@ -122,12 +124,12 @@ impl Snapshot {
         for class in classes {
             let term = Term::from_field_text(class.field(language), stem);
             let bm25 =
-                Bm25Weight::for_one_term_without_explain(frequency, documents, class.usual_words);
+                Bm25Weight::for_one_term_without_explain(frequency, documents, class.typical_words);
             for (first, segment) in self.segments() {
                 let lengths = segment.get_fieldnorms_reader(term.field())?;
-                for_each_posting(segment, &term, |document, times| {
-                    let score = bm25.score(lengths.fieldnorm_id(document), times);
-                    found(first + document as usize, class.weight * score);
+                for_each_posting(segment, &term, |document, term_freq| {
+                    let score = bm25.score(lengths.fieldnorm_id(document), term_freq);
+                    on_match(first + document as usize, class.weight * score);
                 })?;
             }
         }
@@ -141,25 +143,28 @@ impl Snapshot {
         compounds: &Compounds,
         frequency: u64,
         classes: &[TextClass],
-        found: &mut dyn FnMut(usize, f32),
+        on_match: &mut dyn FnMut(usize, f32),
     ) {
-        let factor = COMPOUND_FACTOR * self.rarity(frequency);
-        let scores: [f32; ClassMask::COUNT] = std::array::from_fn(|place| {
+        let factor = COMPOUND_FACTOR * self.idf(frequency);
+        let scores: [f32; ClassMask::COUNT] = std::array::from_fn(|index| {
             let present = classes
                 .iter()
                 .enumerate()
-                .filter(|(class, _)| ClassMask::at(place).has(*class));
-            factor * present.map(|(_, class)| class.weight).fold(0.0, joined)
+                .filter(|(class, _)| ClassMask::from_index(index).contains(*class));
+            factor
+                * present
+                    .map(|(_, class)| class.weight)
+                    .fold(0.0, combine_scores)
         });
         for (document, mask) in compounds.documents.iter().zip(&compounds.classes) {
-            if scores[mask.place()] > 0.0 {
-                found(*document as usize, scores[mask.place()]);
+            if scores[mask.to_index()] > 0.0 {
+                on_match(*document as usize, scores[mask.to_index()]);
             }
         }
     }
 
     /// BM25 inverse document frequency (Robertson and Zaragoza 2009), with 1 added as in Lucene.
-    fn rarity(&self, frequency: u64) -> f32 {
+    fn idf(&self, frequency: u64) -> f32 {
         let without = self.searcher.num_docs().saturating_sub(frequency);
         ((without as f32 + 0.5) / (frequency as f32 + 0.5)).ln_1p()
     }

@@ -4,18 +4,18 @@ use tantivy::TantivyDocument;
 use tantivy::schema::{Field, Value};
 
 use crate::document::PublisherKey;
-use crate::document_filter::{self, Age};
+use crate::document_filter::{self, Visibility};
 use crate::facets::FacetCounts;
 use crate::families::Member;
 use crate::interpret::Interpreter;
 use crate::limits::SUGGESTIONS_MAX;
 use crate::matching::{Matches, Tier};
-use crate::meaning::MatchingWords;
 use crate::positions::positions;
-use crate::query::{Answer, Hit, Query, Relation, SearchError, Substitute};
+use crate::query::{Hit, Query, Relation, SearchError, SearchResults, Substitute};
 use crate::query_word::Certainty;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
+use crate::term_expr::HighlightTerms;
 use crate::{ranking, snippet};
 
 /// State of one query against one snapshot.
@@ -24,40 +24,44 @@ struct Search<'a> {
     query: &'a Query,
     matches: Matches,
     /// Visibility per document. `None` if it does not match or fails `updated_since`.
-    ages: Vec<Option<Age>>,
-    /// Empty unless `query.fold` is set.
+    visibility: Vec<Option<Visibility>>,
+    /// Empty unless `query.collapse` is set.
     members: &'a [Member],
 }
 
 /// The matches that pass the filters.
 struct Selection {
-    shown: Vec<usize>,
-    folded: Vec<Member>,
+    visible: Vec<usize>,
+    collapsed: Vec<Member>,
     hidden_expired: u64,
 }
 
-pub(crate) fn answer(
+pub(crate) fn execute(
     snapshot: &Snapshot,
     synonyms: &Synonyms,
     query: &Query,
-) -> Result<Answer, SearchError> {
+) -> Result<SearchResults, SearchError> {
     let admitted = document_filter::admitted(snapshot, query)?;
     let interpreter = Interpreter {
         snapshot,
         admitted: &admitted,
         synonyms,
     };
-    let mut matches = Matches::of(&query.text, &interpreter)?;
-    let members = if query.fold { snapshot.members()? } else { &[] };
+    let mut matches = Matches::find_all(&query.text, &interpreter)?;
+    let members = if query.collapse {
+        snapshot.members()?
+    } else {
+        &[]
+    };
     matches.inherit(members, &admitted);
-    let ages = document_filter::ages(snapshot, query, |document| {
+    let visibility = document_filter::visibilities(snapshot, query, |document| {
         matches.by_document[document].is_some()
     })?;
     let search = Search {
         snapshot,
         query,
         matches,
-        ages,
+        visibility,
         members,
     };
 
@@ -65,29 +69,29 @@ pub(crate) fn answer(
     let page = ranking::page(
         snapshot,
         query,
-        &selection.shown,
+        &selection.visible,
         &search.matches.by_document,
     )?;
     let hits = page
         .into_iter()
         .map(|(document, score)| search.hit(document, score, &selection));
-    Ok(Answer {
-        total: selection.shown.len() as u64,
+    Ok(SearchResults {
+        total: selection.visible.len() as u64,
         hidden_expired: selection.hidden_expired,
         facets: search.facets(&selection)?,
         hits: hits.collect::<tantivy::Result<_>>()?,
         suggestions: search.suggestions(&interpreter)?,
-        ..search.wording()
+        ..search.describe_words()
     })
 }
 
 impl Search<'_> {
-    /// Applies all facet filters except the one named by `without`.
-    fn select(&self, without: Option<&str>) -> tantivy::Result<Selection> {
-        let mut passing = self.ages.clone();
+    /// Applies all facet filters except the one named by `ignored_facet`.
+    fn select(&self, ignored_facet: Option<&str>) -> tantivy::Result<Selection> {
+        let mut passing = self.visibility.clone();
         for (name, values) in self
             .filters()
-            .filter(|(name, _)| Some(String::as_str(name)) != without)
+            .filter(|(name, _)| Some(String::as_str(name)) != ignored_facet)
         {
             let mut narrowed = vec![None; passing.len()];
             for value in values {
@@ -97,25 +101,25 @@ impl Search<'_> {
             }
             passing = narrowed;
         }
-        let mut folded = Vec::new();
+        let mut collapsed = Vec::new();
         for member in self.members.iter().filter(|member| member.is_folded) {
             let is_named = self.matches.by_document[member.document]
                 .is_some_and(|found| found.tier == Tier::Named);
             if !is_named
                 && [member.document, member.solution]
                     .iter()
-                    .all(|at| passing[*at] == Some(Age::Shown))
+                    .all(|at| passing[*at] == Some(Visibility::Visible))
             {
                 passing[member.document] = None;
-                folded.push(*member);
+                collapsed.push(*member);
             }
         }
         Ok(Selection {
-            shown: positions(&passing, |age| *age == Some(Age::Shown)),
-            folded,
+            visible: positions(&passing, |state| *state == Some(Visibility::Visible)),
+            collapsed,
             hidden_expired: passing
                 .iter()
-                .filter(|age| **age == Some(Age::Hidden))
+                .filter(|state| **state == Some(Visibility::Hidden))
                 .count() as u64,
         })
     }
@@ -131,30 +135,34 @@ impl Search<'_> {
     /// visible with their hit counts.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
         let table = self.snapshot.facet_table()?;
-        let mut facets = table.count(&selection.shown, &selection.folded);
+        let mut facets = table.count(&selection.visible, &selection.collapsed);
         // No need to recount if the filters removed nothing.
-        if selection.shown.len() + selection.folded.len()
+        if selection.visible.len() + selection.collapsed.len()
             == self
-                .ages
+                .visibility
                 .iter()
-                .filter(|age| **age == Some(Age::Shown))
+                .filter(|state| **state == Some(Visibility::Visible))
                 .count()
         {
             return Ok(facets);
         }
         for (name, _) in self.filters() {
             let wider = self.select(Some(name))?;
-            facets.extend(table.count(&wider.shown, &wider.folded).remove_entry(name));
+            facets.extend(
+                table
+                    .count(&wider.visible, &wider.collapsed)
+                    .remove_entry(name),
+            );
         }
         Ok(facets)
     }
 
     /// Returns an `Answer` with only the fields that describe the searched words filled in.
-    fn wording(&self) -> Answer {
-        let mut answer = Answer::default();
+    fn describe_words(&self) -> SearchResults {
+        let mut results = SearchResults::default();
         for word in &self.matches.words {
             if word.readings.is_empty() {
-                answer.unknown.push(word.typed.whole.clone());
+                results.unknown.push(word.token.text.clone());
             }
             for reading in word
                 .readings
@@ -162,19 +170,19 @@ impl Search<'_> {
                 .filter(|reading| reading.certainty >= Certainty::Close)
             {
                 let list = match reading.relation {
-                    None | Some(Relation::Synonym) => &mut answer.words,
-                    Some(_) => &mut answer.guesses,
+                    None | Some(Relation::Synonym) => &mut results.words,
+                    Some(_) => &mut results.substituted_words,
                 };
-                add_new(list, &reading.words);
-                for expansion in reading.meaning.expansions() {
-                    add_new(
-                        &mut answer.terms,
+                extend_unique(list, &reading.words);
+                for expansion in reading.expr.expansions() {
+                    extend_unique(
+                        &mut results.terms,
                         expansion.stems.iter().map(|(_, stem)| stem),
                     );
                 }
             }
         }
-        answer
+        results
     }
 
     fn suggestions(&self, interpreter: &Interpreter<'_>) -> tantivy::Result<Vec<String>> {
@@ -182,15 +190,18 @@ impl Search<'_> {
         if self.matches.by_document.iter().any(Option::is_some) {
             return Ok(suggestions);
         }
-        let specific = self.matches.words.iter().filter(|word| !word.is_general);
+        let specific = self.matches.words.iter().filter(|word| !word.is_generic);
         for reading in specific.clone().filter_map(|word| word.readings.first()) {
-            add_new(&mut suggestions, &reading.words);
+            extend_unique(&mut suggestions, &reading.words);
         }
         for part in specific
             .filter(|word| word.readings.is_empty())
-            .flat_map(|word| &word.typed.parts)
+            .flat_map(|word| &word.token.parts)
         {
-            add_new(&mut suggestions, &interpreter.look_alikes(&part.german)?);
+            extend_unique(
+                &mut suggestions,
+                &interpreter.similar_prefix_words(&part.german)?,
+            );
         }
         suggestions.truncate(SUGGESTIONS_MAX);
         Ok(suggestions)
@@ -204,20 +215,20 @@ impl Search<'_> {
         let member = (source != document)
             .then(|| self.snapshot.stored(source))
             .transpose()?;
-        let (mut wanted, mut substitutes, mut missing) =
-            (MatchingWords::default(), Vec::new(), Vec::new());
+        let (mut highlights, mut substitutes, mut missing) =
+            (HighlightTerms::default(), Vec::new(), Vec::new());
         for word in &self.matches.words {
-            let typed = word.typed.whole.clone();
+            let typed = word.token.text.clone();
             let Some(reading) = word.reading(source) else {
-                missing.extend((!word.is_general).then_some(typed));
+                missing.extend((!word.is_generic).then_some(typed));
                 continue;
             };
-            for expansion in reading.meaning.expansions() {
-                wanted.stems.extend(expansion.stems.iter().cloned());
-                wanted.compounds.extend(expansion.compounds.clone());
+            for expansion in reading.expr.expansions() {
+                highlights.stems.extend(expansion.stems.iter().cloned());
+                highlights.compounds.extend(expansion.compounds.clone());
             }
             substitutes.extend(reading.relation.map(|relation| Substitute {
-                typed,
+                original: typed,
                 found: reading.words.clone(),
                 relation,
             }));
@@ -230,12 +241,12 @@ impl Search<'_> {
             slug,
             reference: text(&stored, fields.reference),
             score,
-            snippet: snippet::of(&passages, &wanted, self.query.lang.as_deref()),
+            snippet: snippet::build(&passages, &highlights, self.query.lang.as_deref()),
             substitutes,
             missing,
             found_in: member.as_ref().map(|member| self.key(member)),
-            folded: selection
-                .folded
+            collapsed: selection
+                .collapsed
                 .iter()
                 .filter(|member| member.solution == document)
                 .count() as u64,
@@ -259,7 +270,7 @@ fn text(stored: &TantivyDocument, field: Field) -> String {
         .to_owned()
 }
 
-fn add_new<'a>(list: &mut Vec<String>, words: impl IntoIterator<Item = &'a String>) {
+fn extend_unique<'a>(list: &mut Vec<String>, words: impl IntoIterator<Item = &'a String>) {
     for word in words {
         if !list.contains(word) {
             list.push(word.clone());

@@ -7,8 +7,8 @@ use tantivy::schema::{IndexRecordOption, Value};
 use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
 
 use crate::document::PublisherKey;
-use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORED_BLOCKS_CACHED};
-use crate::query::{Answer, Query, SearchError};
+use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORE_CACHE_BLOCKS};
+use crate::query::{Query, SearchError, SearchResults};
 use crate::schema::{Fields, column};
 use crate::search;
 use crate::snapshot::Snapshot;
@@ -35,7 +35,7 @@ impl Searcher {
     pub(crate) fn open(index: &tantivy::Index, fields: Arc<Fields>) -> tantivy::Result<Self> {
         let builder = index.reader_builder().reload_policy(ReloadPolicy::Manual);
         let reader: IndexReader = builder
-            .doc_store_cache_num_blocks(STORED_BLOCKS_CACHED)
+            .doc_store_cache_num_blocks(STORE_CACHE_BLOCKS)
             .try_into()?;
         let snapshot = Snapshot::new(reader.searcher(), fields.clone(), None);
         Ok(Self {
@@ -72,7 +72,7 @@ impl Searcher {
     }
 
     /// Returns the number of documents, including those of non-admitted publishers.
-    pub fn documents(&self) -> u64 {
+    pub fn num_documents(&self) -> u64 {
         self.snapshot().searcher.num_docs()
     }
 
@@ -81,15 +81,15 @@ impl Searcher {
     /// # Errors
     ///
     /// See [`SearchError`]. All variants except `Unreadable` indicate an invalid query.
-    pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
-        check(query)?;
-        search::answer(&self.snapshot(), &self.synonyms, query)
+    pub fn search(&self, query: &Query) -> Result<SearchResults, SearchError> {
+        validate_query(query)?;
+        search::execute(&self.snapshot(), &self.synonyms, query)
     }
 
     /// Returns the publisher and slug of up to `limit` entries that have `link`, in no particular
     /// order.
     ///
-    /// `admits` filters by publisher. The cost depends on the number of matches rather than the
+    /// `is_admitted` filters by publisher. The cost depends on the number of matches rather than the
     /// index size.
     ///
     /// # Errors
@@ -99,7 +99,7 @@ impl Searcher {
         &self,
         link: &str,
         limit: usize,
-        mut admits: impl FnMut(&PublisherKey) -> bool,
+        mut is_admitted: impl FnMut(&PublisherKey) -> bool,
     ) -> Result<Vec<(PublisherKey, String)>, SearchError> {
         let (snapshot, term) = (
             self.snapshot(),
@@ -130,7 +130,7 @@ impl Searcher {
                 publishers.ord_to_bytes(publisher, &mut key)?;
                 if let Some(publisher) = PublisherKey::try_from(key.as_slice())
                     .ok()
-                    .filter(&mut admits)
+                    .filter(&mut is_admitted)
                 {
                     let stored: TantivyDocument =
                         snapshot.searcher.doc(DocAddress::new(number, document))?;
@@ -151,7 +151,7 @@ impl Searcher {
     /// # Errors
     ///
     /// [`SearchError::Unreadable`].
-    pub fn on_disk(
+    pub fn slugs_on_disk(
         &self,
         publisher: &PublisherKey,
         slug: Option<&str>,
@@ -179,13 +179,13 @@ impl Searcher {
     }
 }
 
-fn check(query: &Query) -> Result<(), SearchError> {
+fn validate_query(query: &Query) -> Result<(), SearchError> {
     let values = query.filters.values().map(Vec::len).sum();
     if values > FILTER_VALUES_MAX {
         return Err(SearchError::TooManyFilters { values });
     }
     if query.offset > OFFSET_MAX {
-        return Err(SearchError::TooFar {
+        return Err(SearchError::OffsetTooLarge {
             offset: query.offset,
         });
     }

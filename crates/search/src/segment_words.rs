@@ -6,9 +6,9 @@ use memchr::{memchr, memmem, memrchr};
 use tantivy::SegmentReader;
 
 use crate::analysis::Language;
-use crate::analysis::compound::BEGINNING_LETTERS;
-use crate::analysis::ending_filter::Endings;
-use crate::analysis::hashes::{Hashes, beginning, hash};
+use crate::analysis::compound::PREFIX_LETTERS;
+use crate::analysis::ending_filter::EndingFilter;
+use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::schema::Fields;
 
 /// Minimum length for an indexed word to count as a compound part. Shorter words must be in the
@@ -16,8 +16,8 @@ use crate::schema::Fields;
 pub(crate) const UNLISTED_PART_LETTERS_MIN: usize = 5;
 
 const _: () = assert!(
-    UNLISTED_PART_LETTERS_MIN >= BEGINNING_LETTERS,
-    "a beginning stands for every longer word"
+    UNLISTED_PART_LETTERS_MIN >= PREFIX_LETTERS,
+    "every unlisted part must have a prefix hash"
 );
 
 /// A segment's words, stored as contiguous newline-separated strings for fast scanning.
@@ -26,10 +26,10 @@ pub(crate) struct SegmentWords {
     english: String,
     /// Hashes of the German words that can be compound parts, and of their prefixes. Most lookups
     /// are for unknown words, which the hashes rule out without reading the index.
-    pub(crate) parts: Hashes,
-    pub(crate) beginnings: Hashes,
+    pub(crate) parts: WordHashes,
+    pub(crate) prefixes: WordHashes,
     /// Endings of the same words.
-    pub(crate) endings: Endings,
+    pub(crate) endings: EndingFilter,
 }
 
 impl SegmentWords {
@@ -51,30 +51,30 @@ impl SegmentWords {
                 .lines()
                 .filter(|word| word.len() >= UNLISTED_PART_LETTERS_MIN)
         };
-        let beginnings = parts().filter_map(beginning).collect();
+        let prefixes = parts().filter_map(prefix_hash).collect();
         let endings = parts().collect();
         Ok(Self {
             parts: parts().map(hash).collect(),
-            beginnings,
+            prefixes,
             endings,
             german,
             english: read(Language::English)?,
         })
     }
 
-    /// Returns the words that start with `beginning`.
-    pub(crate) fn beginning_with<'a>(
+    /// Returns the words that start with `prefix`.
+    pub(crate) fn with_prefix<'a>(
         &'a self,
-        beginning: &'a str,
+        prefix: &'a str,
         language: Language,
     ) -> impl Iterator<Item = &'a str> {
-        let lines = self.of(language);
+        let lines = self.lines_for(language);
         // Binary search over the sorted lines. `low` and `high` always point to the start of a
         // line.
         let (bytes, mut low, mut high) = (lines.as_bytes(), 1, lines.len());
         while low < high {
             let start = memrchr(b'\n', &bytes[..low.midpoint(high)]).map_or(low, |at| at + 1);
-            if &lines[start..] < beginning {
+            if &lines[start..] < prefix {
                 low = memchr(b'\n', &bytes[start..]).map_or(high, |at| start + at + 1);
             } else {
                 high = start;
@@ -82,10 +82,10 @@ impl SegmentWords {
         }
         lines[low..]
             .lines()
-            .take_while(move |line| line.starts_with(beginning))
+            .take_while(move |line| line.starts_with(prefix))
     }
 
-    pub(crate) fn of(&self, language: Language) -> &str {
+    pub(crate) fn lines_for(&self, language: Language) -> &str {
         match language {
             Language::German => &self.german,
             Language::English => &self.english,
@@ -93,14 +93,14 @@ impl SegmentWords {
     }
 }
 
-/// Calls `found` with the byte range of each line that contains one of `bases`.
+/// Calls `on_line` with the byte range of each line that contains one of `bases`.
 ///
 /// Usually one scan suffices: if a base contains the shortest base, scanning for the shortest
 /// already finds its lines.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],
-    found: &mut dyn FnMut(Range<usize>),
+    on_line: &mut dyn FnMut(Range<usize>),
 ) {
     let Some(shortest) = bases.first() else {
         return;
@@ -113,7 +113,7 @@ pub(crate) fn for_each_line_with(
             let start = memrchr(b'\n', &lines.as_bytes()[..at]).map_or(0, |newline| newline + 1);
             let end =
                 memchr(b'\n', &lines.as_bytes()[at..]).map_or(lines.len(), |newline| at + newline);
-            found(start..end);
+            on_line(start..end);
         }
     }
 }

@@ -7,7 +7,7 @@ use tantivy::index::SegmentId;
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocAddress, DocId, DocSet, SegmentReader, TERMINATED, TantivyDocument, Term};
 
-use crate::analysis::ending_filter::Endings;
+use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::{Language, words};
 use crate::columns::{self, Row};
 use crate::compound_cache::CompoundCache;
@@ -25,8 +25,8 @@ pub(crate) struct Snapshot {
     pub(crate) fields: Arc<Fields>,
     words: OnceLock<WordsBySegment>,
     /// Endings of all indexed words and listed compound parts.
-    endings: OnceLock<Endings>,
-    earlier_words: WordsBySegment,
+    endings: OnceLock<EndingFilter>,
+    previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
     facet_table: OnceLock<FacetTable>,
     rows: OnceLock<Vec<Row>>,
@@ -34,13 +34,13 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Creates a snapshot, reusing the vocabularies already loaded by `earlier`.
+    /// Creates a snapshot, reusing the vocabularies already loaded by `previous`.
     pub(crate) fn new(
         searcher: tantivy::Searcher,
         fields: Arc<Fields>,
-        earlier: Option<&Self>,
+        previous: Option<&Self>,
     ) -> Self {
-        let earlier_words = earlier.map(Self::words_read).unwrap_or_default();
+        let previous_words = previous.map(Self::loaded_words).unwrap_or_default();
         Self {
             searcher,
             fields,
@@ -49,7 +49,7 @@ impl Snapshot {
             members: OnceLock::new(),
             facet_table: OnceLock::new(),
             rows: OnceLock::new(),
-            earlier_words,
+            previous_words,
             compound_cache: Mutex::default(),
         }
     }
@@ -63,7 +63,7 @@ impl Snapshot {
         let mut words = WordsBySegment::new();
         for segment in self.searcher.segment_readers() {
             let id = segment.segment_id();
-            let read = match self.earlier_words.get(&id) {
+            let read = match self.previous_words.get(&id) {
                 Some(known) => known.clone(),
                 None => Arc::new(SegmentWords::read(segment, &self.fields)?),
             };
@@ -72,13 +72,13 @@ impl Snapshot {
         Ok(self.words.get_or_init(|| words))
     }
 
-    pub(crate) fn endings(&self) -> tantivy::Result<&Endings> {
+    pub(crate) fn endings(&self) -> tantivy::Result<&EndingFilter> {
         let words = self.words()?;
         let all = || {
             words
                 .values()
-                .fold(words::endings_of_parts().clone(), |all, words| {
-                    all.with(&words.endings)
+                .fold(words::part_endings().clone(), |all, words| {
+                    all.union(&words.endings)
                 })
         };
         Ok(self.endings.get_or_init(all))
@@ -95,7 +95,7 @@ impl Snapshot {
     }
 
     /// Counts the live documents that contain `term`.
-    pub(crate) fn documents_with(&self, term: &Term) -> tantivy::Result<u64> {
+    pub(crate) fn doc_freq(&self, term: &Term) -> tantivy::Result<u64> {
         self.searcher
             .segment_readers()
             .iter()
@@ -108,8 +108,8 @@ impl Snapshot {
     /// Using the maximum keeps a common word from scoring high in a class where it happens to be
     /// rare.
     pub(crate) fn frequency(&self, language: Language, stem: &str) -> tantivy::Result<u64> {
-        self.fields.classes.iter().try_fold(0, |most: u64, class| {
-            Ok(most.max(self.documents_with(&Term::from_field_text(class.field(language), stem))?))
+        self.fields.classes.iter().try_fold(0, |max: u64, class| {
+            Ok(max.max(self.doc_freq(&Term::from_field_text(class.field(language), stem))?))
         })
     }
 
@@ -132,15 +132,15 @@ impl Snapshot {
             })
     }
 
-    /// Calls `found` for each document that contains `term`, including deleted ones.
+    /// Calls `visit` for each document that contains `term`, including deleted ones.
     pub(crate) fn for_each_with(
         &self,
         term: &Term,
-        mut found: impl FnMut(usize),
+        mut visit: impl FnMut(usize),
     ) -> tantivy::Result<()> {
         self.segments().try_for_each(|(first, segment)| {
             for_each_posting(segment, term, |document, _| {
-                found(first + document as usize)
+                visit(first + document as usize)
             })
         })
     }
@@ -175,8 +175,8 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
-    fn words_read(&self) -> WordsBySegment {
-        self.words.get().unwrap_or(&self.earlier_words).clone()
+    fn loaded_words(&self) -> WordsBySegment {
+        self.words.get().unwrap_or(&self.previous_words).clone()
     }
 }
 
@@ -187,19 +187,19 @@ fn cached<T>(cell: &OnceLock<T>, read: impl FnOnce() -> tantivy::Result<T>) -> t
     }
 }
 
-/// Calls `found` with the document ID and term frequency of each posting in a segment.
+/// Calls `visit` with the document ID and term frequency of each posting in a segment.
 pub(crate) fn for_each_posting(
     segment: &SegmentReader,
     term: &Term,
-    mut found: impl FnMut(DocId, u32),
+    mut visit: impl FnMut(DocId, u32),
 ) -> tantivy::Result<()> {
     let index = segment.inverted_index(term.field())?;
     let Some(mut block) = index.read_block_postings(term, IndexRecordOption::WithFreqs)? else {
         return Ok(());
     };
     while !block.docs().is_empty() {
-        for (place, document) in block.docs().iter().enumerate() {
-            found(*document, block.freq(place));
+        for (i, document) in block.docs().iter().enumerate() {
+            visit(*document, block.freq(i));
         }
         block.advance();
     }

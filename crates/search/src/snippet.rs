@@ -5,8 +5,8 @@ use std::ops::Range;
 use crate::analysis::groups::{self, Group};
 use crate::analysis::{self, Language};
 use crate::limits::SNIPPET_CHARS_MAX;
-use crate::meaning::MatchingWords;
 use crate::query::Snippet;
+use crate::term_expr::HighlightTerms;
 
 /// Characters of context before the first match in a truncated passage.
 const CHARS_BEFORE_MATCH: usize = 40;
@@ -15,36 +15,40 @@ const CHARS_BEFORE_MATCH: usize = 40;
 ///
 /// Passages are tried in the preferred language first, then in German. Uses the first one with a
 /// match, or the first one overall if none matches.
-pub(crate) fn of(passages: &[&str], wanted: &MatchingWords, preferred: Option<&str>) -> Snippet {
+pub(crate) fn build(
+    passages: &[&str],
+    highlights: &HighlightTerms,
+    preferred: Option<&str>,
+) -> Snippet {
     let mut passages: Vec<(&str, String)> = passages
         .iter()
         .filter_map(|passage| passage.split_once('\n'))
-        .map(|(lang, text)| (lang, plain(text)))
+        .map(|(lang, text)| (lang, collapse_whitespace(text)))
         .collect();
     passages.sort_by_key(|(lang, _)| (preferred != Some(*lang), *lang != "de"));
     let matched = passages
         .iter()
-        .map(|(lang, text)| (text, matches(text, Language::of(lang), wanted)))
+        .map(|(lang, text)| (text, matches(text, Language::from_tag(lang), highlights)))
         .find(|(_, matches)| !matches.is_empty());
     match (matched, passages.first()) {
-        (Some((text, matches)), _) => cut(text, matches),
-        (None, Some((_, text))) => cut(text, Vec::new()),
+        (Some((text, matches)), _) => truncate(text, matches),
+        (None, Some((_, text))) => truncate(text, Vec::new()),
         (None, None) => Snippet::default(),
     }
 }
 
 /// Collapses whitespace. Markdown characters such as `*` and `>` are kept, since they may be
 /// literal text.
-fn plain(text: &str) -> String {
+fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-fn matches(text: &str, language: Language, wanted: &MatchingWords) -> Vec<Range<usize>> {
-    if wanted.is_empty() {
+fn matches(text: &str, language: Language, highlights: &HighlightTerms) -> Vec<Range<usize>> {
+    if highlights.is_empty() {
         return Vec::new();
     }
     groups::split(text)
-        .flat_map(|group| matches_in(text, &group, language, wanted))
+        .flat_map(|group| matches_in(text, &group, language, highlights))
         .collect()
 }
 
@@ -52,12 +56,12 @@ fn matches_in(
     text: &str,
     group: &Group,
     language: Language,
-    wanted: &MatchingWords,
+    highlights: &HighlightTerms,
 ) -> Vec<Range<usize>> {
     let has_match = |range: &Range<usize>| {
         analysis::surfaces(&text[range.clone()], language)
             .into_iter()
-            .any(|surface| wanted.has(language, surface))
+            .any(|surface| highlights.contains(language, surface))
     };
     let parts: Vec<Range<usize>> = group
         .parts
@@ -76,7 +80,7 @@ fn matches_in(
 }
 
 /// Truncates a passage at word boundaries around its first match.
-fn cut(text: &str, matches: Vec<Range<usize>>) -> Snippet {
+fn truncate(text: &str, matches: Vec<Range<usize>>) -> Snippet {
     if text.chars().count() <= SNIPPET_CHARS_MAX {
         return Snippet {
             text: text.to_owned(),
@@ -110,14 +114,14 @@ fn window(text: &str, first_match: usize) -> Range<usize> {
     if start > 0 {
         start = text[start..first_match]
             .find(' ')
-            .map_or(first_match, |blank| start + blank + 1);
+            .map_or(first_match, |space| start + space + 1);
     }
     let Some((limit, _)) = text[start..].char_indices().nth(SNIPPET_CHARS_MAX) else {
         return start..text.len();
     };
     let end = text[start..start + limit]
         .rfind(' ')
-        .map_or(start + limit, |blank| start + blank);
+        .map_or(start + limit, |space| start + space);
     start..end
 }
 
@@ -125,21 +129,21 @@ fn window(text: &str, first_match: usize) -> Range<usize> {
 mod tests {
     use super::*;
 
-    fn bus() -> MatchingWords {
+    fn bus() -> HighlightTerms {
         let stems = [
             (Language::German, "bus".to_owned()),
             (Language::German, "burgerbus".to_owned()),
         ]
         .into();
-        MatchingWords {
+        HighlightTerms {
             stems,
-            ..MatchingWords::default()
+            ..HighlightTerms::default()
         }
     }
 
     #[test]
     fn highlights_first_matching_passage() {
-        let snippet = of(
+        let snippet = build(
             &[
                 "de\nPlan für alle.",
                 "de\n## Fahrten\n\n- Der **Bürgerbus** fährt.",
@@ -165,7 +169,7 @@ mod tests {
             "wörter davor ".repeat(30),
             " wörter danach".repeat(30)
         );
-        let snippet = of(&[&text], &bus(), None);
+        let snippet = build(&[&text], &bus(), None);
         assert!(
             snippet.text.starts_with("… ") && snippet.text.ends_with(" …"),
             "{}",
@@ -179,13 +183,13 @@ mod tests {
     fn falls_back_to_preferred_language() {
         let passages = ["de\nEin Plan.", "en\nA plan."];
         assert_eq!(
-            of(&passages, &MatchingWords::default(), Some("en")).text,
+            build(&passages, &HighlightTerms::default(), Some("en")).text,
             "A plan."
         );
         assert_eq!(
-            of(&passages, &MatchingWords::default(), None).text,
+            build(&passages, &HighlightTerms::default(), None).text,
             "Ein Plan."
         );
-        assert_eq!(of(&[], &bus(), None), Snippet::default());
+        assert_eq!(build(&[], &bus(), None), Snippet::default());
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Finds a folded word from [`crate::Answer::guesses`] in `text`, in any inflection, and returns
+/// Finds a folded word from [`crate::SearchResults::substituted_words`] in `text`, in any inflection, and returns
 /// its spelling there. For example, *burgerbus* finds *Bürgerbusse*.
 #[must_use]
-pub fn as_written<'a>(word: &str, text: &'a str) -> Option<&'a str> {
+pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {
         [Language::German, Language::English]
             .into_iter()
@@ -26,10 +26,10 @@ pub fn as_written<'a>(word: &str, text: &'a str) -> Option<&'a str> {
 /// Restores the spelling of a folded compound part and capitalizes it. For example, *borse* in
 /// *Ehrenamtsbörse* becomes *Börse*.
 #[must_use]
-pub fn as_part(part: &str, compound: &str) -> String {
+pub fn part_spelling(part: &str, compound: &str) -> String {
     let folded = |text| fold::fold(text, Language::German);
-    let mut rests = compound.char_indices().map(|(at, _)| &compound[at..]);
-    let written = rests
+    let mut suffixes = compound.char_indices().map(|(at, _)| &compound[at..]);
+    let written = suffixes
         .find(|rest| folded(*rest).starts_with(part))
         .and_then(|rest| {
             (part.len()..=rest.len())
@@ -52,9 +52,9 @@ mod tests {
     #[test]
     fn restores_umlauts_from_text() {
         assert_eq!(
-            as_written("burgerbus", "Bürgerbusse im Landkreis"),
+            original_spelling("burgerbus", "Bürgerbusse im Landkreis"),
             Some("Bürgerbusse")
         );
-        assert_eq!(as_written("burgerbus", "Busse im Landkreis"), None);
+        assert_eq!(original_spelling("burgerbus", "Busse im Landkreis"), None);
     }
 }

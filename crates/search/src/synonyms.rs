@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::{self, Form};
+use crate::analysis::{self, QueryForm};
 
 /// Maximum size of a synonym file in bytes.
 pub const SYNONYMS_BYTES_MAX: usize = 256 * 1024;
 /// Maximum number of words per group, since each one is searched.
 const GROUP_WORDS_MAX: usize = 12;
 /// Prefix that excludes a word's compounds.
-const ALONE: char = '=';
+const NO_COMPOUNDS_PREFIX: char = '=';
 const BUILT_IN: &str = include_str!("synonyms.txt");
 
 /// A set of synonym groups.
@@ -24,9 +24,9 @@ pub struct Synonyms {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Synonym {
-    pub(crate) form: Form,
+    pub(crate) form: QueryForm,
     /// Whether to exclude compounds that contain this word.
-    pub(crate) is_alone: bool,
+    pub(crate) excludes_compounds: bool,
 }
 
 /// An invalid line in a synonym file.
@@ -42,7 +42,7 @@ impl Synonyms {
     /// Returns the built-in synonyms.
     #[must_use]
     pub fn built_in() -> Self {
-        Self::read(BUILT_IN).0
+        Self::parse(BUILT_IN).0
     }
 
     /// Parses a synonym file, skipping invalid lines and returning an error for each.
@@ -50,8 +50,8 @@ impl Synonyms {
     /// A valid line has 2 to 12 single words. A file larger than [`SYNONYMS_BYTES_MAX`] is ignored
     /// entirely.
     #[must_use]
-    pub fn read(text: &str) -> (Self, Vec<SynonymsError>) {
-        let (mut synonyms, mut wrong) = (Self::default(), Vec::new());
+    pub fn parse(text: &str) -> (Self, Vec<SynonymsError>) {
+        let (mut synonyms, mut errors) = (Self::default(), Vec::new());
         if text.len() > SYNONYMS_BYTES_MAX {
             return (
                 synonyms,
@@ -64,16 +64,16 @@ impl Synonyms {
         // Strip the byte order mark added by Windows editors.
         for (number, line) in text.trim_start_matches('\u{feff}').lines().enumerate() {
             let line = line.split('#').next().unwrap_or_default().trim();
-            match group(line) {
+            match parse_group(line) {
                 _ if line.is_empty() => {}
                 Ok(words) => synonyms.add(&words),
-                Err(reason) => wrong.push(SynonymsError {
+                Err(reason) => errors.push(SynonymsError {
                     line: number + 1,
                     reason,
                 }),
             }
         }
-        (synonyms, wrong)
+        (synonyms, errors)
     }
 
     fn add(&mut self, words: &[Synonym]) {
@@ -91,7 +91,7 @@ impl Synonyms {
 
     /// Merges `other` into this list.
     #[must_use]
-    pub fn and(mut self, other: Self) -> Self {
+    pub fn merge(mut self, other: Self) -> Self {
         for (stem, words) in other.groups {
             self.groups.entry(stem).or_default().extend(words);
         }
@@ -99,29 +99,32 @@ impl Synonyms {
     }
 
     /// Returns the synonyms for a German stem.
-    pub(crate) fn of(&self, stem: &str) -> &[Synonym] {
+    pub(crate) fn get(&self, stem: &str) -> &[Synonym] {
         self.groups.get(stem).map(Vec::as_slice).unwrap_or_default()
     }
 }
 
 /// Parses one line.
-fn group(line: &str) -> Result<Vec<Synonym>, &'static str> {
+fn parse_group(line: &str) -> Result<Vec<Synonym>, &'static str> {
     let words: Vec<&str> = line.split(',').map(str::trim).collect();
     if !(2..=GROUP_WORDS_MAX).contains(&words.len()) {
-        return Err("a group has 2 to 12 words, apart by commas");
+        return Err("a group must have 2 to 12 comma-separated words");
     }
-    let synonyms = words.into_iter().map(synonym).collect::<Option<Vec<_>>>();
-    synonyms.ok_or("each synonym is one word that means something")
+    let synonyms = words
+        .into_iter()
+        .map(parse_synonym)
+        .collect::<Option<Vec<_>>>();
+    synonyms.ok_or("each synonym must be a single word other than a stop word")
 }
 
-fn synonym(word: &str) -> Option<Synonym> {
-    let mut parts = analysis::typed(word)
+fn parse_synonym(word: &str) -> Option<Synonym> {
+    let mut parts = analysis::tokenize_query(word)
         .into_iter()
         .flat_map(|typed| typed.parts);
     let form = parts.next().filter(|_| parts.next().is_none())?;
     Some(Synonym {
         form,
-        is_alone: word.starts_with(ALONE),
+        excludes_compounds: word.starts_with(NO_COMPOUNDS_PREFIX),
     })
 }
 
@@ -132,9 +135,9 @@ mod tests {
 
     #[test]
     fn reports_and_skips_invalid_lines() {
-        let (built_in, wrong) = Synonyms::read(BUILT_IN);
+        let (built_in, wrong) = Synonyms::parse(BUILT_IN);
         assert!(built_in.groups.len() > 30 && wrong.is_empty(), "{wrong:?}");
-        let (own, wrong) = Synonyms::read(
+        let (own, wrong) = Synonyms::parse(
             "\u{feff}Müll, Abfall # was man wegwirft\n\nBus\nMüll, blaue Tonne\nM\u{fffd}ll, Rest\nIT, EDV",
         );
         assert_eq!(
@@ -149,10 +152,10 @@ mod tests {
 
     #[test]
     fn inflected_word_finds_synonyms() {
-        let synonyms = Synonyms::read("Müll, Abfall").0;
-        let typed = analysis::typed("Abfälle");
-        let found = synonyms.of(&typed[0].parts[0].german.stem);
+        let synonyms = Synonyms::parse("Müll, Abfall").0;
+        let typed = analysis::tokenize_query("Abfälle");
+        let found = synonyms.get(&typed[0].parts[0].german.stem);
         assert_eq!(found.len(), 1);
-        assert_eq!(found[0].form.typed, "Müll");
+        assert_eq!(found[0].form.original, "Müll");
     }
 }

@@ -20,7 +20,7 @@ pub const THESAURUS_NOTICE: &str = concat!(
 static GROUPS: &str = include_str!("../thesaurus/groups.txt");
 
 /// Offsets of all words in [`GROUPS`], bucketed by their first three bytes. About 0.4 MB.
-static POSITIONS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
+static WORD_OFFSETS: LazyLock<Vec<Vec<u32>>> = LazyLock::new(|| {
     let mut buckets = vec![Vec::new(); BUCKETS];
     for start in memchr_iter(b';', GROUPS.as_bytes()).map(|semicolon| semicolon + 1) {
         if !GROUPS[start..].starts_with('\n') {
@@ -50,15 +50,15 @@ const INFLECTIONS: [(&str, &str); 11] = [
 static OFFICIAL: LazyLock<BTreeMap<String, Vec<&str>>> = LazyLock::new(|| {
     let mut official: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     let lines = include_str!("../words/related.txt").lines();
-    for (everyday, written) in lines.filter_map(|line| line.split_once(" > ")) {
+    for (everyday, term) in lines.filter_map(|line| line.split_once(" > ")) {
         let folded = everyday
             .split(", ")
             .map(|word| fold(word, Language::German));
         for word in stem::words(folded.collect(), Language::German) {
             let known = official.entry(word.stem).or_default();
-            for written in written.split(", ") {
-                if !known.contains(&written) {
-                    known.push(written);
+            for term in term.split(", ") {
+                if !known.contains(&term) {
+                    known.push(term);
                 }
             }
         }
@@ -87,7 +87,7 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     let listed = INFLECTIONS.iter().filter_map(|(ending, listed)| {
         let base = word.surface.strip_suffix(ending)?;
         let needle = format!("{base}{listed};");
-        let groups: Vec<_> = beginning_with(&needle).map(line_at).collect();
+        let groups: Vec<_> = offsets_with_prefix(&needle).map(line_at).collect();
         (!groups.is_empty()).then_some(groups)
     });
     let mut groups: Vec<_> = listed.take(1).flatten().collect();
@@ -100,8 +100,8 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
 /// Returns the thesaurus words of at least four letters that are substrings of the folded `text`.
 pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     let mut words = BTreeSet::new();
-    for beginning in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
-        let found = beginning_with(beginning).filter_map(|at| GROUPS[at..].split(';').next());
+    for prefix in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {
+        let found = offsets_with_prefix(prefix).filter_map(|at| GROUPS[at..].split(';').next());
         words.extend(found.filter(|word| text.contains(word)));
     }
     words
@@ -109,8 +109,8 @@ pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
 
 /// Returns the offsets of the words that start with `text`, which must be at least three bytes
 /// long.
-fn beginning_with(text: &str) -> impl Iterator<Item = usize> {
-    let positions = POSITIONS[bucket(text)].iter().map(|at| *at as usize);
+fn offsets_with_prefix(text: &str) -> impl Iterator<Item = usize> {
+    let positions = WORD_OFFSETS[bucket(text)].iter().map(|at| *at as usize);
     positions.filter(move |at| GROUPS[*at..].starts_with(text))
 }
 

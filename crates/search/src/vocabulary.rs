@@ -5,22 +5,22 @@ use std::collections::BTreeSet;
 
 use tantivy::Term;
 
-use crate::analysis::compound::{BEGINNING_LETTERS, Lexicon};
-use crate::analysis::hashes::{Hashes, beginning, hash};
+use crate::analysis::compound::{Lexicon, PREFIX_LETTERS};
+use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::analysis::{Language, Word, stem, typos, words};
-use crate::limits::{CORRECTIONS_MAX, TYPING_ERROR_LETTERS_MIN};
+use crate::limits::{CORRECTIONS_MAX, TYPO_LETTERS_MIN};
 use crate::segment_words::{SegmentWords, UNLISTED_PART_LETTERS_MIN};
 use crate::snapshot::Snapshot;
 
 impl Snapshot {
     /// Returns the indexed German words that share the longest prefix with `word`. The prefix must
-    /// have at least [`BEGINNING_LETTERS`] letters.
-    pub(crate) fn beginning_alike(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
+    /// have at least [`PREFIX_LETTERS`] letters.
+    pub(crate) fn words_sharing_prefix(&self, word: &Word) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
-        let mut alike = BTreeSet::new();
+        let mut candidates = BTreeSet::new();
         for words in self.words()?.values() {
-            for other in words.beginning_with(
-                &typed[..typed.floor_char_boundary(BEGINNING_LETTERS)],
+            for other in words.with_prefix(
+                &typed[..typed.floor_char_boundary(PREFIX_LETTERS)],
                 Language::German,
             ) {
                 let shared = other
@@ -28,12 +28,12 @@ impl Snapshot {
                     .zip(typed.bytes())
                     .take_while(|(a, b)| a == b)
                     .count();
-                if shared >= BEGINNING_LETTERS {
-                    alike.insert((Reverse(shared), other.len(), other));
+                if shared >= PREFIX_LETTERS {
+                    candidates.insert((Reverse(shared), other.len(), other));
                 }
             }
         }
-        let best = alike
+        let best = candidates
             .into_iter()
             .take(CORRECTIONS_MAX)
             .map(|(.., other)| other.to_owned());
@@ -41,11 +41,11 @@ impl Snapshot {
     }
 
     /// Returns the shortest indexed German words that extend `stem` by three or more bytes.
-    pub(crate) fn beginning_with(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
+    pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {
             let longer = words
-                .beginning_with(stem, Language::German)
+                .with_prefix(stem, Language::German)
                 .filter(|word| word.len() > stem.len() + 2);
             found.extend(longer.map(|word| (word.len(), word)));
         }
@@ -64,7 +64,7 @@ impl Snapshot {
         language: Language,
     ) -> tantivy::Result<Vec<Word>> {
         let typed = word.surface.as_str();
-        if typed.chars().count() < TYPING_ERROR_LETTERS_MIN - 1
+        if typed.chars().count() < TYPO_LETTERS_MIN - 1
             || typed.bytes().any(|byte| byte.is_ascii_digit())
         {
             return Ok(Vec::new());
@@ -73,8 +73,8 @@ impl Snapshot {
         for words in self.words()?.values() {
             close.extend(
                 words
-                    .beginning_with(&typed[..typed.ceil_char_boundary(1)], language)
-                    .filter(|line| is_close(line, typed))
+                    .with_prefix(&typed[..typed.ceil_char_boundary(1)], language)
+                    .filter(|line| is_likely_typo(line, typed))
                     .map(str::to_owned),
             );
         }
@@ -82,7 +82,7 @@ impl Snapshot {
         if language == Language::German {
             close.extend(
                 words::parts()
-                    .filter(|part| is_close(part, typed))
+                    .filter(|part| is_likely_typo(part, typed))
                     .map(str::to_owned),
             );
         }
@@ -92,11 +92,11 @@ impl Snapshot {
         ))
     }
 
-    /// Whether any segment has `hash` in the set selected by `among`. Read errors are ignored here,
+    /// Whether any segment has `hash` in the set selected by `select`. Read errors are ignored here,
     /// since the search itself reports them.
-    fn may_have(&self, hash: u64, among: impl Fn(&SegmentWords) -> &Hashes) -> bool {
+    fn any_segment_has(&self, hash: u64, select: impl Fn(&SegmentWords) -> &WordHashes) -> bool {
         self.words()
-            .is_ok_and(|words| words.values().any(|words| among(words).contains(&hash)))
+            .is_ok_and(|words| words.values().any(|words| select(words).contains(&hash)))
     }
 
     /// Whether a live document contains `word`. Read errors are ignored here, since the search
@@ -111,23 +111,24 @@ impl Snapshot {
 }
 
 impl Lexicon for Snapshot {
-    fn knows(&self, part: &str) -> bool {
+    fn contains(&self, part: &str) -> bool {
         let hash = hash(part);
         let is_long = part.len() >= UNLISTED_PART_LETTERS_MIN;
         words::is_part(part, hash)
             || (is_long
-                && self.may_have(hash, |words| &words.parts)
+                && self.any_segment_has(hash, |words| &words.parts)
                 && self.is_live_word(part, Language::German))
     }
 
-    fn may_know_beginning(&self, text: &str) -> bool {
-        beginning(text).is_some_and(|hash| {
-            words::is_beginning_of_part(hash) || self.may_have(hash, |words| &words.beginnings)
+    fn may_contain_prefix(&self, text: &str) -> bool {
+        prefix_hash(text).is_some_and(|hash| {
+            words::is_part_prefix(hash) || self.any_segment_has(hash, |words| &words.prefixes)
         })
     }
 
-    fn may_know_ending(&self, text: &str) -> bool {
-        self.endings().is_ok_and(|endings| endings.may_be_of(text))
+    fn may_contain_ending(&self, text: &str) -> bool {
+        self.endings()
+            .is_ok_and(|endings| endings.may_contain(text))
     }
 }
 
@@ -140,21 +141,18 @@ fn distinct_stems(surfaces: Vec<String>, language: Language) -> Vec<Word> {
 
 /// Whether two words sound alike or are one edit apart. Long words are also compared without their
 /// inflection.
-fn is_close(word: &str, typed: &str) -> bool {
+fn is_likely_typo(word: &str, typed: &str) -> bool {
     if word.as_bytes().first() != typed.as_bytes().first() || word.len().abs_diff(typed.len()) > 4 {
         return false;
     }
     if word != typed && typos::sound_alike(word, typed) {
         return true;
     }
-    if typed.len() < TYPING_ERROR_LETTERS_MIN {
+    if typed.len() < TYPO_LETTERS_MIN {
         return false;
     }
-    let (word_base, typed_base) = (
-        stem::without_inflection(word),
-        stem::without_inflection(typed),
-    );
-    let has_long_bases = word_base.len().min(typed_base.len()) >= TYPING_ERROR_LETTERS_MIN;
-    typos::is_one_error_apart(word, typed)
-        || (has_long_bases && typos::is_one_error_apart(word_base, typed_base))
+    let (word_base, typed_base) = (stem::strip_inflection(word), stem::strip_inflection(typed));
+    let has_long_bases = word_base.len().min(typed_base.len()) >= TYPO_LETTERS_MIN;
+    typos::is_one_edit_apart(word, typed)
+        || (has_long_bases && typos::is_one_edit_apart(word_base, typed_base))
 }

@@ -10,12 +10,12 @@ use tantivy::{IndexWriter, TantivyDocument, TantivyError, Term};
 
 use crate::document::{Document, PublisherKey};
 use crate::entry;
-use crate::limits::WRITER_BYTES;
+use crate::limits::WRITER_BUFFER_BYTES;
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 
 /// Suffix of the commit payload while a purge is pending.
-const PURGE_MARK: &str = " purge";
+const PURGE_MARKER: &str = " purge";
 /// Number of failed merges after which a purge is aborted.
 const PURGE_FAILURES_MAX: u32 = 16;
 
@@ -23,10 +23,10 @@ const PURGE_FAILURES_MAX: u32 = 16;
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     /// Another writer holds the directory lock.
-    #[error("another writer has this index open")]
+    #[error("index is locked by another writer")]
     Locked,
     /// An I/O or tantivy error.
-    #[error("the index cannot be written: {0}")]
+    #[error("failed to write the index: {0}")]
     Failed(String),
 }
 
@@ -65,7 +65,7 @@ impl Writer {
         inner.garbage_collect_files().wait()?;
         let payload = index.load_metas()?.payload;
         Ok(Self {
-            needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARK)),
+            needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARKER)),
             inner,
             fields: schema::schema().1,
             searcher,
@@ -82,7 +82,7 @@ impl Writer {
     pub fn replace(&mut self, document: &Document) -> Result<(), WriteError> {
         self.remove(&document.publisher, &document.slug);
         self.inner
-            .add_document(entry::stored(document, &self.fields))?;
+            .add_document(entry::to_tantivy(document, &self.fields))?;
         Ok(())
     }
 
@@ -104,7 +104,7 @@ impl Writer {
     ///
     /// [`WriteError::Failed`].
     pub fn remove_all(&mut self) -> Result<(), WriteError> {
-        self.needs_purge |= self.searcher.documents() > 0;
+        self.needs_purge |= self.searcher.num_documents() > 0;
         self.inner.delete_query(Box::new(AllQuery))?;
         Ok(())
     }
@@ -119,7 +119,7 @@ impl Writer {
     /// Returns [`WriteError::Failed`] on failure. The previous commit remains intact.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
         let mut prepared = self.inner.prepare_commit()?;
-        let mark = if self.needs_purge { PURGE_MARK } else { "" };
+        let mark = if self.needs_purge { PURGE_MARKER } else { "" };
         prepared.set_payload(&(payload(watermark) + mark));
         prepared.commit()?;
         self.searcher
@@ -186,23 +186,23 @@ impl Writer {
 pub(crate) fn options() -> IndexWriterOptions {
     IndexWriterOptions::builder()
         .num_worker_threads(1)
-        .memory_budget_per_thread(WRITER_BYTES)
+        .memory_budget_per_thread(WRITER_BUFFER_BYTES)
         .num_merge_threads(1)
         .build()
 }
 
 const _: fn() = || {
-    fn is_send<T: Send>() {}
-    fn is_shared<T: Clone + Send + Sync>() {}
-    is_send::<Writer>();
-    is_shared::<Searcher>();
-    is_shared::<Arc<Fields>>();
+    fn assert_send<T: Send>() {}
+    fn assert_shareable<T: Clone + Send + Sync>() {}
+    assert_send::<Writer>();
+    assert_shareable::<Searcher>();
+    assert_shareable::<Arc<Fields>>();
 };
 
 /// First word of the commit payload.
-pub(crate) const MARK: &str = "kreisnetz-search";
+pub(crate) const PAYLOAD_MARKER: &str = "kreisnetz-search";
 
 /// Builds the commit payload from the marker, format version and watermark.
 pub(crate) fn payload(watermark: u64) -> String {
-    format!("{MARK} {INDEX_VERSION} {watermark}")
+    format!("{PAYLOAD_MARKER} {INDEX_VERSION} {watermark}")
 }

@@ -9,7 +9,7 @@ UNWANTED = re.compile(r"\b(derb|vulg|abwertend|fig|veraltet|ironisch|scherzhaft|
 
 
 def fold(word):
-    """Does what src/analysis/fold.rs does."""
+    """Mirrors src/analysis/fold.rs."""
     letters = unicodedata.normalize("NFKD", word.lower().replace("ß", "ss"))
     plain = "".join(letter for letter in letters if not unicodedata.combining(letter))
     return re.sub(r"(?<![aeiouq])([aou])e", r"\1", plain)

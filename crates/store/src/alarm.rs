@@ -12,9 +12,9 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 use serde::{Deserialize, Serialize};
 
-use crate::rows::{blocked_slugs, decode_leaf, leaves_of, masked, stored_head};
+use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_head};
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
-use crate::{ReadError, Reader, StorageFault, entries, record};
+use crate::{ReadError, Reader, StorageError, entries, record};
 
 /// Maximum number of foreign heads to list. Additional ones are only counted.
 const LISTED_MAX: usize = 32;
@@ -68,7 +68,7 @@ struct Alarm {
 }
 
 /// The effect of merging a foreign head.
-pub(crate) struct Merged<'a> {
+pub(crate) struct MergeOutcome<'a> {
     pub(crate) changed: Vec<Slug>,
     /// Entries and withdrawals from either side that lost the merge.
     pub(crate) lost: Vec<Leaf>,
@@ -82,8 +82,8 @@ pub(crate) fn record(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
     now: Timestamp,
-    merged: Option<Merged<'_>>,
-) -> Result<bool, StorageFault> {
+    merged: Option<MergeOutcome<'_>>,
+) -> Result<bool, StorageError> {
     let mut alarm = read(&transaction.open_table(META)?)?;
     let listed = &alarm.heads.listed;
     let index = listed.iter().position(|listed| listed.rank == head.rank());
@@ -101,8 +101,8 @@ pub(crate) fn record(
     let stored = stored_head(transaction, &head.publisher)?;
     let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
     if alarm.heads.count == 0 && stored.is_some() {
-        let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
-        trust(transaction, &head.publisher, &leaves)?;
+        let leaves = read_leaves(&transaction.open_table(LEAVES)?, &head.publisher)?;
+        add_trusted(transaction, &head.publisher, &leaves)?;
         alarm.has_trusted = true;
     }
     let mut foreign = ForeignHead {
@@ -119,7 +119,7 @@ pub(crate) fn record(
     if let Some(mut merged) = merged {
         merged.lost.truncate(LOST_MAX.saturating_sub(alarm.lost));
         alarm.lost += merged.lost.len();
-        keep_lost(transaction, &merged)?;
+        retain_lost(transaction, &merged)?;
         foreign.changed_count = merged.changed.len() as u64;
         foreign.changed = merged.changed.into_iter().take(SLUGS_MAX).collect();
         foreign.lost_count = merged.lost.len() as u64;
@@ -146,23 +146,23 @@ pub(crate) fn record(
 }
 
 /// Applies locally published changes to the trusted catalog, if there is one.
-pub(crate) fn published(
+pub(crate) fn apply_published(
     transaction: &WriteTransaction,
     own: &PublisherId,
     changed: &[Leaf],
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     if read(&transaction.open_table(META)?)?.has_trusted {
-        trust(transaction, own, changed)?;
+        add_trusted(transaction, own, changed)?;
     }
     Ok(())
 }
 
 /// Clears the alarm and returns `true`. If `count` is given and differs from the number of foreign
 /// heads, returns `false` instead.
-pub(crate) fn end(
+pub(crate) fn clear(
     transaction: &WriteTransaction,
     count: Option<u64>,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let mut meta = transaction.open_table(META)?;
     let actual = read(&meta)?.heads.count;
     if count.is_some_and(|count| count != actual) {
@@ -171,15 +171,15 @@ pub(crate) fn end(
     meta.remove(META_ALARM)?;
     drop(meta);
     let mut trusted = transaction.open_table(TRUSTED)?;
-    entries::release(transaction, &retained_of(trusted_rows(&trusted)?))?;
+    entries::release(transaction, &retained_leaves(trusted_rows(&trusted)?))?;
     trusted.retain(|_, _| false)?;
     Ok(true)
 }
 
-pub(crate) fn forget_lost(
+pub(crate) fn release_lost(
     transaction: &WriteTransaction,
     saved: &[Leaf],
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let mut table = transaction.open_table(LOST)?;
     let mut removed = Vec::new();
     for (digest, _) in saved.iter().filter_map(Leaf::entry) {
@@ -190,7 +190,10 @@ pub(crate) fn forget_lost(
     entries::release(transaction, &removed)
 }
 
-fn keep_lost(transaction: &WriteTransaction, merged: &Merged<'_>) -> Result<(), StorageFault> {
+fn retain_lost(
+    transaction: &WriteTransaction,
+    merged: &MergeOutcome<'_>,
+) -> Result<(), StorageError> {
     let mut table = transaction.open_table(LOST)?;
     let mut added = Vec::new();
     for leaf in &merged.lost {
@@ -206,13 +209,17 @@ fn keep_lost(transaction: &WriteTransaction, merged: &Merged<'_>) -> Result<(), 
 }
 
 /// Adds leaves to the trusted catalog. Their entries must be either stored or blocked.
-fn trust(
+fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
     leaves: &[Leaf],
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, own)?;
-    let leaves = Vec::from_iter(leaves.iter().map(|leaf| masked(leaf.clone(), &blocked)));
+    let leaves = Vec::from_iter(
+        leaves
+            .iter()
+            .map(|leaf| mask_blocked(leaf.clone(), &blocked)),
+    );
     let mut table = transaction.open_table(TRUSTED)?;
     let mut replaced = Vec::new();
     for leaf in &leaves {
@@ -231,9 +238,9 @@ fn trust(
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
-) -> Result<Vec<Leaf>, StorageFault> {
+) -> Result<Vec<Leaf>, StorageError> {
     let mut table = transaction.open_table(TRUSTED)?;
-    let mut leaves = retained_of(trusted_rows(&table)?);
+    let mut leaves = retained_leaves(trusted_rows(&table)?);
     leaves.retain(|leaf| slugs.contains(leaf.slug()));
     for leaf in &leaves {
         table.insert(leaf.slug().as_str(), (leaf.encode().as_slice(), false))?;
@@ -245,16 +252,16 @@ pub(crate) fn omit_trusted(
 pub(crate) fn drop_lost(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let mut lost = lost_leaves(&transaction.open_table(LOST)?)?;
     lost.retain(|leaf| slugs.contains(leaf.slug()));
-    forget_lost(transaction, &lost)
+    release_lost(transaction, &lost)
 }
 
 /// Returns each trusted leaf and whether it holds a reference to its entry.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
-) -> Result<Vec<(Leaf, bool)>, StorageFault> {
+) -> Result<Vec<(Leaf, bool)>, StorageError> {
     let mut rows = Vec::new();
     for row in table.iter()? {
         let (_, value) = row?;
@@ -264,20 +271,20 @@ fn trusted_rows(
     Ok(rows)
 }
 
-fn retained_of(rows: Vec<(Leaf, bool)>) -> Vec<Leaf> {
+fn retained_leaves(rows: Vec<(Leaf, bool)>) -> Vec<Leaf> {
     let retained = rows.into_iter().filter(|(_, is_retained)| *is_retained);
     retained.map(|(leaf, _)| leaf).collect()
 }
 
-fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm, StorageFault> {
+fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm, StorageError> {
     let Some(bytes) = meta.get(META_ALARM)? else {
         return Ok(Alarm::default());
     };
     kreisnetz_canonical::decode(bytes.value(), ALARM_BYTES_MAX)
-        .map_err(|_| StorageFault::damaged("the list of foreign heads"))
+        .map_err(|_| StorageError::corrupt("invalid list of foreign heads"))
 }
 
-fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf>, StorageFault> {
+fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf>, StorageError> {
     table
         .iter()?
         .map(|row| decode_leaf(row?.1.value()))
@@ -285,8 +292,8 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
 }
 
 /// Returns the trusted and the lost leaves.
-pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageFault> {
-    let trusted = retained_of(trusted_rows(&transaction.open_table(TRUSTED)?)?);
+pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
+    let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
@@ -319,7 +326,7 @@ impl Reader {
     }
 
     /// Returns the live leaves that lost a merge. Their entries are stored until
-    /// [`Store::forget_lost`](crate::Store::forget_lost).
+    /// [`Store::release_lost`](crate::Store::release_lost).
     ///
     /// # Errors
     ///

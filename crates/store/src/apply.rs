@@ -12,18 +12,20 @@ use kreisnetz_identity::{Signed, Timestamp, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
-use crate::rows::{blocked_slugs, leaves_of, stored_head};
+use crate::rows::{blocked_slugs, read_leaves, stored_head};
 use crate::tables::{
     BLOCKED, CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES,
     LOSERS, META, META_OWN,
 };
-use crate::{Base, LOSERS_MAX, StorageFault, changes, entries, erasure, identities, past, record};
+use crate::{
+    Base, LOSERS_MAX, StorageError, changes, entries, erasure, identities, record, superseded,
+};
 
 /// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Applied {
+pub enum ApplyOutcome {
     /// The update is now the publisher's newest head.
-    Newer {
+    Stored {
         /// Sequence number of the last change in the store.
         sequence: u64,
         /// Number of changed or removed leaves.
@@ -32,20 +34,20 @@ pub enum Applied {
         has_loser: bool,
     },
     /// This head was already stored. Nothing was written.
-    Held,
+    AlreadyStored,
 }
 
 /// Reason for rejecting an update. Nothing was written.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum Refusal {
+pub enum Rejection {
     /// A higher head of the publisher is already stored.
-    #[error("a higher head is held, of epoch {} and number {}", .held.epoch, .held.seq)]
+    #[error("superseded by the stored head (epoch {}, seq {})", .current.epoch, .current.seq)]
     Superseded {
         /// Position of the stored head.
-        held: Position,
+        current: Position,
     },
     /// An entry was deleted after the update was verified. The caller should pull again.
-    #[error("the bytes of the entry {0} are not held any more")]
+    #[error("entry {0} is no longer stored")]
     EntryMissing(Slug),
     /// The publisher's identity is not stored.
     #[error("the identity of the publisher is not stored")]
@@ -69,38 +71,38 @@ pub(crate) fn apply(
     base: Base,
     on_fork: OnFork,
     now: Timestamp,
-) -> Result<Result<Applied, Refusal>, StorageFault> {
+) -> Result<Result<ApplyOutcome, Rejection>, StorageError> {
     let head = update.head();
     let previous = stored_head(transaction, &head.publisher)?;
     match previous.as_ref().map(Ranked::rank) {
-        Some(held) if held == head.rank() => return Ok(Ok(Applied::Held)),
-        Some(held) if held > head.rank() => {
-            return Ok(Err(Refusal::Superseded {
-                held: held.position(),
+        Some(current) if current == head.rank() => return Ok(Ok(ApplyOutcome::AlreadyStored)),
+        Some(current) if current > head.rank() => {
+            return Ok(Err(Rejection::Superseded {
+                current: current.position(),
             }));
         }
         _ => {}
     }
     if !identities::contains(transaction, &head.publisher)? {
-        return Ok(Err(Refusal::IdentityMissing));
+        return Ok(Err(Rejection::IdentityMissing));
     }
-    let held = previous
+    let current = previous
         .as_ref()
-        .map_or(Base::NOTHING, |held| Base::on(held.bytes()));
+        .map_or(Base::EMPTY, |current| Base::from_head(current.bytes()));
     let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
-    let difference = if held == Base::NOTHING {
-        Difference::of_first(update, &blocked)
-    } else if base == held {
-        Difference::as_verified(transaction, update, &blocked)?
+    let difference = if current == Base::EMPTY {
+        Difference::initial(update, &blocked)
+    } else if base == current {
+        Difference::from_update(transaction, update, &blocked)?
     } else {
-        Difference::found(transaction, update, &blocked)?
+        Difference::by_comparison(transaction, update, &blocked)?
     };
-    if let Some(slug) = missing_entry(transaction, update, &difference, &blocked)? {
-        return Ok(Err(Refusal::EntryMissing(slug)));
+    if let Some(slug) = find_missing_entry(transaction, update, &difference, &blocked)? {
+        return Ok(Err(Rejection::EntryMissing(slug)));
     }
     let is_new_epoch = previous
         .as_ref()
-        .is_some_and(|held| held.claims().epoch < head.epoch);
+        .is_some_and(|current| current.claims().epoch < head.epoch);
     let has_loser = match previous.clone() {
         Some(previous) if on_fork == OnFork::KeepLoser && !is_new_epoch => {
             keep_if_forked(transaction, previous, update)?
@@ -110,31 +112,31 @@ pub(crate) fn apply(
     if let Some(previous) = &previous {
         erasure::erase(transaction, previous, &difference, now)?;
     }
-    if held == Base::NOTHING {
+    if current == Base::EMPTY {
         append_leaves(transaction, update)?;
     } else {
         write_leaves(transaction, update.head(), &difference)?;
     }
-    entries::count(
+    entries::update_refcounts(
         transaction,
         difference.put.iter().copied(),
         update.entries(),
-        &difference.uses,
+        &difference.refcount_deltas,
     )?;
     // Drop old losing catalogs last, because the update may refer to entries that only they retain.
     if has_loser {
-        past::trim(transaction, LOSERS, &head.publisher, LOSERS_MAX)?;
+        superseded::trim(transaction, LOSERS, &head.publisher, LOSERS_MAX)?;
     } else if is_new_epoch {
         transaction
             .open_table(CONFLICTS)?
             .remove(head.publisher.as_bytes())?;
-        past::trim(transaction, LOSERS, &head.publisher, 0)?;
+        superseded::trim(transaction, LOSERS, &head.publisher, 0)?;
     }
     write_head(transaction, head)?;
     let sequence = changes::append(transaction, update.head(), &difference, &blocked)?;
-    Ok(Ok(Applied::Newer {
+    Ok(Ok(ApplyOutcome::Stored {
         sequence,
-        changed: difference.put.len() + difference.gone.len(),
+        changed: difference.put.len() + difference.removed.len(),
         has_loser,
     }))
 }
@@ -145,7 +147,7 @@ fn keep_if_forked(
     transaction: &WriteTransaction,
     stored: Signed<Head>,
     update: &VerifiedUpdate,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let head = update.head();
     // Fast path: a direct successor cannot be a fork, so skip reading the leaves.
     if head.prev == Some(stored.digest()) {
@@ -153,30 +155,30 @@ fn keep_if_forked(
     }
     let stored = identities::read(&transaction.open_table(IDENTITIES)?, &head.publisher)?
         .and_then(|identity| verify_head(stored, &identity).ok())
-        .ok_or_else(|| StorageFault::damaged("a head"))?;
-    let leaves = leaves_of(&transaction.open_table(LEAVES)?, &head.publisher)?;
+        .ok_or_else(|| StorageError::corrupt("invalid head"))?;
+    let leaves = read_leaves(&transaction.open_table(LEAVES)?, &head.publisher)?;
     let is_loser = is_fork((&stored, &leaves), (head, update.leaves()));
     if is_loser {
         let key = (head.publisher, stored.digest());
-        past::keep(transaction, LOSERS, key, (stored.bytes(), leaves), None)?;
+        superseded::insert(transaction, LOSERS, key, (stored.bytes(), leaves), None)?;
     }
     Ok(is_loser)
 }
 
 /// Finds a new live leaf whose entry is neither included in the update nor stored. Entries of
 /// unchanged leaves are always stored.
-fn missing_entry(
+fn find_missing_entry(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
     difference: &Difference<'_>,
     blocked: &BTreeSet<Slug>,
-) -> Result<Option<Slug>, StorageFault> {
-    let places = transaction.open_table(ENTRY_PLACES)?;
+) -> Result<Option<Slug>, StorageError> {
+    let index = transaction.open_table(ENTRY_PLACES)?;
     for leaf in &difference.put {
         let Some((digest, _)) = leaf.entry().filter(|_| !blocked.contains(leaf.slug())) else {
             continue;
         };
-        if !update.entries().contains_key(&digest) && !entries::is_held(&places, &digest)? {
+        if !update.entries().contains_key(&digest) && !entries::contains(&index, &digest)? {
             return Ok(Some(leaf.slug().clone()));
         }
     }
@@ -188,7 +190,7 @@ fn missing_entry(
 fn append_leaves(
     transaction: &WriteTransaction,
     update: &VerifiedUpdate,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let publisher = update.head().publisher.as_bytes();
     let mut leaves = transaction.open_table(LEAVES)?;
     let mut cursor = leaves.lower_bound_mut(Bound::Included((publisher, "")))?;
@@ -202,7 +204,7 @@ fn write_leaves(
     transaction: &WriteTransaction,
     head: &Head,
     difference: &Difference<'_>,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let mut leaves = transaction.open_table(LEAVES)?;
     for leaf in &difference.put {
         leaves.insert(
@@ -210,13 +212,13 @@ fn write_leaves(
             leaf.encode().as_slice(),
         )?;
     }
-    for slug in &difference.gone {
+    for slug in &difference.removed {
         leaves.remove((head.publisher.as_bytes(), slug.as_str()))?;
     }
     Ok(())
 }
 
-fn write_head(transaction: &WriteTransaction, head: &Verified<Head>) -> Result<(), StorageFault> {
+fn write_head(transaction: &WriteTransaction, head: &Verified<Head>) -> Result<(), StorageError> {
     let publisher = head.publisher.as_bytes();
     transaction
         .open_table(HEADS)?

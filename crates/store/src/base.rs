@@ -7,14 +7,14 @@ use kreisnetz_identity::Digest;
 ///
 /// If the store is still at this version, it uses the update's list of changes. Otherwise it
 /// compares the catalogs in full, which is slower but gives the same result. The base must come
-/// from the [`HeldCatalog`] whose leaves were used to verify the update.
+/// from the [`StoredCatalog`] whose leaves were used to verify the update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Base(State);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum State {
     Unknown,
-    Nothing,
+    Empty,
     Head(Digest),
 }
 
@@ -22,22 +22,22 @@ impl Base {
     /// An unknown base, which forces a full comparison.
     pub const UNKNOWN: Self = Self(State::Unknown);
     /// No catalog was stored.
-    pub(crate) const NOTHING: Self = Self(State::Nothing);
+    pub(crate) const EMPTY: Self = Self(State::Empty);
 
     /// Creates a base from the encoded head.
-    pub(crate) fn on(head: &[u8]) -> Self {
+    pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }
 }
 
 /// The leaves of a stored catalog, together with its version.
 #[derive(Clone, Debug)]
-pub struct HeldCatalog {
+pub struct StoredCatalog {
     base: Base,
     tree: LeafTree,
 }
 
-impl HeldCatalog {
+impl StoredCatalog {
     pub(crate) const fn new(base: Base, tree: LeafTree) -> Self {
         Self { base, tree }
     }

@@ -11,17 +11,17 @@ use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
-use crate::{StorageFault, record};
+use crate::{StorageError, record};
 
 /// Minimum number of changes to retain. The log is trimmed a row at a time, and an index that falls
 /// behind the oldest row must be rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
 /// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
-const SLUGS_PER_ROW: usize = 1_000;
+const CHANGES_PER_ROW: usize = 1_000;
 
 /// A leaf that was added, changed or removed.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Changed {
+pub struct ChangeRecord {
     /// Sequence number, starting at 1.
     pub sequence: u64,
     pub publisher: PublisherId,
@@ -40,7 +40,7 @@ pub struct Changed {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Changes {
     /// The changes after the watermark, oldest first. Empty if it is up to date.
-    Since(Vec<Changed>),
+    Since(Vec<ChangeRecord>),
     /// The watermark is too old or belongs to another store. The index must be rebuilt.
     Rebuild,
 }
@@ -51,7 +51,7 @@ pub(crate) fn append(
     head: &Head,
     difference: &Difference<'_>,
     blocked: &BTreeSet<Slug>,
-) -> Result<u64, StorageFault> {
+) -> Result<u64, StorageError> {
     let put = difference.put.iter().map(|leaf| {
         let reason = match leaf.content() {
             Content::Withdrawn { reason } => Some(reason.as_str()),
@@ -65,18 +65,18 @@ pub(crate) fn append(
             reason,
         )
     });
-    let gone = difference
-        .gone
+    let removed = difference
+        .removed
         .iter()
         .map(|slug| (slug.as_str(), 0, false, None));
-    let changes: Vec<LoggedChange<'_>> = put.chain(gone).collect();
+    let changes: Vec<LoggedChange<'_>> = put.chain(removed).collect();
     let mut meta = transaction.open_table(META)?;
     let mut sequence = record::read_number(&meta, META_SEQUENCE)?;
     if changes.is_empty() {
         return Ok(sequence);
     }
     let mut log = transaction.open_table(CHANGES)?;
-    for row in changes.chunks(SLUGS_PER_ROW) {
+    for row in changes.chunks(CHANGES_PER_ROW) {
         sequence += row.len() as u64;
         log.insert(
             sequence,
@@ -97,14 +97,14 @@ pub(crate) fn since(
     transaction: &ReadTransaction,
     watermark: u64,
     limit: usize,
-) -> Result<Changes, StorageFault> {
+) -> Result<Changes, StorageError> {
     let current = record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?;
     if watermark == current {
         return Ok(Changes::Since(Vec::new()));
     }
     let log = transaction.open_table(CHANGES)?;
     let oldest = log.first()?.map_or(u64::MAX, |(last, row)| {
-        first_of(last.value(), row.value().2.len())
+        first_sequence(last.value(), row.value().2.len())
     });
     if watermark > current || oldest > watermark + 1 {
         return Ok(Changes::Rebuild);
@@ -113,14 +113,14 @@ pub(crate) fn since(
     for row in log.range(watermark + 1..)? {
         let (last, row) = row?;
         let (publisher, issued, slugs) = row.value();
-        let numbered = (first_of(last.value(), slugs.len())..)
+        let numbered = (first_sequence(last.value(), slugs.len())..)
             .zip(slugs)
             .skip_while(|(sequence, _)| *sequence <= watermark);
         for (sequence, (slug, rev, replaces, withdrawn)) in numbered.take(limit - changes.len()) {
             let slug = slug
                 .parse()
-                .map_err(|_| StorageFault::damaged("the log of changes"))?;
-            changes.push(Changed {
+                .map_err(|_| StorageError::corrupt("invalid slug in change log"))?;
+            changes.push(ChangeRecord {
                 sequence,
                 publisher: PublisherId::from_bytes(*publisher),
                 slug,
@@ -138,6 +138,6 @@ pub(crate) fn since(
 }
 
 /// Returns the sequence number of the first change in a row.
-const fn first_of(last: u64, count: usize) -> u64 {
+const fn first_sequence(last: u64, count: usize) -> u64 {
     last.saturating_sub(count as u64) + 1
 }

@@ -6,38 +6,38 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
-use crate::{ReadError, Reader, StorageFault, identities};
+use crate::{ReadError, Reader, StorageError, identities};
 
 /// Stores a conflict if it supersedes the stored one. Returns whether it was stored.
-pub(crate) fn keep(
+pub(crate) fn insert(
     transaction: &WriteTransaction,
     conflict: &Conflict,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let publisher = conflict.publisher();
     let heads = transaction.open_table(HEADS)?;
     let identity = identities::read(&transaction.open_table(IDENTITIES)?, &publisher)?;
     let (Some(head), Some(identity)) = (heads.get(publisher.as_bytes())?, identity) else {
         return Ok(false);
     };
-    let head = parse_head(head.value()).map_err(|_| StorageFault::damaged("a head"))?;
+    let head = parse_head(head.value()).map_err(|_| StorageError::corrupt("invalid head"))?;
     let mut table = transaction.open_table(CONFLICTS)?;
-    let is_kept = conflict.position().epoch == head.claims().epoch
-        && read(&table, &identity)?.is_none_or(|held| conflict.replaces(&held));
-    if is_kept {
+    let should_store = conflict.position().epoch == head.claims().epoch
+        && read(&table, &identity)?.is_none_or(|existing| conflict.supersedes(&existing));
+    if should_store {
         table.insert(publisher.as_bytes(), conflict.encode().as_slice())?;
     }
-    Ok(is_kept)
+    Ok(should_store)
 }
 
 fn read(
     table: &impl ReadableTable<Id, &'static [u8]>,
     identity: &Identity,
-) -> Result<Option<Conflict>, StorageFault> {
+) -> Result<Option<Conflict>, StorageError> {
     let bytes = table.get(identity.publisher().as_bytes())?;
     let conflict = bytes.map(|bytes| Conflict::verify(bytes.value(), identity));
     conflict
         .transpose()
-        .map_err(|_| StorageFault::damaged("a conflict"))
+        .map_err(|_| StorageError::corrupt("invalid conflict"))
 }
 
 impl Reader {
@@ -78,7 +78,7 @@ impl Reader {
         let Some(identity) = self.identity(&head.publisher)? else {
             return Ok(None);
         };
-        Ok(Conflict::of(
+        Ok(Conflict::between(
             head,
             &verified_head(other.value(), &identity)?,
         ))

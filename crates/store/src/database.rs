@@ -11,13 +11,13 @@ use redb::{
     WriteTransaction,
 };
 
-use crate::{OpenError, StorageFault};
+use crate::{OpenError, StorageError};
 
 /// Size of the page cache. Kept small because hundreds of nodes may share a machine.
 const CACHE_BYTES: usize = 8 * 1024 * 1024;
 
 /// Shared database handle. Dropping the last clone closes the file and fails any ongoing reads.
-pub(crate) type OpenDatabase = Arc<dyn ReadableDatabase + Send + Sync>;
+pub(crate) type DatabaseHandle = Arc<dyn ReadableDatabase + Send + Sync>;
 
 fn builder() -> Builder {
     let mut builder = Builder::new();
@@ -27,30 +27,30 @@ fn builder() -> Builder {
     builder
 }
 
-/// Creates a database with mode 0600 under a temporary name, initializes it with `fill`, then moves
+/// Creates a database with mode 0600 under a temporary name, initializes it with `init`, then moves
 /// it to `path`. Fails if `path` exists.
 pub(crate) fn create(
     path: &Path,
-    fill: impl FnOnce(&Database) -> Result<(), OpenError>,
+    init: impl FnOnce(&Database) -> Result<(), OpenError>,
 ) -> Result<Database, OpenError> {
-    if path.try_exists().map_err(StorageFault::from)? {
-        return Err(OpenError::Exists);
+    if path.try_exists().map_err(StorageError::from)? {
+        return Err(OpenError::AlreadyExists);
     }
-    let unfinished = unfinished_name(path);
-    let database = create_unfinished(&unfinished)?;
-    fill(&database)?;
+    let temp = temp_path(path);
+    let database = create_temp(&temp)?;
+    init(&database)?;
     // Unlike a rename, a hard link fails if `path` has been created in the meantime.
-    std::fs::hard_link(&unfinished, path).map_err(StorageFault::from)?;
-    std::fs::remove_file(&unfinished).map_err(StorageFault::from)?;
+    std::fs::hard_link(&temp, path).map_err(StorageError::from)?;
+    std::fs::remove_file(&temp).map_err(StorageError::from)?;
     sync_folder(path)?;
     Ok(database)
 }
 
 /// Creates an empty database, replacing any file left by an earlier attempt.
-pub(crate) fn create_unfinished(path: &Path) -> Result<Database, OpenError> {
+pub(crate) fn create_temp(path: &Path) -> Result<Database, OpenError> {
     match std::fs::remove_file(path) {
         Err(error) if error.kind() != ErrorKind::NotFound => {
-            return Err(StorageFault::from(error).into());
+            return Err(StorageError::from(error).into());
         }
         _ => {}
     }
@@ -58,13 +58,13 @@ pub(crate) fn create_unfinished(path: &Path) -> Result<Database, OpenError> {
     Ok(builder().create(path)?)
 }
 
-pub(crate) fn unfinished_name(path: &Path) -> PathBuf {
+pub(crate) fn temp_path(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".unfinished");
     name.into()
 }
 
-fn create_empty(path: &Path) -> Result<(), StorageFault> {
+fn create_empty(path: &Path) -> Result<(), StorageError> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -82,8 +82,8 @@ pub(crate) fn open(path: &Path) -> Result<Database, OpenError> {
 /// Rejects anything but a regular file. Opening a FIFO could block forever.
 fn require_file(path: &Path) -> Result<(), OpenError> {
     match std::fs::metadata(path) {
-        Ok(found) if !found.is_file() => {
-            Err(StorageFault::damaged("what lies in the place of the file is none").into())
+        Ok(metadata) if !metadata.is_file() => {
+            Err(StorageError::corrupt("not a regular file").into())
         }
         _ => Ok(()),
     }
@@ -102,7 +102,7 @@ pub(crate) fn open_read_only(path: &Path) -> Result<ReadOnlyDatabase, OpenError>
 }
 
 /// Begins a write transaction with a durable two-phase commit.
-pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, StorageFault> {
+pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, StorageError> {
     let mut transaction = database.begin_write()?;
     transaction.set_durability(Durability::Immediate)?;
     transaction.set_two_phase_commit(true);
@@ -110,7 +110,7 @@ pub(crate) fn begin_write(database: &Database) -> Result<WriteTransaction, Stora
 }
 
 /// Syncs the parent directory so that a new file's directory entry is durable.
-pub(crate) fn sync_folder(path: &Path) -> Result<(), StorageFault> {
+pub(crate) fn sync_folder(path: &Path) -> Result<(), StorageError> {
     let Some(folder) = path.parent() else {
         return Ok(());
     };

@@ -9,14 +9,14 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
 use crate::rows::{
-    blocked_slugs, id_range, leaf_range, leaves_of, masked, stored_head, version_range,
+    blocked_slugs, id_range, leaf_range, mask_blocked, read_leaves, stored_head, version_range,
 };
 use crate::tables::{
     BLOCKED, CONFLICTS, ERASURES, FORMER, HEAD_HISTORY, HEADS, INHERITED, LEAVES, LOSERS,
     QUARANTINE, SNAPSHOTS, WITNESSES,
 };
 use crate::{
-    ReadError, Reader, StorageFault, Store, changes, database, entries, erasure, kept, past,
+    ReadError, Reader, StorageError, Store, changes, database, entries, erasure, pins, superseded,
 };
 
 impl Store {
@@ -29,7 +29,7 @@ impl Store {
     pub fn block_entries(
         &mut self,
         blocked: &BTreeSet<(PublisherId, Slug)>,
-    ) -> Result<Vec<(PublisherId, Slug)>, StorageFault> {
+    ) -> Result<Vec<(PublisherId, Slug)>, StorageError> {
         let transaction = database::begin_write(self.database())?;
         let (mut added, mut has_bytes) = (Vec::new(), false);
         for (publisher, slug) in blocked {
@@ -39,10 +39,10 @@ impl Store {
                 added.push((*publisher, slug.clone()));
             }
         }
-        for same in added.chunk_by(|a, b| a.0 == b.0) {
-            let slugs = same.iter().map(|(_, slug)| slug.clone()).collect();
-            delete_entries(&transaction, &same[0].0, &slugs)?;
-            has_bytes |= stored_head(&transaction, &same[0].0)?.is_some();
+        for batch in added.chunk_by(|a, b| a.0 == b.0) {
+            let slugs = batch.iter().map(|(_, slug)| slug.clone()).collect();
+            delete_entries(&transaction, &batch[0].0, &slugs)?;
+            has_bytes |= stored_head(&transaction, &batch[0].0)?.is_some();
         }
         if has_bytes {
             erasure::require_rewrite(&transaction)?;
@@ -70,7 +70,7 @@ impl Store {
         publisher: &PublisherId,
         slugs: &BTreeSet<Slug>,
         erased: Option<Timestamp>,
-    ) -> Result<(), StorageFault> {
+    ) -> Result<(), StorageError> {
         let transaction = database::begin_write(self.database())?;
         let Some(head) = stored_head(&transaction, publisher)?.map(|head| head.digest()) else {
             return Ok(());
@@ -107,7 +107,7 @@ impl Store {
     pub fn delete_catalog(
         &mut self,
         publisher: &PublisherId,
-    ) -> Result<Option<Vec<Slug>>, StorageFault> {
+    ) -> Result<Option<Vec<Slug>>, StorageError> {
         let transaction = database::begin_write(self.database())?;
         let Some(head) = stored_head(&transaction, publisher)? else {
             return Ok(None);
@@ -116,21 +116,21 @@ impl Store {
             return Ok(None);
         }
         let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
-        let leaves = leaves_of(&transaction.open_table(LEAVES)?, publisher)?;
-        let leaves = Vec::from_iter(leaves.into_iter().map(|leaf| masked(leaf, &blocked)));
+        let leaves = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
+        let leaves = Vec::from_iter(leaves.into_iter().map(|leaf| mask_blocked(leaf, &blocked)));
         entries::release(&transaction, &leaves)?;
-        kept::release(&transaction, publisher, |_| true)?;
-        past::trim(&transaction, LOSERS, publisher, 0)?;
-        past::trim(&transaction, SNAPSHOTS, publisher, 0)?;
+        pins::release(&transaction, publisher, |_| true)?;
+        superseded::trim(&transaction, LOSERS, publisher, 0)?;
+        superseded::trim(&transaction, SNAPSHOTS, publisher, 0)?;
         remove_rows(&transaction, publisher)?;
         let difference = Difference {
-            gone: leaves.iter().map(Leaf::slug).cloned().collect(),
+            removed: leaves.iter().map(Leaf::slug).cloned().collect(),
             ..Difference::default()
         };
         changes::append(&transaction, head.claims(), &difference, &blocked)?;
         erasure::require_rewrite(&transaction)?;
         transaction.commit()?;
-        Ok(Some(difference.gone))
+        Ok(Some(difference.removed))
     }
 
     /// Replaces the list of [former members](Reader::former_members).
@@ -141,7 +141,7 @@ impl Store {
     pub fn set_former_members(
         &mut self,
         former: &BTreeMap<PublisherId, Timestamp>,
-    ) -> Result<(), StorageFault> {
+    ) -> Result<(), StorageError> {
         let transaction = database::begin_write(self.database())?;
         let mut table = transaction.open_table(FORMER)?;
         table.retain(|_, _| false)?;
@@ -207,7 +207,7 @@ fn delete_entries(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
     slugs: &BTreeSet<Slug>,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let Some(head) = stored_head(transaction, publisher)? else {
         return Ok(());
     };
@@ -217,7 +217,7 @@ fn delete_entries(
     transaction
         .open_table(QUARANTINE)?
         .retain_in(version_range(publisher), |(_, slug, _), _| is_spared(slug))?;
-    let mut live = leaves_of(&transaction.open_table(LEAVES)?, publisher)?;
+    let mut live = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
     live.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
     entries::release(transaction, &live)?;
     let difference = Difference {
@@ -232,7 +232,7 @@ fn delete_entries(
 fn remove_rows(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let id = publisher.as_bytes();
     transaction.open_table(HEADS)?.remove(id)?;
     transaction.open_table(CONFLICTS)?.remove(id)?;

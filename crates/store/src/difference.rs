@@ -7,7 +7,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::StorageFault;
+use crate::StorageError;
 use crate::rows::{decode_leaf, leaf_range};
 use crate::tables::LEAVES;
 
@@ -17,23 +17,23 @@ pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
     /// Slugs removed from the catalog.
-    pub(crate) gone: Vec<Slug>,
+    pub(crate) removed: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed.
     pub(crate) replaced: BTreeSet<Slug>,
     /// Slugs whose `rev` changes but whose content does not, e.g. at the start of an epoch.
     pub(crate) renumbered: BTreeSet<Slug>,
     /// Change in the reference count of each entry.
-    pub(crate) uses: BTreeMap<Digest, i64>,
+    pub(crate) refcount_deltas: BTreeMap<Digest, i64>,
 }
 
 impl<'a> Difference<'a> {
     /// Treats all leaves as new. Used for a publisher's first catalog.
-    pub(crate) fn of_first(update: &'a VerifiedUpdate, blocked: &BTreeSet<Slug>) -> Self {
+    pub(crate) fn initial(update: &'a VerifiedUpdate, blocked: &BTreeSet<Slug>) -> Self {
         let put: Vec<&Leaf> = update.leaves().iter().collect();
         Self {
-            uses: uses(&put, &[], blocked),
+            refcount_deltas: refcount_changes(&put, &[], blocked),
             put,
-            gone: Vec::new(),
+            removed: Vec::new(),
             replaced: BTreeSet::new(),
             renumbered: BTreeSet::new(),
         }
@@ -41,11 +41,11 @@ impl<'a> Difference<'a> {
 
     /// Uses the update's list of changes, in time proportional to its length. Only correct if the
     /// update was verified against the currently stored leaves.
-    pub(crate) fn as_verified(
+    pub(crate) fn from_update(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
         blocked: &BTreeSet<Slug>,
-    ) -> Result<Self, StorageFault> {
+    ) -> Result<Self, StorageError> {
         let table = transaction.open_table(LEAVES)?;
         let mut old: Vec<Leaf> = Vec::new();
         for slug in update
@@ -59,23 +59,23 @@ impl<'a> Difference<'a> {
             }
         }
         let put: Vec<&Leaf> = update.changed().iter().collect();
-        let uses = uses(&put, &old, blocked);
+        let refcount_deltas = refcount_changes(&put, &old, blocked);
         Ok(Self {
             renumbered: renumbered(&put, &old),
             put,
-            gone: update.removed().to_vec(),
+            removed: update.removed().to_vec(),
             replaced: live_slugs(&old),
-            uses,
+            refcount_deltas,
         })
     }
 
     /// Compares all leaves of the update with the stored ones. Needed if the stored catalog has
     /// changed since verification.
-    pub(crate) fn found(
+    pub(crate) fn by_comparison(
         transaction: &WriteTransaction,
         update: &'a VerifiedUpdate,
         blocked: &BTreeSet<Slug>,
-    ) -> Result<Self, StorageFault> {
+    ) -> Result<Self, StorageError> {
         let table = transaction.open_table(LEAVES)?;
         let mut before: BTreeMap<Slug, Leaf> = BTreeMap::new();
         for row in table.range(leaf_range(&update.head().publisher))? {
@@ -85,22 +85,22 @@ impl<'a> Difference<'a> {
         let (mut put, mut old) = (Vec::new(), Vec::new());
         for leaf in update.leaves() {
             match before.remove(leaf.slug()) {
-                Some(held) if held == *leaf => {}
-                held => {
+                Some(stored) if stored == *leaf => {}
+                stored => {
                     put.push(leaf);
-                    old.extend(held);
+                    old.extend(stored);
                 }
             }
         }
-        let gone = before.keys().cloned().collect();
+        let removed = before.keys().cloned().collect();
         old.extend(before.into_values());
-        let uses = uses(&put, &old, blocked);
+        let refcount_deltas = refcount_changes(&put, &old, blocked);
         Ok(Self {
             renumbered: renumbered(&put, &old),
             put,
-            gone,
+            removed,
             replaced: live_slugs(&old),
-            uses,
+            refcount_deltas,
         })
     }
 }
@@ -112,30 +112,34 @@ fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
 
 /// `new` must be sorted by slug.
 fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
-    let is_kept = |old: &&Leaf| {
-        let found = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());
-        found.is_ok_and(|index| new[index].content() == old.content())
+    let is_unchanged = |old: &&Leaf| {
+        let by_comparison = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());
+        by_comparison.is_ok_and(|index| new[index].content() == old.content())
     };
     old.iter()
-        .filter(is_kept)
+        .filter(is_unchanged)
         .map(|leaf| leaf.slug().clone())
         .collect()
 }
 
-fn uses(new: &[&Leaf], old: &[Leaf], blocked: &BTreeSet<Slug>) -> BTreeMap<Digest, i64> {
+fn refcount_changes(
+    new: &[&Leaf],
+    old: &[Leaf],
+    blocked: &BTreeSet<Slug>,
+) -> BTreeMap<Digest, i64> {
     let stored = |leaf: &Leaf| leaf.entry().filter(|_| !blocked.contains(leaf.slug()));
     // A map is built faster from sorted keys.
-    let mut named: Vec<Digest> = new
+    let mut referenced: Vec<Digest> = new
         .iter()
         .filter_map(|leaf| Some(stored(leaf)?.0))
         .collect();
-    named.sort_unstable();
-    let mut uses: BTreeMap<Digest, i64> = named
+    referenced.sort_unstable();
+    let mut refcount_deltas: BTreeMap<Digest, i64> = referenced
         .chunk_by(Digest::eq)
         .map(|same| (same[0], same.len() as i64))
         .collect();
     for (digest, _) in old.iter().filter_map(stored) {
-        *uses.entry(digest).or_default() -= 1;
+        *refcount_deltas.entry(digest).or_default() -= 1;
     }
-    uses
+    refcount_deltas
 }

@@ -13,12 +13,14 @@ use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
-use crate::rows::{checked_entry, leaves_of, verified_head};
+use crate::rows::{read_leaves, verified_head, verify_entry};
 use crate::tables::{
     ENTRIES, ENTRY_PLACES, ERASURES, LEAVES, LOSERS, META, META_OWN, META_REWRITE, QUARANTINE,
     SNAPSHOTS, Version,
 };
-use crate::{ReadError, Reader, Serving, StorageFault, alarm, entries, kept, past, record};
+use crate::{
+    DeltaStream, ReadError, Reader, StorageError, alarm, entries, pins, record, superseded,
+};
 
 const DAY: u64 = 24 * 60 * 60;
 /// Delay between receiving an erasure and destroying the data (30 days).
@@ -40,7 +42,7 @@ pub(crate) fn erase(
     previous: &Signed<Head>,
     difference: &Difference<'_>,
     now: Timestamp,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let erased = difference.put.iter().filter(|leaf| leaf.is_erased());
     let mut slugs: BTreeSet<Slug> = erased.map(|leaf| leaf.slug().clone()).collect();
     slugs.retain(|slug| !difference.renumbered.contains(slug));
@@ -49,7 +51,7 @@ pub(crate) fn erase(
     }
     let (publisher, now) = (previous.claims().publisher, now.as_seconds());
     if !slugs.is_disjoint(&difference.replaced) {
-        snapshot(transaction, previous, now)?;
+        take_snapshot(transaction, previous, now)?;
     }
     let recoverable = detach(transaction, &publisher, &slugs)?;
     quarantine(transaction, &publisher, &recoverable, now)?;
@@ -66,11 +68,11 @@ pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
     slugs: &BTreeSet<Slug>,
-) -> Result<Vec<Leaf>, StorageFault> {
-    kept::release(transaction, publisher, |slug| slugs.contains(slug))?;
-    let losing = past::omit(transaction, LOSERS, publisher, slugs)?;
+) -> Result<Vec<Leaf>, StorageError> {
+    pins::release(transaction, publisher, |slug| slugs.contains(slug))?;
+    let losing = superseded::omit(transaction, LOSERS, publisher, slugs)?;
     entries::release(transaction, &losing)?;
-    let mut recoverable = past::omit(transaction, SNAPSHOTS, publisher, slugs)?;
+    let mut recoverable = superseded::omit(transaction, SNAPSHOTS, publisher, slugs)?;
     if is_own(transaction, publisher)? {
         alarm::drop_lost(transaction, slugs)?;
         recoverable.extend(alarm::omit_trusted(transaction, slugs)?);
@@ -81,29 +83,29 @@ pub(crate) fn detach(
 pub(crate) fn is_own(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     Ok(record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher.as_bytes()))
 }
 
 /// Flags the store for a rewrite because freed pages contain data that must be destroyed.
-pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageFault> {
+pub(crate) fn require_rewrite(transaction: &WriteTransaction) -> Result<(), StorageError> {
     record::write(&mut transaction.open_table(META)?, META_REWRITE, &[])
 }
 
-fn snapshot(
+fn take_snapshot(
     transaction: &WriteTransaction,
     head: &Signed<Head>,
     now: u64,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let publisher = head.claims().publisher;
-    let taken = past::list(&transaction.open_table(SNAPSHOTS)?, Some(&publisher))?;
-    let mut days = taken.iter().map(|(_, since)| since.unwrap_or(0) / DAY);
-    if taken.len() >= SNAPSHOTS_MAX || days.any(|day| day == now / DAY) {
+    let existing = superseded::list(&transaction.open_table(SNAPSHOTS)?, Some(&publisher))?;
+    let mut days = existing.iter().map(|(_, since)| since.unwrap_or(0) / DAY);
+    if existing.len() >= SNAPSHOTS_MAX || days.any(|day| day == now / DAY) {
         return Ok(());
     }
-    let leaves = leaves_of(&transaction.open_table(LEAVES)?, &publisher)?;
+    let leaves = read_leaves(&transaction.open_table(LEAVES)?, &publisher)?;
     let (key, catalog) = ((publisher, head.digest()), (head.bytes(), leaves));
-    past::keep(transaction, SNAPSHOTS, key, catalog, Some(now))
+    superseded::insert(transaction, SNAPSHOTS, key, catalog, Some(now))
 }
 
 fn quarantine(
@@ -111,23 +113,23 @@ fn quarantine(
     publisher: &PublisherId,
     leaves: &[Leaf],
     now: u64,
-) -> Result<(), StorageFault> {
-    let places = transaction.open_table(ENTRY_PLACES)?;
+) -> Result<(), StorageError> {
+    let index = transaction.open_table(ENTRY_PLACES)?;
     let entries = transaction.open_table(ENTRIES)?;
     let mut quarantine = transaction.open_table(QUARANTINE)?;
     let mut erasures = transaction.open_table(ERASURES)?;
-    let missing = || StorageFault::damaged("the places of entries");
+    let missing = || StorageError::corrupt("inconsistent entry index");
     for leaf in leaves {
         let Some((digest, _)) = leaf.entry() else {
             continue;
         };
-        let (place, _) = places.get(digest.as_bytes())?.ok_or_else(missing)?.value();
+        let (position, _) = index.get(digest.as_bytes())?.ok_or_else(missing)?.value();
         let key = (
             publisher.as_bytes(),
             leaf.slug().as_str(),
             digest.as_bytes(),
         );
-        quarantine.insert(key, entries.get(place)?.ok_or_else(missing)?.value())?;
+        quarantine.insert(key, entries.get(position)?.ok_or_else(missing)?.value())?;
         erasures.insert(key, now)?;
     }
     Ok(())
@@ -138,11 +140,11 @@ fn quarantine(
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
-) -> Result<(bool, Option<Timestamp>), StorageFault> {
+) -> Result<(bool, Option<Timestamp>), StorageError> {
     let now = now.as_seconds();
     // Restart the quarantine if its start time is implausible.
     let corrected = |since| Some(since).filter(|since| (TIME_MIN..=now).contains(since));
-    let end_of = |since| corrected(since).unwrap_or(now) + QUARANTINE_SECONDS;
+    let deadline = |since| corrected(since).unwrap_or(now) + QUARANTINE_SECONDS;
     let mut erasures = transaction.open_table(ERASURES)?;
     let mut rows = Vec::new();
     for row in erasures.iter()? {
@@ -150,29 +152,29 @@ pub(crate) fn expire(
         let (publisher, slug, digest) = key.value();
         rows.push(((*publisher, slug.to_owned(), *digest), since.value()));
     }
-    let is_due = rows.iter().any(|(_, since)| end_of(*since) <= now);
-    let is_over = |since| is_due && end_of(since) <= now + QUARANTINE_SLACK_SECONDS;
+    let is_due = rows.iter().any(|(_, since)| deadline(*since) <= now);
+    let is_expired = |since| is_due && deadline(since) <= now + QUARANTINE_SLACK_SECONDS;
     let (mut is_changed, mut ends) = (is_due, Vec::new());
     for ((publisher, slug, digest), since) in &rows {
         let key = (publisher, slug.as_str(), digest);
-        if is_over(*since) {
+        if is_expired(*since) {
             erasures.remove(key)?;
             transaction.open_table(QUARANTINE)?.remove(key)?;
             continue;
         }
-        ends.push(end_of(*since));
+        ends.push(deadline(*since));
         if corrected(*since).is_none() {
             erasures.insert(key, now)?;
             is_changed = true;
         }
     }
-    let snapshots = past::list(&transaction.open_table(SNAPSHOTS)?, None)?;
+    let snapshots = superseded::list(&transaction.open_table(SNAPSHOTS)?, None)?;
     for (key, since) in snapshots {
         let since = since.unwrap_or(0);
-        if is_over(since) {
-            past::remove(transaction, SNAPSHOTS, key)?;
+        if is_expired(since) {
+            superseded::remove(transaction, SNAPSHOTS, key)?;
         } else if corrected(since).is_none() {
-            past::set_since(transaction, SNAPSHOTS, key, now)?;
+            superseded::set_since(transaction, SNAPSHOTS, key, now)?;
         }
     }
     if is_due {
@@ -196,7 +198,7 @@ fn read_quarantined(
         digest.as_bytes(),
     );
     let row = table.get(key)?;
-    row.map(|bytes| checked_entry(&digest, bytes.value()))
+    row.map(|bytes| verify_entry(&digest, bytes.value()))
         .transpose()
 }
 
@@ -206,7 +208,7 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn first_erasure_end(&self) -> Result<Option<Timestamp>, ReadError> {
+    pub fn next_quarantine_end(&self) -> Result<Option<Timestamp>, ReadError> {
         let mut ends = Vec::new();
         for row in self.begin()?.open_table(ERASURES)?.iter()? {
             ends.push(Timestamp::from_seconds(row?.1.value()).plus(QUARANTINE_SECONDS));
@@ -236,9 +238,10 @@ impl Reader {
         &self,
         publisher: &PublisherId,
     ) -> Result<Vec<(Timestamp, Digest)>, ReadError> {
-        let mut taken = past::list(&self.begin()?.open_table(SNAPSHOTS)?, Some(publisher))?;
-        taken.sort_by_key(|(_, since)| *since);
-        let dated = taken
+        let mut existing =
+            superseded::list(&self.begin()?.open_table(SNAPSHOTS)?, Some(publisher))?;
+        existing.sort_by_key(|(_, since)| *since);
+        let dated = existing
             .into_iter()
             .map(|((_, head), since)| (Timestamp::from_seconds(since.unwrap_or(0)), head));
         Ok(dated.collect())
@@ -254,10 +257,10 @@ impl Reader {
         &self,
         identity: &Identity,
         head: &Digest,
-    ) -> Result<Option<Serving>, ReadError> {
-        let (transaction, database) = self.begin_long()?;
+    ) -> Result<Option<DeltaStream>, ReadError> {
+        let (transaction, database) = self.begin_with_handle()?;
         let publisher = identity.publisher();
-        let Some(past) = past::read(&transaction.open_table(SNAPSHOTS)?, (publisher, *head))?
+        let Some(past) = superseded::read(&transaction.open_table(SNAPSHOTS)?, (publisher, *head))?
         else {
             return Ok(None);
         };
@@ -269,7 +272,7 @@ impl Reader {
         }
         let head = verified_head(&past.head, identity)?;
         blocked.extend(past.omitted);
-        let mut serving = Serving::new(&transaction, database, head, past.leaves, blocked)?;
+        let mut serving = DeltaStream::new(&transaction, database, head, past.leaves, blocked)?;
         serving.quarantined = quarantined;
         Ok(Some(serving))
     }

@@ -3,26 +3,26 @@
 use kreisnetz_identity::{Identity, PublisherId};
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::StorageFault;
+use crate::StorageError;
 use crate::tables::{HEADS, IDENTITIES, Id};
 
 pub(crate) fn read(
     table: &impl ReadableTable<Id, &'static [u8]>,
     publisher: &PublisherId,
-) -> Result<Option<Identity>, StorageFault> {
+) -> Result<Option<Identity>, StorageError> {
     let Some(bytes) = table.get(publisher.as_bytes())? else {
         return Ok(None);
     };
     match Identity::verify_in_any_network(bytes.value()) {
         Ok(identity) if identity.publisher() == *publisher => Ok(Some(identity)),
-        _ => Err(StorageFault::damaged("an identity")),
+        _ => Err(StorageError::corrupt("invalid identity")),
     }
 }
 
 pub(crate) fn contains(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     Ok(transaction
         .open_table(IDENTITIES)?
         .get(publisher.as_bytes())?
@@ -33,7 +33,7 @@ pub(crate) fn contains(
 pub(crate) fn insert(
     transaction: &WriteTransaction,
     identity: &Identity,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let mut table = transaction.open_table(IDENTITIES)?;
     Ok(table
         .insert(identity.publisher().as_bytes(), identity.bytes())?
@@ -44,7 +44,7 @@ pub(crate) fn insert(
 pub(crate) fn remove(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let key = publisher.as_bytes();
     let has_catalog = transaction.open_table(HEADS)?.get(key)?.is_some();
     Ok(!has_catalog && transaction.open_table(IDENTITIES)?.remove(key)?.is_some())

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use kreisnetz_catalog::{LEAVES_MAX, VerifiedUpdate};
 use kreisnetz_identity::PublisherId;
 
-use crate::base::{Base, HeldCatalog};
+use crate::base::{Base, StoredCatalog};
 
 /// Smaller catalogs are not cached, because reading them takes less time than a commit.
 const LEAVES_MIN: usize = 256;
@@ -20,14 +20,14 @@ const LEAVES_MIN: usize = 256;
 pub(crate) struct LeafCache(Arc<Mutex<Catalogs>>);
 
 /// Cached catalogs, oldest first.
-type Catalogs = VecDeque<(PublisherId, HeldCatalog)>;
+type Catalogs = VecDeque<(PublisherId, StoredCatalog)>;
 
 impl LeafCache {
-    pub(crate) fn get(&self, base: Base) -> Option<HeldCatalog> {
+    pub(crate) fn get(&self, base: Base) -> Option<StoredCatalog> {
         self.lock()
             .iter()
-            .map(|(_, held)| held)
-            .find(|held| held.base() == base)
+            .map(|(_, catalog)| catalog)
+            .find(|catalog| catalog.base() == base)
             .cloned()
     }
 
@@ -39,11 +39,11 @@ impl LeafCache {
         }
         catalogs.push_back((
             head.publisher,
-            HeldCatalog::new(Base::on(head.bytes()), update.tree().clone()),
+            StoredCatalog::new(Base::from_head(head.bytes()), update.tree().clone()),
         ));
         while catalogs
             .iter()
-            .map(|(_, held)| held.tree().count())
+            .map(|(_, catalog)| catalog.tree().count())
             .sum::<usize>()
             > LEAVES_MAX
         {

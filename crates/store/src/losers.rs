@@ -6,10 +6,10 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::rows::verified_head;
 use crate::tables::LOSERS;
-use crate::{ReadError, Reader, Serving, StorageFault, past};
+use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
 /// Retention period of a losing catalog (30 days).
-pub const LOSER_SECONDS: u64 = 30 * 24 * 60 * 60;
+pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
 pub const LOSERS_MAX: usize = 4;
 
@@ -18,19 +18,19 @@ pub const LOSERS_MAX: usize = 4;
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
-) -> Result<(usize, usize), StorageFault> {
+) -> Result<(usize, usize), StorageError> {
     let (mut started, mut removed) = (0, 0);
-    let kept = past::list(&transaction.open_table(LOSERS)?, None)?;
-    for (key, since) in kept {
+    let losers = superseded::list(&transaction.open_table(LOSERS)?, None)?;
+    for (key, since) in losers {
         match since.map(Timestamp::from_seconds) {
-            Some(since) if now.since(since) >= LOSER_SECONDS => {
-                past::remove(transaction, LOSERS, key)?;
+            Some(since) if now.since(since) >= LOSER_RETENTION_SECONDS => {
+                superseded::remove(transaction, LOSERS, key)?;
                 removed += 1;
             }
             // A start time in the future indicates a wrong clock and is reset below.
             Some(since) if since <= now => {}
             _ => {
-                past::set_since(transaction, LOSERS, key, now.as_seconds())?;
+                superseded::set_since(transaction, LOSERS, key, now.as_seconds())?;
                 started += 1;
             }
         }
@@ -47,7 +47,9 @@ impl Reader {
     pub fn losers(&self) -> Result<Vec<Signed<Head>>, ReadError> {
         let mut heads = Vec::new();
         for row in self.begin()?.open_table(LOSERS)?.iter()? {
-            heads.push(parse_head(row?.1.value().1).map_err(|_| StorageFault::damaged("a head"))?);
+            heads.push(
+                parse_head(row?.1.value().1).map_err(|_| StorageError::corrupt("invalid head"))?,
+            );
         }
         Ok(heads)
     }
@@ -58,13 +60,17 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn loser(&self, identity: &Identity, head: &Digest) -> Result<Option<Serving>, ReadError> {
-        let (transaction, database) = self.begin_long()?;
+    pub fn loser(
+        &self,
+        identity: &Identity,
+        head: &Digest,
+    ) -> Result<Option<DeltaStream>, ReadError> {
+        let (transaction, database) = self.begin_with_handle()?;
         let key = (identity.publisher(), *head);
-        let Some(loser) = past::read(&transaction.open_table(LOSERS)?, key)? else {
+        let Some(loser) = superseded::read(&transaction.open_table(LOSERS)?, key)? else {
             return Ok(None);
         };
         let head = verified_head(&loser.head, identity)?;
-        Serving::new(&transaction, database, head, loser.leaves, loser.omitted).map(Some)
+        DeltaStream::new(&transaction, database, head, loser.leaves, loser.omitted).map(Some)
     }
 }

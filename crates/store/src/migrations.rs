@@ -7,23 +7,23 @@
 use redb::WriteTransaction;
 
 use crate::tables::{FORMAT, META, META_FORMAT};
-use crate::{OpenError, StorageFault, record};
+use crate::{OpenError, StorageError, record};
 
 /// A migration step. The step at index `i` migrates from layout `i + 1` to `i + 2`.
-type Migration = fn(&WriteTransaction) -> Result<(), StorageFault>;
+type Migration = fn(&WriteTransaction) -> Result<(), StorageError>;
 
 const STEPS: &[Migration] = &[];
 const _: () = assert!(
     STEPS.len() as u64 + 1 == FORMAT,
-    "each step leads to the next layout"
+    "every layout version needs a migration step"
 );
 
 /// Migrates the tables to the current layout. The caller commits.
 pub(crate) fn migrate(transaction: &WriteTransaction, found: u64) -> Result<(), OpenError> {
-    migrate_by(STEPS, transaction, found)
+    run_migrations(STEPS, transaction, found)
 }
 
-fn migrate_by(
+fn run_migrations(
     steps: &[Migration],
     transaction: &WriteTransaction,
     found: u64,
@@ -32,13 +32,13 @@ fn migrate_by(
     let first = found
         .checked_sub(1)
         .and_then(|done| usize::try_from(done).ok());
-    let Some(due) = first.and_then(|first| steps.get(first..)) else {
+    let Some(pending) = first.and_then(|first| steps.get(first..)) else {
         return Err(OpenError::MigrationNeeded { found, known });
     };
-    for step in due {
+    for step in pending {
         step(transaction)?;
     }
-    let mut meta = transaction.open_table(META).map_err(StorageFault::from)?;
+    let mut meta = transaction.open_table(META).map_err(StorageError::from)?;
     Ok(record::write(&mut meta, META_FORMAT, &known.to_be_bytes())?)
 }
 
@@ -49,7 +49,7 @@ mod tests {
 
     use super::*;
 
-    fn mark(transaction: &WriteTransaction, name: &'static str) -> Result<(), StorageFault> {
+    fn mark(transaction: &WriteTransaction, name: &'static str) -> Result<(), StorageError> {
         record::write(&mut transaction.open_table(META)?, name, b"done")
     }
 
@@ -63,13 +63,13 @@ mod tests {
             .create_with_backend(redb::backends::InMemoryBackend::new())
             .unwrap();
         let transaction = database.begin_write().unwrap();
-        migrate_by(steps, &transaction, 2).unwrap();
+        run_migrations(steps, &transaction, 2).unwrap();
         transaction.commit().unwrap();
         let meta = database.begin_read().unwrap().open_table(META).unwrap();
         assert_eq!(
             record::read::<4>(&meta, "first").unwrap(),
             None,
-            "layout 2 has it already"
+            "first step should be skipped for layout 2"
         );
         assert_eq!(record::read::<4>(&meta, "second").unwrap(), Some(*b"done"));
         assert_eq!(record::read_number(&meta, META_FORMAT).unwrap(), 3);

@@ -1,25 +1,25 @@
 //! Errors from opening the store.
 
-use crate::{FORMAT, StorageFault};
+use crate::{FORMAT, StorageError};
 
 /// Error opening or creating a store.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// The file does not exist.
-    #[error("there is no such file")]
-    Missing,
+    #[error("no such file")]
+    NotFound,
     /// The file to be created already exists.
-    #[error("the file exists already")]
-    Exists,
+    #[error("the file already exists")]
+    AlreadyExists,
     /// Another process has the file open.
     #[error("another process has the file open")]
     AlreadyOpen,
     /// The store was not closed cleanly. To repair it, open it for writing while holding the home
     /// lock, then retry.
-    #[error("the file was not closed in order and needs a repair first")]
+    #[error("the file was not closed cleanly and needs repair")]
     NeedsRepair,
     /// The store was written by a newer version of the program.
-    #[error("the file has layout {found}, this program knows up to {known}")]
+    #[error("the file has layout {found}, but this program supports only up to {known}")]
     StoreNewer {
         /// Layout version of the file.
         found: u64,
@@ -37,7 +37,7 @@ pub enum OpenError {
     },
     /// An I/O error or data corruption.
     #[error(transparent)]
-    Storage(#[from] StorageFault),
+    Storage(#[from] StorageError),
 }
 
 impl From<redb::DatabaseError> for OpenError {
@@ -49,7 +49,7 @@ impl From<redb::DatabaseError> for OpenError {
             redb::DatabaseError::Storage(redb::StorageError::Io(error))
                 if error.kind() == std::io::ErrorKind::NotFound =>
             {
-                Self::Missing
+                Self::NotFound
             }
             other => Self::Storage(redb::Error::from(other).into()),
         }

@@ -13,7 +13,7 @@ use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata, WriteTransacti
 use crate::tables::{
     Id, OWN_FRONTIER_BASE, OWN_FRONTIER_CHANGES, OWN_FRONTIERS, OWN_FRONTIERS_MAX,
 };
-use crate::{ReadError, Reader, StorageFault, rows};
+use crate::{ReadError, Reader, StorageError, rows};
 
 /// Maximum encoded size of an item: up to three 34-byte digests and two 9-byte integers.
 const ITEM_BYTES_MAX: usize = 128;
@@ -21,13 +21,13 @@ const ITEM_BYTES_MAX: usize = 128;
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
 /// One publisher's frontier item in each of our heads, keyed by that head's `(epoch, seq)`.
-type Sights = Vec<((u64, u64), FrontierItem)>;
+type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// Encoded items by publisher.
 type Frontier = BTreeMap<[u8; 32], Vec<u8>>;
 
 /// Creates the tables so that readers can open them.
-pub(crate) fn make_tables(transaction: &WriteTransaction) -> Result<(), StorageFault> {
+pub(crate) fn create_tables(transaction: &WriteTransaction) -> Result<(), StorageError> {
     transaction.open_table(OWN_FRONTIERS)?;
     transaction.open_table(OWN_FRONTIER_BASE)?;
     transaction.open_table(OWN_FRONTIER_CHANGES)?;
@@ -36,11 +36,11 @@ pub(crate) fn make_tables(transaction: &WriteTransaction) -> Result<(), StorageF
 
 /// Stores the frontier of a newly signed head, evicting the oldest frontier if the limit is
 /// exceeded.
-pub(crate) fn keep(
+pub(crate) fn insert(
     transaction: &WriteTransaction,
     head: &Verified<Head>,
     items: &[FrontierItem],
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let position = head.position();
     let mut heads = transaction.open_table(OWN_FRONTIERS)?;
     let after: Frontier = items
@@ -63,7 +63,7 @@ pub(crate) fn keep(
     heads.insert((position.epoch, position.seq), head.bytes())?;
     while heads.len()? > OWN_FRONTIERS_MAX {
         heads.pop_first()?;
-        let Some(oldest) = heads.first()?.map(|(place, _)| place.value()) else {
+        let Some(oldest) = heads.first()?.map(|(key, _)| key.value()) else {
             break;
         };
         merge_into_base(transaction, oldest)?;
@@ -75,7 +75,7 @@ fn write_changes(
     transaction: &WriteTransaction,
     position: Position,
     after: &Frontier,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let mut changes = transaction.open_table(OWN_FRONTIER_CHANGES)?;
     let before = frontier_at(
         &transaction.open_table(OWN_FRONTIER_BASE)?,
@@ -100,7 +100,7 @@ fn write_changes(
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let mut base = transaction.open_table(OWN_FRONTIER_BASE)?;
     let mut changes = transaction.open_table(OWN_FRONTIER_CHANGES)?;
     let [first, last] = &BOUNDS;
@@ -126,7 +126,7 @@ fn frontier_at(
     base: &impl ReadableTable<Id, &'static [u8]>,
     changes: &impl ReadableTable<(u64, u64, Id), &'static [u8]>,
     (epoch, seq): (u64, u64),
-) -> Result<Frontier, StorageFault> {
+) -> Result<Frontier, StorageError> {
     let mut frontier = Frontier::new();
     for row in base.iter()? {
         let (publisher, item) = row?;
@@ -150,13 +150,13 @@ impl Reader {
     ///
     /// # Errors
     ///
-    /// [`ReadError::Damaged`] if the frontier does not match the head's `seen_root`.
+    /// [`ReadError::Corrupt`] if the frontier does not match the head's `seen_root`.
     pub fn own_frontier(&self, head: Position) -> Result<Option<Vec<FrontierItem>>, ReadError> {
         let (transaction, key) = (self.begin()?, (head.epoch, head.seq));
         if transaction.open_table(OWN_FRONTIERS)?.get(key)?.is_none() {
             return Ok(None);
         }
-        Ok(Some(self.kept(&transaction, key)?.1))
+        Ok(Some(self.read_frontier(&transaction, key)?.1))
     }
 
     /// Returns this node's witness for the highest head it has seen from `publisher`. If that head
@@ -167,13 +167,13 @@ impl Reader {
     /// [`ReadError`].
     pub fn witness(&self, publisher: &PublisherId) -> Result<Option<VerifiedWitness>, ReadError> {
         let transaction = self.begin()?;
-        let sights = sights(&transaction, publisher)?;
+        let history = item_history(&transaction, publisher)?;
         // On a tie, `max_by_key` returns the last element.
-        let newest = sights
+        let newest = history
             .iter()
             .max_by_key(|(_, item)| item.rank)
-            .map(|(place, _)| *place);
-        self.word(&transaction, newest, publisher)
+            .map(|(position, _)| *position);
+        self.witness_at(&transaction, newest, publisher)
     }
 
     /// Returns this node's earliest retained witness for `head` or a later head of the same epoch.
@@ -187,36 +187,39 @@ impl Reader {
         head: Position,
     ) -> Result<Option<VerifiedWitness>, ReadError> {
         let transaction = self.begin()?;
-        let saw = |item: &FrontierItem| item.rank.epoch == head.epoch && item.rank.seq >= head.seq;
-        let first = sights(&transaction, publisher)?
+        let is_match =
+            |item: &FrontierItem| item.rank.epoch == head.epoch && item.rank.seq >= head.seq;
+        let first = item_history(&transaction, publisher)?
             .into_iter()
-            .find(|(_, item)| saw(item))
-            .map(|(place, _)| place);
-        self.word(&transaction, first, publisher)
+            .find(|(_, item)| is_match(item))
+            .map(|(position, _)| position);
+        self.witness_at(&transaction, first, publisher)
     }
 
-    fn word(
+    fn witness_at(
         &self,
         transaction: &ReadTransaction,
-        place: Option<(u64, u64)>,
+        position: Option<(u64, u64)>,
         publisher: &PublisherId,
     ) -> Result<Option<VerifiedWitness>, ReadError> {
-        let Some(place) = place else { return Ok(None) };
-        let (head, frontier) = self.kept(transaction, place)?;
-        Ok(VerifiedWitness::of(head, &frontier, publisher))
+        let Some(position) = position else {
+            return Ok(None);
+        };
+        let (head, frontier) = self.read_frontier(transaction, position)?;
+        Ok(VerifiedWitness::from_frontier(head, &frontier, publisher))
     }
 
     /// Reads and verifies one of this node's heads and its frontier.
-    fn kept(
+    fn read_frontier(
         &self,
         transaction: &ReadTransaction,
         (epoch, seq): (u64, u64),
     ) -> Result<(Verified<Head>, Vec<FrontierItem>), ReadError> {
-        let damaged = || ReadError::Damaged("what an own head saw".to_owned());
-        let own = self.own_of(transaction)?.ok_or_else(damaged)?;
-        let identity = self.identity(&own)?.ok_or_else(damaged)?;
+        let corrupt = || ReadError::Corrupt("invalid frontier of an own head".to_owned());
+        let own = self.own_publisher_in(transaction)?.ok_or_else(corrupt)?;
+        let identity = self.identity(&own)?.ok_or_else(corrupt)?;
         let heads = transaction.open_table(OWN_FRONTIERS)?;
-        let bytes = heads.get((epoch, seq))?.ok_or_else(damaged)?;
+        let bytes = heads.get((epoch, seq))?.ok_or_else(corrupt)?;
         let head = rows::verified_head(bytes.value(), &identity)?;
         let (base, changes) = (
             transaction.open_table(OWN_FRONTIER_BASE)?,
@@ -229,34 +232,37 @@ impl Reader {
         if seen_root(&frontier) == head.seen_root {
             Ok((head, frontier))
         } else {
-            Err(damaged())
+            Err(corrupt())
         }
     }
 }
 
 /// Returns one publisher's item from each retained frontier, oldest first, without reconstructing
 /// the frontiers.
-fn sights(transaction: &ReadTransaction, publisher: &PublisherId) -> Result<Sights, ReadError> {
+fn item_history(
+    transaction: &ReadTransaction,
+    publisher: &PublisherId,
+) -> Result<ItemHistory, ReadError> {
     let changes = transaction.open_table(OWN_FRONTIER_CHANGES)?;
     let base = transaction
         .open_table(OWN_FRONTIER_BASE)?
         .get(publisher.as_bytes())?
         .map(|item| item.value().to_vec());
     let mut seen = base.unwrap_or_default();
-    let mut sights = Vec::new();
+    let mut history = Vec::new();
     for row in transaction.open_table(OWN_FRONTIERS)?.iter()? {
-        let place = row?.0.value();
-        if let Some(changed) = changes.get((place.0, place.1, publisher.as_bytes()))? {
+        let position = row?.0.value();
+        if let Some(changed) = changes.get((position.0, position.1, publisher.as_bytes()))? {
             seen = changed.value().to_vec();
         }
         if !seen.is_empty() {
-            sights.push((place, decode(&seen)?));
+            history.push((position, decode(&seen)?));
         }
     }
-    Ok(sights)
+    Ok(history)
 }
 
-fn decode(item: &[u8]) -> Result<FrontierItem, StorageFault> {
+fn decode(item: &[u8]) -> Result<FrontierItem, StorageError> {
     kreisnetz_canonical::decode(item, ITEM_BYTES_MAX)
-        .map_err(|_| StorageFault::damaged("what an own head saw"))
+        .map_err(|_| StorageError::corrupt("invalid frontier of an own head"))
 }

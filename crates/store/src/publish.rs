@@ -12,7 +12,7 @@ use kreisnetz_identity::{Signer, Timestamp};
 
 use crate::tables::{META, META_OWN, OWN_HEADS};
 use crate::{
-    Base, Group, HeldCatalog, ReadError, Reader, Refusal, StorageFault, Store, alarm,
+    Base, ReadError, Reader, Rejection, StorageError, Store, StoredCatalog, WriteBatch, alarm,
     own_frontiers, record,
 };
 
@@ -36,7 +36,7 @@ pub struct Publication {
 pub enum PublishError {
     /// The stored catalog was signed under another delegation.
     #[error("the catalog is signed with another key, in epoch {epoch}")]
-    Moved {
+    DelegationChanged {
         /// Epoch of the stored catalog.
         epoch: u64,
     },
@@ -48,13 +48,13 @@ pub enum PublishError {
     Revision(#[from] RevisionError),
     /// The store rejected the catalog.
     #[error(transparent)]
-    Refused(#[from] Refusal),
+    Rejected(#[from] Rejection),
     /// Stored data cannot be read.
     #[error(transparent)]
     Read(#[from] ReadError),
     /// An I/O error or data corruption.
     #[error(transparent)]
-    Storage(#[from] StorageFault),
+    Storage(#[from] StorageError),
 }
 
 /// Publishes changes to this node's catalog and purges tombstones older than 180 days.
@@ -81,27 +81,27 @@ pub fn publish(
     if let Some(put) = puts.find(|put| blocked.contains(put.slug())) {
         return Err(PublishError::Blocked(put.slug().clone()));
     }
-    let (prev, held) = (
-        reader.head_of(signer.identity())?,
-        reader.held(&signer.publisher())?,
+    let (prev, stored) = (
+        reader.head_with_identity(signer.identity())?,
+        reader.catalog(&signer.publisher())?,
     );
     let floor = match &prev {
-        Some(prev) if prev.is_under(signer.delegation()) => {
-            purge_floor(reader, prev, held.tree(), issued)?
+        Some(prev) if prev.has_delegation(signer.delegation()) => {
+            purge_floor(reader, prev, stored.tree(), issued)?
         }
-        Some(prev) => return Err(PublishError::Moved { epoch: prev.epoch }),
+        Some(prev) => return Err(PublishError::DelegationChanged { epoch: prev.epoch }),
         None => 0,
     };
-    let revision = Revision::after(prev.as_ref(), held.tree(), changes, floor)?;
-    let own = OwnUpdate::sign(reader, signer, revision, &held, issued, seen)?;
-    let mut group = store.group()?;
-    own.put(&mut group, signer)?;
-    alarm::published(
-        group.transaction(),
+    let revision = Revision::next(prev.as_ref(), stored.tree(), changes, floor)?;
+    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued, seen)?;
+    let mut batch = store.batch()?;
+    own.put(&mut batch, signer)?;
+    alarm::apply_published(
+        batch.transaction(),
         &signer.publisher(),
         own.update.changed(),
     )?;
-    group.commit()?;
+    batch.commit()?;
     Ok(own.update)
 }
 
@@ -110,7 +110,7 @@ pub fn publish(
 ///
 /// # Errors
 ///
-/// [`PublishError`]; [`Refusal::Superseded`] unless the epoch is higher than the stored one.
+/// [`PublishError`]; [`Rejection::Superseded`] unless the epoch is higher than the stored one.
 pub fn recover(
     store: &mut Store,
     signer: &Signer,
@@ -121,23 +121,23 @@ pub fn recover(
     store.set_time(issued);
     let reader = store.reader();
     if let Some(head) = reader
-        .head_of(signer.identity())?
+        .head_with_identity(signer.identity())?
         .filter(|head| head.epoch >= signer.epoch())
     {
-        return Err(Refusal::Superseded {
-            held: head.position(),
+        return Err(Rejection::Superseded {
+            current: head.position(),
         }
         .into());
     }
-    let (revision, held) = (
+    let (revision, stored) = (
         Revision::first_of_epoch(leaves, entries)?,
-        reader.held(&signer.publisher())?,
+        reader.catalog(&signer.publisher())?,
     );
-    let own = OwnUpdate::sign(reader, signer, revision, &held, issued, Vec::new())?;
-    let mut group = store.group()?;
-    own.put(&mut group, signer)?;
-    alarm::end(group.transaction(), None)?;
-    group.commit()?;
+    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued, Vec::new())?;
+    let mut batch = store.batch()?;
+    own.put(&mut batch, signer)?;
+    alarm::clear(batch.transaction(), None)?;
+    batch.commit()?;
     Ok(own.update)
 }
 
@@ -153,39 +153,43 @@ impl OwnUpdate {
         reader: &Reader,
         signer: &Signer,
         revision: Revision,
-        held: &HeldCatalog,
+        stored: &StoredCatalog,
         issued: Timestamp,
         mut seen: Vec<FrontierItem>,
     ) -> Result<Self, PublishError> {
-        let revision = revision.without(reader.blocked_slugs(&signer.publisher())?);
+        let revision = revision.with_blocked(reader.blocked_slugs(&signer.publisher())?);
         seen.sort_by_key(|item| item.publisher);
         let entry = |digest: &_| reader.entry(digest).ok().flatten();
-        let update = revision.sign(signer, issued, seen_root(&seen), held.tree(), entry)?;
+        let update = revision.sign(signer, issued, seen_root(&seen), stored.tree(), entry)?;
         Ok(Self {
             update,
-            base: held.base(),
+            base: stored.base(),
             seen,
         })
     }
 
-    pub(crate) fn put(&self, group: &mut Group<'_>, signer: &Signer) -> Result<(), PublishError> {
-        group.put_identity(signer.identity())?;
-        mark_own(group, signer)?;
-        group.put_merged(&self.update, self.base)??;
-        Ok(self.record(group)?)
+    pub(crate) fn put(
+        &self,
+        batch: &mut WriteBatch<'_>,
+        signer: &Signer,
+    ) -> Result<(), PublishError> {
+        batch.put_identity(signer.identity())?;
+        mark_own(batch, signer)?;
+        batch.put_merged(&self.update, self.base)??;
+        Ok(self.record(batch)?)
     }
 
-    fn record(&self, group: &mut Group<'_>) -> Result<(), StorageFault> {
-        let (head, transaction) = (self.update.head(), group.transaction());
+    fn record(&self, batch: &mut WriteBatch<'_>) -> Result<(), StorageError> {
+        let (head, transaction) = (self.update.head(), batch.transaction());
         transaction
             .open_table(OWN_HEADS)?
             .insert(head.digest().as_bytes(), true)?;
-        own_frontiers::keep(transaction, head, &self.seen)
+        own_frontiers::insert(transaction, head, &self.seen)
     }
 }
 
-fn mark_own(group: &mut Group<'_>, signer: &Signer) -> Result<(), StorageFault> {
-    let mut meta = group.transaction().open_table(META)?;
+fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageError> {
+    let mut meta = batch.transaction().open_table(META)?;
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
@@ -196,16 +200,17 @@ fn mark_own(group: &mut Group<'_>, signer: &Signer) -> Result<(), StorageFault> 
 fn purge_floor(
     reader: &Reader,
     prev: &Head,
-    held: &LeafTree,
+    stored: &LeafTree,
     now: Timestamp,
 ) -> Result<u64, ReadError> {
-    let aged = match held.oldest_tombstone() {
+    let cutoff = match stored.oldest_tombstone() {
         Some(rev) => reader.last_issued_before(prev, rev, now, TOMBSTONE_SECONDS)?,
         None => None,
     };
-    let purged = aged.and_then(|aged| {
-        held.iter()
-            .filter(|leaf| leaf.is_purged(aged))
+    let purged = cutoff.and_then(|cutoff| {
+        stored
+            .iter()
+            .filter(|leaf| leaf.is_purged(cutoff))
             .map(Leaf::rev)
             .max()
     });

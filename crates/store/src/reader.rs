@@ -10,17 +10,19 @@ use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable};
 
-use crate::database::OpenDatabase;
+use crate::database::DatabaseHandle;
 use crate::layout::require_current;
 use crate::leaf_cache::LeafCache;
-use crate::rows::{blocked_slugs, decode_leaf, leaf_range, masked, read_entry, verified_head};
+use crate::rows::{
+    blocked_slugs, decode_leaf, leaf_range, mask_blocked, read_entry, verified_head,
+};
 use crate::tables::{
     BLOCKED, ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, KEPT, LEAVES, META,
     META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
 };
 use crate::{
-    Base, Changes, HeldCatalog, OpenError, ReadError, Serving, StorageFault, changes, database,
-    entries, identities, kept, record,
+    Base, Changes, DeltaStream, OpenError, ReadError, StorageError, StoredCatalog, changes,
+    database, entries, identities, pins, record,
 };
 
 /// Read handle to the store. Each method call sees a consistent snapshot, but separate calls may
@@ -28,9 +30,9 @@ use crate::{
 #[derive(Clone)]
 pub struct Reader {
     /// Replaced when the store is rewritten.
-    database: Arc<RwLock<OpenDatabase>>,
+    database: Arc<RwLock<DatabaseHandle>>,
     network: NetworkId,
-    /// Blocks that the store has not applied yet; see [`Self::hiding`].
+    /// Blocks that the store has not applied yet; see [`Self::with_hidden`].
     hidden: Arc<Hidden>,
     pub(crate) leaf_cache: LeafCache,
 }
@@ -52,10 +54,10 @@ impl Reader {
     pub fn open_read_only(path: &Path) -> Result<Self, OpenError> {
         let database = database::open_read_only(path)?;
         require_current(&database)?;
-        Ok(Self::of(Arc::new(database))?)
+        Ok(Self::from_database(Arc::new(database))?)
     }
 
-    pub(crate) fn of(database: OpenDatabase) -> Result<Self, StorageFault> {
+    pub(crate) fn from_database(database: DatabaseHandle) -> Result<Self, StorageError> {
         let network =
             record::read_required(&database.begin_read()?.open_table(META)?, META_NETWORK)?;
         Ok(Self {
@@ -72,13 +74,13 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn hiding(
+    pub fn with_hidden(
         mut self,
         entries: BTreeSet<(PublisherId, Slug)>,
         is_blocked: impl Fn(&PublisherId) -> bool,
     ) -> Result<Self, ReadError> {
         let mut versions = BTreeSet::new();
-        for (publisher, slug, digest) in kept::versions(&self.begin()?.open_table(KEPT)?)? {
+        for (publisher, slug, digest) in pins::versions(&self.begin()?.open_table(KEPT)?)? {
             if is_blocked(&publisher) || entries.contains(&(publisher, slug)) {
                 versions.insert(digest);
             }
@@ -99,16 +101,16 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn own(&self) -> Result<Option<PublisherId>, ReadError> {
-        self.own_of(&self.begin()?)
+    pub fn own_publisher(&self) -> Result<Option<PublisherId>, ReadError> {
+        self.own_publisher_in(&self.begin()?)
     }
 
-    pub(crate) fn own_of(
+    pub(crate) fn own_publisher_in(
         &self,
         transaction: &ReadTransaction,
     ) -> Result<Option<PublisherId>, ReadError> {
-        let own = record::read(&transaction.open_table(META)?, META_OWN)?;
-        Ok(own.map(PublisherId::from_bytes))
+        let own_publisher = record::read(&transaction.open_table(META)?, META_OWN)?;
+        Ok(own_publisher.map(PublisherId::from_bytes))
     }
 
     /// Returns all publishers with a stored identity, sorted by ID.
@@ -142,7 +144,7 @@ impl Reader {
     /// [`ReadError`].
     pub fn head(&self, publisher: &PublisherId) -> Result<Option<Verified<Head>>, ReadError> {
         match self.identity(publisher)? {
-            Some(identity) => self.head_of(&identity),
+            Some(identity) => self.head_with_identity(&identity),
             None => Ok(None),
         }
     }
@@ -152,7 +154,10 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn head_of(&self, identity: &Identity) -> Result<Option<Verified<Head>>, ReadError> {
+    pub fn head_with_identity(
+        &self,
+        identity: &Identity,
+    ) -> Result<Option<Verified<Head>>, ReadError> {
         let heads = self.begin()?.open_table(HEADS)?;
         match heads.get(identity.publisher().as_bytes())? {
             Some(bytes) => verified_head(bytes.value(), identity).map(Some),
@@ -198,7 +203,7 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn history_of(
+    pub fn verified_history(
         &self,
         identity: &Identity,
         limit: usize,
@@ -224,7 +229,8 @@ impl Reader {
         let key = |seq| (newest.publisher.as_bytes(), newest.epoch, seq);
         let mut last = None;
         for row in history.range(key(from)..=key(newest.seq))? {
-            let head = parse_head(row?.1.value()).map_err(|_| StorageFault::damaged("a head"))?;
+            let head =
+                parse_head(row?.1.value()).map_err(|_| StorageError::corrupt("invalid head"))?;
             if head.claims().issued.plus(age) > now {
                 break;
             }
@@ -235,13 +241,13 @@ impl Reader {
 
     /// Returns all leaves of a publisher (up to 20,000), sorted by slug.
     ///
-    /// Blocked entries appear as tombstones. Use [`held`](Self::held) to get the leaves as signed.
+    /// Blocked entries appear as tombstones. Use [`catalog`](Self::catalog) to get the leaves as signed.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
     pub fn leaves(&self, publisher: &PublisherId) -> Result<Vec<Leaf>, ReadError> {
-        self.leaves_named(publisher, |_| true)
+        self.leaves_matching(publisher, |_| true)
     }
 
     /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug. Other leaves
@@ -250,7 +256,7 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn leaves_named(
+    pub fn leaves_matching(
         &self,
         publisher: &PublisherId,
         mut is_wanted: impl FnMut(&str) -> bool,
@@ -264,7 +270,7 @@ impl Reader {
         {
             let (key, leaf) = row?;
             if is_wanted(key.value().1) {
-                leaves.push(masked(decode_leaf(leaf.value())?, &blocked));
+                leaves.push(mask_blocked(decode_leaf(leaf.value())?, &blocked));
             }
         }
         Ok(leaves)
@@ -275,15 +281,15 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn held(&self, publisher: &PublisherId) -> Result<HeldCatalog, ReadError> {
+    pub fn catalog(&self, publisher: &PublisherId) -> Result<StoredCatalog, ReadError> {
         let transaction = self.begin()?;
         let heads = transaction.open_table(HEADS)?;
         let base = heads
             .get(publisher.as_bytes())?
-            .map_or(Base::NOTHING, |head| Base::on(head.value()));
+            .map_or(Base::EMPTY, |head| Base::from_head(head.value()));
         match self.leaf_cache.get(base) {
-            Some(held) => Ok(held),
-            None => Ok(HeldCatalog::new(
+            Some(catalog) => Ok(catalog),
+            None => Ok(StoredCatalog::new(
                 base,
                 LeafTree::new(&leaves_after(&transaction, publisher, 0)?),
             )),
@@ -302,7 +308,7 @@ impl Reader {
             return Ok(None);
         };
         let blocked = self.blocked_in(&transaction, publisher)?;
-        Ok(Some(masked(decode_leaf(bytes.value())?, &blocked)))
+        Ok(Some(mask_blocked(decode_leaf(bytes.value())?, &blocked)))
     }
 
     /// Returns the blocked slugs of a publisher, whose bytes are never stored.
@@ -329,7 +335,7 @@ impl Reader {
     ///
     /// # Errors
     ///
-    /// [`ReadError::Damaged`] if the digest does not match.
+    /// [`ReadError::Corrupt`] if the digest does not match.
     pub fn entry(&self, digest: &Digest) -> Result<Option<Vec<u8>>, ReadError> {
         if self.hidden.versions.contains(digest) {
             return Ok(None);
@@ -348,7 +354,7 @@ impl Reader {
     ///
     /// [`ReadError`].
     pub fn has_entry(&self, digest: &Digest) -> Result<bool, ReadError> {
-        Ok(entries::is_held(
+        Ok(entries::contains(
             &self.begin()?.open_table(ENTRY_PLACES)?,
             digest,
         )?)
@@ -366,9 +372,9 @@ impl Reader {
         &self,
         publisher: &PublisherId,
         since: Since,
-    ) -> Result<Option<Serving>, ReadError> {
+    ) -> Result<Option<DeltaStream>, ReadError> {
         match self.identity(publisher)? {
-            Some(identity) => self.delta_of(&identity, since),
+            Some(identity) => self.delta_with_identity(&identity, since),
             None => Ok(None),
         }
     }
@@ -379,20 +385,20 @@ impl Reader {
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn delta_of(
+    pub fn delta_with_identity(
         &self,
         identity: &Identity,
         since: Since,
-    ) -> Result<Option<Serving>, ReadError> {
+    ) -> Result<Option<DeltaStream>, ReadError> {
         let publisher = &identity.publisher();
-        let (transaction, database) = self.begin_long()?;
+        let (transaction, database) = self.begin_with_handle()?;
         let heads = transaction.open_table(HEADS)?;
         let Some(bytes) = heads.get(publisher.as_bytes())? else {
             return Ok(None);
         };
         let head = verified_head(bytes.value(), identity)?;
-        let leaves = match self.leaf_cache.get(Base::on(head.bytes())) {
-            Some(held) => held
+        let leaves = match self.leaf_cache.get(Base::from_head(head.bytes())) {
+            Some(catalog) => catalog
                 .tree()
                 .iter()
                 .filter(|leaf| leaf.rev() > since.seq())
@@ -401,7 +407,7 @@ impl Reader {
             None => leaves_after(&transaction, publisher, since.seq())?,
         };
         let blocked = self.blocked_in(&transaction, publisher)?;
-        Serving::new(&transaction, database, head, leaves, blocked).map(Some)
+        DeltaStream::new(&transaction, database, head, leaves, blocked).map(Some)
     }
 
     /// Returns up to `limit` changes after `watermark`, the last sequence number the caller has
@@ -426,12 +432,12 @@ impl Reader {
         )?)
     }
 
-    /// Returns the value saved under `name` by [`Store::remember`](crate::Store::remember).
+    /// Returns the value saved under `name` by [`Store::put_peer_state`](crate::Store::put_peer_state).
     ///
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn memory(&self, name: &str) -> Result<Option<Vec<u8>>, ReadError> {
+    pub fn peer_state(&self, name: &str) -> Result<Option<Vec<u8>>, ReadError> {
         Ok(self
             .begin()?
             .open_table(PEER_MEMORY)?
@@ -439,19 +445,21 @@ impl Reader {
             .map(|bytes| bytes.value().to_vec()))
     }
 
-    pub(crate) fn begin(&self) -> Result<ReadTransaction, StorageFault> {
-        Ok(self.begin_long()?.0)
+    pub(crate) fn begin(&self) -> Result<ReadTransaction, StorageError> {
+        Ok(self.begin_with_handle()?.0)
     }
 
     /// Begins a transaction that stays valid across a rewrite, as long as the returned database
     /// handle is kept alive.
-    pub(crate) fn begin_long(&self) -> Result<(ReadTransaction, OpenDatabase), StorageFault> {
+    pub(crate) fn begin_with_handle(
+        &self,
+    ) -> Result<(ReadTransaction, DatabaseHandle), StorageError> {
         let database = self.database.read().unwrap_or_else(PoisonError::into_inner);
         Ok((database.begin_read()?, Arc::clone(&database)))
     }
 
     /// Switches this reader and all its clones to another database.
-    pub(crate) fn redirect(&self, database: OpenDatabase) {
+    pub(crate) fn replace_database(&self, database: DatabaseHandle) {
         *self
             .database
             .write()
@@ -472,7 +480,7 @@ fn leaves_after(
     transaction: &ReadTransaction,
     publisher: &PublisherId,
     rev: u64,
-) -> Result<Vec<Leaf>, StorageFault> {
+) -> Result<Vec<Leaf>, StorageError> {
     let mut leaves = Vec::new();
     for row in transaction
         .open_table(LEAVES)?

@@ -4,19 +4,19 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_catalog::{
-    BadCatalog, Conflict, Delta, FrontierItem, Head, Leaf, Merge, Ranked, Revision, RevisionError,
-    VerifiedUpdate,
+    CatalogError, Conflict, Delta, FrontierItem, Head, Leaf, Merge, Ranked, Revision,
+    RevisionError, VerifiedUpdate,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Signer, Timestamp, Verified};
 
-use crate::alarm::{self, Merged};
+use crate::alarm::{self, MergeOutcome};
 use crate::publish::OwnUpdate;
-use crate::{Applied, Base, PublishError, Refusal, Store};
+use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 
 /// Result of [`repair`]. Updates are relative to the previously stored catalog.
 #[derive(Debug)]
-pub enum Repair {
+pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
     /// The foreign head became the current head, because the merge added nothing or the head has a
@@ -25,12 +25,12 @@ pub enum Repair {
     /// The merged catalog was signed and should be announced.
     Signed(VerifiedUpdate),
     /// The delta does not match its head.
-    Invalid(BadCatalog),
+    Invalid(CatalogError),
 }
 
-/// Result of [`examine`].
+/// Result of [`inspect_head`].
 #[derive(Debug)]
-pub struct Examined {
+pub struct HeadInspection {
     /// A conflict with a head in the history, if any. It has not been stored.
     pub conflict: Option<Conflict>,
     /// Whether this is a foreign head whose catalog has not been merged.
@@ -43,24 +43,27 @@ pub struct Examined {
 /// # Errors
 ///
 /// [`PublishError::Read`] or [`PublishError::Storage`].
-pub fn examine(
+pub fn inspect_head(
     store: &mut Store,
     signer: &Signer,
     head: &Verified<Head>,
     now: Timestamp,
-) -> Result<Examined, PublishError> {
+) -> Result<HeadInspection, PublishError> {
     let reader = store.reader();
     let conflict = reader.find_conflict(head)?;
-    let is_unmerged = head.is_under(signer.delegation())
+    let is_unmerged = head.has_delegation(signer.delegation())
         && !reader.is_merged(&head.digest())?
-        && !has_moved(reader.head_of(signer.identity())?.as_ref(), signer);
+        && !delegation_changed(
+            reader.head_with_identity(signer.identity())?.as_ref(),
+            signer,
+        );
     if is_unmerged {
-        let mut group = store.group()?;
-        if alarm::record(group.transaction(), head, now, None)? {
-            group.commit()?;
+        let mut batch = store.batch()?;
+        if alarm::record(batch.transaction(), head, now, None)? {
+            batch.commit()?;
         }
     }
-    Ok(Examined {
+    Ok(HeadInspection {
         conflict,
         is_unmerged,
     })
@@ -75,7 +78,7 @@ pub fn examine(
 ///
 /// # Errors
 ///
-/// [`PublishError`], but never [`PublishError::Moved`].
+/// [`PublishError`], but never [`PublishError::DelegationChanged`].
 ///
 /// # Panics
 ///
@@ -86,41 +89,42 @@ pub fn repair(
     delta: Delta,
     now: Timestamp,
     seen: Vec<FrontierItem>,
-) -> Result<Repair, PublishError> {
+) -> Result<RepairOutcome, PublishError> {
     assert_eq!(delta.head.publisher, signer.publisher());
     store.set_time(now);
     let reader = store.reader().clone();
     if delta.head.epoch < signer.epoch() || reader.is_merged(&delta.head.digest())? {
-        return Ok(Repair::Unchanged);
+        return Ok(RepairOutcome::Unchanged);
     }
-    let (own, held) = (
-        reader.head_of(signer.identity())?,
-        reader.held(&signer.publisher())?,
+    let (own, stored) = (
+        reader.head_with_identity(signer.identity())?,
+        reader.catalog(&signer.publisher())?,
     );
-    let is_move = !delta.head.is_under(signer.delegation()) || has_moved(own.as_ref(), signer);
+    let is_new_delegation =
+        !delta.head.has_delegation(signer.delegation()) || delegation_changed(own.as_ref(), signer);
     let mut omitted = reader.blocked_slugs(&signer.publisher())?;
-    if !is_move {
+    if !is_new_delegation {
         // Peers do not serve erased entries, and the erasure wins the merge anyway.
-        let is_erased = |slug: &Slug| find(held.leaves(), slug).is_some_and(Leaf::is_erased);
-        omitted.extend(delta.absent().into_iter().filter(is_erased));
+        let is_erased = |slug: &Slug| find(stored.leaves(), slug).is_some_and(Leaf::is_erased);
+        omitted.extend(delta.absent_slugs().into_iter().filter(is_erased));
     }
-    let held_entry = |digest: &_| reader.entry(digest).ok().flatten();
-    let foreign = match delta.verify_without(held.tree(), &omitted, held_entry) {
+    let lookup_entry = |digest: &_| reader.entry(digest).ok().flatten();
+    let foreign = match delta.verify_excluding(stored.tree(), &omitted, lookup_entry) {
         Ok(foreign) => foreign,
-        Err(error) => return Ok(Repair::Invalid(error)),
+        Err(error) => return Ok(RepairOutcome::Invalid(error)),
     };
-    if is_move {
-        return follow_move(store, foreign, held.base());
+    if is_new_delegation {
+        return adopt_new_delegation(store, foreign, stored.base());
     }
-    let own = own.filter(|own| own.is_under(signer.delegation()));
-    let ours = if own.is_some() { held.leaves() } else { &[] };
+    let own = own.filter(|own| own.has_delegation(signer.delegation()));
+    let ours = if own.is_some() { stored.leaves() } else { &[] };
     let (winner, winner_leaves) = match &own {
         Some(own) if own.rank() > foreign.head().rank() => (own, ours),
         _ => (foreign.head(), foreign.leaves()),
     };
     let merge = own
         .as_ref()
-        .map(|own| Merge::of((own, ours), (foreign.head(), foreign.leaves())));
+        .map(|own| Merge::new((own, ours), (foreign.head(), foreign.leaves())));
     let revision = merge
         .filter(|merge| merge.leaves != winner_leaves)
         .map(|merge| {
@@ -132,56 +136,60 @@ pub fn repair(
         });
     let signed = match revision {
         Some(Ok(revision)) => Some(OwnUpdate::sign(
-            &reader, signer, revision, &held, now, seen,
+            &reader, signer, revision, &stored, now, seen,
         )?),
-        Some(Err(RevisionError::TooMany | RevisionError::SeqExhausted)) | None => None,
+        Some(Err(RevisionError::CatalogTooLarge | RevisionError::SeqExhausted)) | None => None,
         Some(Err(error)) => return Err(error.into()),
     };
     let result = signed
         .as_ref()
         .map_or(winner_leaves, |own| own.update.leaves());
-    let merged = Merged {
+    let merged = MergeOutcome {
         changed: changed_slugs(ours, result),
         lost: lost_leaves([ours, foreign.leaves()], result, &omitted),
         entries: foreign.entries(),
     };
     let is_adopted = winner.digest() == foreign.head().digest();
 
-    let mut group = store.group()?;
-    alarm::record(group.transaction(), foreign.head(), now, Some(merged))?;
+    let mut batch = store.batch()?;
+    alarm::record(batch.transaction(), foreign.head(), now, Some(merged))?;
     let repair = if let Some(own) = signed {
-        own.put(&mut group, signer)?;
-        Repair::Signed(own.update)
+        own.put(&mut batch, signer)?;
+        RepairOutcome::Signed(own.update)
     } else if is_adopted {
-        group.put_merged(&foreign, held.base())??;
-        Repair::Adopted(foreign)
+        batch.put_merged(&foreign, stored.base())??;
+        RepairOutcome::Adopted(foreign)
     } else {
-        Repair::Unchanged
+        RepairOutcome::Unchanged
     };
-    group.commit()?;
+    batch.commit()?;
     Ok(repair)
 }
 
-fn has_moved(held: Option<&Verified<Head>>, signer: &Signer) -> bool {
-    held.is_some_and(|held| held.epoch >= signer.epoch() && !held.is_under(signer.delegation()))
+fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool {
+    stored.is_some_and(|stored| {
+        stored.epoch >= signer.epoch() && !stored.has_delegation(signer.delegation())
+    })
 }
 
 /// Stores a catalog from another delegation without merging. Clears the alarm, since that
 /// delegation was signed with the root key.
-fn follow_move(
+fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
     base: Base,
-) -> Result<Repair, PublishError> {
-    let mut group = store.group()?;
-    match group.put(&update, base)? {
-        Ok(Applied::Newer { .. }) => {
-            alarm::end(group.transaction(), None)?;
-            group.commit()?;
-            Ok(Repair::Adopted(update))
+) -> Result<RepairOutcome, PublishError> {
+    let mut batch = store.batch()?;
+    match batch.put(&update, base)? {
+        Ok(ApplyOutcome::Stored { .. }) => {
+            alarm::clear(batch.transaction(), None)?;
+            batch.commit()?;
+            Ok(RepairOutcome::Adopted(update))
         }
-        Ok(Applied::Held) | Err(Refusal::Superseded { .. }) => Ok(Repair::Unchanged),
-        Err(refusal) => Err(refusal.into()),
+        Ok(ApplyOutcome::AlreadyStored) | Err(Rejection::Superseded { .. }) => {
+            Ok(RepairOutcome::Unchanged)
+        }
+        Err(rejection) => Err(rejection.into()),
     }
 }
 
@@ -194,10 +202,10 @@ fn changed_slugs(before: &[Leaf], after: &[Leaf]) -> Vec<Slug> {
     let put = after
         .iter()
         .filter(|leaf| find(before, leaf.slug()).map(Leaf::content) != Some(leaf.content()));
-    let gone = before
+    let removed = before
         .iter()
         .filter(|leaf| !leaf.is_purged(u64::MAX) && find(after, leaf.slug()).is_none());
-    let mut slugs: Vec<Slug> = put.chain(gone).map(Leaf::slug).cloned().collect();
+    let mut slugs: Vec<Slug> = put.chain(removed).map(Leaf::slug).cloned().collect();
     slugs.sort_unstable();
     slugs
 }

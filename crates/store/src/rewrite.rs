@@ -13,20 +13,20 @@ use redb::{
 };
 
 use crate::tables::{self, META, META_REWRITE};
-use crate::{OpenError, ReadError, Reader, StorageFault, Store, database};
+use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
 
 /// A durable copy of the store without deleted bytes. The store cannot change while it exists.
 #[derive(Debug)]
-pub struct Rewritten<'store> {
+pub struct PendingRewrite<'store> {
     store: &'store mut Store,
     database: Database,
     path: PathBuf,
 }
 
 /// Handle to the old, unlinked file. Keep it alive until ongoing reads have finished. A
-/// [`Serving`](crate::Serving) has its own handle.
+/// [`DeltaStream`](crate::DeltaStream) has its own handle.
 #[derive(Debug)]
-pub struct Replaced {
+pub struct ReplacedFile {
     _database: Arc<Database>,
 }
 
@@ -49,7 +49,7 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails.
-    pub fn used_bytes(&mut self) -> Result<u64, StorageFault> {
+    pub fn used_bytes(&mut self) -> Result<u64, StorageError> {
         let stats = database::begin_write(self.database())?.stats()?;
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
@@ -60,17 +60,17 @@ impl Store {
     ///
     /// If the disk is full or fails. The copy is removed, and the store remains unchanged and
     /// usable.
-    pub fn rewrite(&mut self, path: &Path) -> Result<Rewritten<'_>, OpenError> {
-        let unfinished = database::unfinished_name(path);
-        let copied = database::create_unfinished(&unfinished).and_then(|database| {
+    pub fn rewrite(&mut self, path: &Path) -> Result<PendingRewrite<'_>, OpenError> {
+        let temp = database::temp_path(path);
+        let copied = database::create_temp(&temp).and_then(|database| {
             let target = database::begin_write(&database)?;
             copy_tables(&self.reader().begin()?, &target)?;
-            target.commit().map_err(StorageFault::from)?;
+            target.commit().map_err(StorageError::from)?;
             Ok(database)
         });
         // If the removal fails too, the next attempt repeats it.
-        let database = copied.inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
-        Ok(Rewritten {
+        let database = copied.inspect_err(|_| drop(std::fs::remove_file(&temp)))?;
+        Ok(PendingRewrite {
             store: self,
             database,
             path: path.to_owned(),
@@ -78,24 +78,24 @@ impl Store {
     }
 }
 
-impl Rewritten<'_> {
+impl PendingRewrite<'_> {
     /// Replaces the old file with the copy, and switches the store and all its readers to it.
     ///
     /// # Errors
     ///
-    /// If storage fails. Drop the store, as after any [`StorageFault`]. Both files contain the same
+    /// If storage fails. Drop the store, as after any [`StorageError`]. Both files contain the same
     /// rows.
-    pub fn install(self) -> Result<Replaced, StorageFault> {
-        std::fs::rename(database::unfinished_name(&self.path), &self.path)?;
-        let replaced = self.store.redirect(self.database);
+    pub fn install(self) -> Result<ReplacedFile, StorageError> {
+        std::fs::rename(database::temp_path(&self.path), &self.path)?;
+        let replaced = self.store.replace_database(self.database);
         database::sync_folder(&self.path)?;
-        Ok(Replaced {
+        Ok(ReplacedFile {
             _database: replaced,
         })
     }
 }
 
-fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), StorageFault> {
+fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), StorageError> {
     macro_rules! copy_all {
         ($($table:ident)+) => { $(copy_table(from, to, tables::$table)?;)+ };
     }
@@ -105,7 +105,9 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
         PEER_MEMORY QUARANTINE SNAPSHOTS TRUSTED WITNESSES
     );
     if from.list_tables()?.count() != to.list_tables()?.count() {
-        return Err(StorageFault::damaged("a table that a rewrite would lose"));
+        return Err(StorageError::corrupt(
+            "unknown table would be lost in a rewrite",
+        ));
     }
     to.open_table(META)?.remove(META_REWRITE)?;
     Ok(())
@@ -115,12 +117,12 @@ fn copy_table<K: Key + 'static, V: Value + 'static>(
     from: &ReadTransaction,
     to: &WriteTransaction,
     table: TableDefinition<'_, K, V>,
-) -> Result<(), StorageFault> {
+) -> Result<(), StorageError> {
     let (source, mut target) = (from.open_table(table)?, to.open_table(table)?);
-    let mut end = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
+    let mut cursor = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
     for row in source.iter()? {
         let (key, value) = row?;
-        end.insert_before(key.value(), value.value())?;
+        cursor.insert_before(key.value(), value.value())?;
     }
-    Ok(end.close()?)
+    Ok(cursor.close()?)
 }

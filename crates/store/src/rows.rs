@@ -9,25 +9,25 @@ use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::tables::{HEADS, Id};
-use crate::{ReadError, StorageFault};
+use crate::{ReadError, StorageError};
 
 /// Maximum encoded size of a leaf: 64 bytes of slug, 32 each of kind and reason, plus the digest
 /// and integers.
 const LEAF_BYTES_MAX: usize = 256;
 
 /// Sorts after every slug.
-const AFTER_SLUGS: &str = "~";
+const SLUG_UPPER_BOUND: &str = "~";
 
 /// Returns the keys of all leaves of a publisher.
 pub(crate) fn leaf_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'static str)> {
-    (publisher.as_bytes(), "")..=(publisher.as_bytes(), AFTER_SLUGS)
+    (publisher.as_bytes(), "")..=(publisher.as_bytes(), SLUG_UPPER_BOUND)
 }
 
 /// Returns the keys of all versions of a publisher's entries.
 pub(crate) fn version_range(
     publisher: &PublisherId,
 ) -> RangeInclusive<(&[u8; 32], &'static str, &'static [u8; 32])> {
-    (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), AFTER_SLUGS, &[0; 32])
+    (publisher.as_bytes(), "", &[0; 32])..=(publisher.as_bytes(), SLUG_UPPER_BOUND, &[0; 32])
 }
 
 /// Returns the key range of a publisher in tables keyed by publisher and ID or digest.
@@ -35,20 +35,21 @@ pub(crate) fn id_range(publisher: &PublisherId) -> RangeInclusive<(&[u8; 32], &'
     (publisher.as_bytes(), &[0; 32])..=(publisher.as_bytes(), &[u8::MAX; 32])
 }
 
-pub(crate) fn decode_slug(text: &str) -> Result<Slug, StorageFault> {
-    text.parse().map_err(|_| StorageFault::damaged("a slug"))
+pub(crate) fn decode_slug(text: &str) -> Result<Slug, StorageError> {
+    text.parse()
+        .map_err(|_| StorageError::corrupt("invalid slug"))
 }
 
 pub(crate) fn blocked_slugs(
     table: &impl ReadableTable<(Id, &'static str), ()>,
     publisher: &PublisherId,
-) -> Result<BTreeSet<Slug>, StorageFault> {
+) -> Result<BTreeSet<Slug>, StorageError> {
     let rows = table.range(leaf_range(publisher))?;
     rows.map(|row| decode_slug(row?.0.value().1)).collect()
 }
 
 /// Replaces a live leaf by a tombstone if it is blocked.
-pub(crate) fn masked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
+pub(crate) fn mask_blocked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
     if leaf.entry().is_none() || !blocked.contains(leaf.slug()) {
         return leaf;
     }
@@ -59,25 +60,26 @@ pub(crate) fn masked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
 pub(crate) fn stored_head(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-) -> Result<Option<Signed<Head>>, StorageFault> {
+) -> Result<Option<Signed<Head>>, StorageError> {
     let heads = transaction.open_table(HEADS)?;
     let stored = heads
         .get(publisher.as_bytes())?
         .map(|bytes| parse_head(bytes.value()));
     stored
         .transpose()
-        .map_err(|_| StorageFault::damaged("a head"))
+        .map_err(|_| StorageError::corrupt("invalid head"))
 }
 
-pub(crate) fn decode_leaf(bytes: &[u8]) -> Result<Leaf, StorageFault> {
-    kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX).map_err(|_| StorageFault::damaged("a leaf"))
+pub(crate) fn decode_leaf(bytes: &[u8]) -> Result<Leaf, StorageError> {
+    kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX)
+        .map_err(|_| StorageError::corrupt("invalid leaf"))
 }
 
 /// Returns all leaves of a publisher, sorted by slug.
-pub(crate) fn leaves_of(
+pub(crate) fn read_leaves(
     table: &impl ReadableTable<(Id, &'static str), &'static [u8]>,
     publisher: &PublisherId,
-) -> Result<Vec<Leaf>, StorageFault> {
+) -> Result<Vec<Leaf>, StorageError> {
     let rows = table.range(leaf_range(publisher))?;
     rows.map(|row| decode_leaf(row?.1.value())).collect()
 }
@@ -87,32 +89,36 @@ pub(crate) fn verified_head(
     bytes: &[u8],
     identity: &Identity,
 ) -> Result<Verified<Head>, ReadError> {
-    let head = parse_head(bytes).map_err(|error| ReadError::Damaged(format!("a head: {error}")))?;
-    verify_head(head, identity).map_err(|error| ReadError::Damaged(format!("a head: {error}")))
+    let head =
+        parse_head(bytes).map_err(|error| ReadError::Corrupt(format!("invalid head: {error}")))?;
+    verify_head(head, identity)
+        .map_err(|error| ReadError::Corrupt(format!("invalid head: {error}")))
 }
 
 /// Returns the bytes of an entry, checked against the digest.
 pub(crate) fn read_entry(
-    places: &impl ReadableTable<Id, (u64, u64)>,
+    index: &impl ReadableTable<Id, (u64, u64)>,
     entries: &impl ReadableTable<u64, &'static [u8]>,
     digest: &Digest,
 ) -> Result<Option<Vec<u8>>, ReadError> {
-    let Some(place) = places.get(digest.as_bytes())? else {
+    let Some(row) = index.get(digest.as_bytes())? else {
         return Ok(None);
     };
-    match entries.get(place.value().0)? {
-        Some(bytes) => checked_entry(digest, bytes.value()).map(Some),
-        None => Err(ReadError::Damaged(format!(
-            "the entry {digest} is not at its place"
+    match entries.get(row.value().0)? {
+        Some(bytes) => verify_entry(digest, bytes.value()).map(Some),
+        None => Err(ReadError::Corrupt(format!(
+            "entry {digest} is indexed but missing"
         ))),
     }
 }
 
 /// Verifies an entry against its digest and returns a copy.
-pub(crate) fn checked_entry(digest: &Digest, bytes: &[u8]) -> Result<Vec<u8>, ReadError> {
+pub(crate) fn verify_entry(digest: &Digest, bytes: &[u8]) -> Result<Vec<u8>, ReadError> {
     if Digest::of(bytes) == *digest {
         Ok(bytes.to_vec())
     } else {
-        Err(ReadError::Damaged(format!("the entry {digest}")))
+        Err(ReadError::Corrupt(format!(
+            "entry {digest} does not match its digest"
+        )))
     }
 }

@@ -15,14 +15,14 @@ use crate::tables::{
     META_SEQUENCE, OWN_HEADS, PEER_MEMORY, QUARANTINE, SNAPSHOTS, TRUSTED,
 };
 use crate::{
-    Applied, Base, Group, KeptVersion, OpenError, Reader, Refusal, StorageFault, WitnessKept,
-    alarm, conflicts, database, erasure, identities, kept, layout, losers, migrations,
-    own_frontiers, record, witnesses,
+    ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WitnessOutcome,
+    WriteBatch, alarm, conflicts, database, erasure, identities, layout, losers, migrations,
+    own_frontiers, pins, record, witnesses,
 };
 
 /// Write handle to the store. Only one can exist per file.
 ///
-/// Writes are durable when the method returns. After a [`StorageFault`], drop the store and all its
+/// Writes are durable when the method returns. After a [`StorageError`], drop the store and all its
 /// readers, then reopen it. The failed write will have been applied either completely or not at
 /// all.
 #[derive(Debug)]
@@ -37,10 +37,10 @@ pub struct Store {
 pub enum PutError {
     /// The update is incompatible with the stored state.
     #[error(transparent)]
-    Refused(#[from] Refusal),
+    Rejected(#[from] Rejection),
     /// An I/O error or data corruption.
     #[error(transparent)]
-    Storage(#[from] StorageFault),
+    Storage(#[from] StorageError),
 }
 
 impl Store {
@@ -48,9 +48,9 @@ impl Store {
     ///
     /// # Errors
     ///
-    /// [`OpenError::Exists`], or if storage fails.
+    /// [`OpenError::AlreadyExists`], or if storage fails.
     pub fn create(path: &Path, network: NetworkId) -> Result<Self, OpenError> {
-        Self::begin(database::create(path, |database| {
+        Self::from_database(database::create(path, |database| {
             Ok(initialise(database, network)?)
         })?)
     }
@@ -63,7 +63,7 @@ impl Store {
     pub fn create_in(backend: impl StorageBackend, network: NetworkId) -> Result<Self, OpenError> {
         let database = database::open_backend(backend)?;
         initialise(&database, network)?;
-        Self::begin(database)
+        Self::from_database(database)
     }
 
     /// Opens a store, repairing it after a crash, checking every page and migrating an older
@@ -73,7 +73,7 @@ impl Store {
     ///
     /// [`OpenError`]. A corrupt file is not modified further.
     pub fn open(path: &Path) -> Result<Self, OpenError> {
-        Self::begin(database::open(path)?)
+        Self::from_database(database::open(path)?)
     }
 
     /// Like [`open`](Self::open), but does not migrate.
@@ -85,7 +85,7 @@ impl Store {
     pub fn open_current(path: &Path) -> Result<Self, OpenError> {
         let database = database::open(path)?;
         layout::require_current(&database)?;
-        Self::begin(database)
+        Self::from_database(database)
     }
 
     /// Like [`open`](Self::open), but uses a custom backend.
@@ -94,18 +94,18 @@ impl Store {
     ///
     /// [`OpenError`].
     pub fn open_in(backend: impl StorageBackend) -> Result<Self, OpenError> {
-        Self::begin(database::open_backend(backend)?)
+        Self::from_database(database::open_backend(backend)?)
     }
 
-    fn begin(database: Database) -> Result<Self, OpenError> {
+    fn from_database(database: Database) -> Result<Self, OpenError> {
         let found = layout::read(&database)?;
         if needs_migration(found)? {
             let transaction = database::begin_write(&database)?;
             migrations::migrate(&transaction, found)?;
-            transaction.commit().map_err(StorageFault::from)?;
+            transaction.commit().map_err(StorageError::from)?;
         }
         let database = Arc::new(database);
-        let reader = Reader::of(database.clone())?;
+        let reader = Reader::from_database(database.clone())?;
         Ok(Self {
             database,
             reader,
@@ -124,8 +124,8 @@ impl Store {
     ///
     /// # Errors
     ///
-    /// A failing disk: nothing was written.
-    pub fn expire_erasures(&mut self, now: Timestamp) -> Result<Option<Timestamp>, StorageFault> {
+    /// If storage fails. Nothing is written.
+    pub fn expire_erasures(&mut self, now: Timestamp) -> Result<Option<Timestamp>, StorageError> {
         let transaction = database::begin_write(&self.database)?;
         let (is_changed, next) = erasure::expire(&transaction, now)?;
         if is_changed {
@@ -142,8 +142,8 @@ impl Store {
     ///
     /// [`PutError`]. A rejected update writes nothing. After a storage error, the outcome is
     /// unknown until the store is reopened.
-    pub fn put(&mut self, update: &VerifiedUpdate) -> Result<Applied, PutError> {
-        self.put_on(update, Base::UNKNOWN)
+    pub fn put(&mut self, update: &VerifiedUpdate) -> Result<ApplyOutcome, PutError> {
+        self.put_with_base(update, Base::UNKNOWN)
     }
 
     /// Like [`put`](Self::put), but takes the stored version that the update was verified against.
@@ -151,10 +151,14 @@ impl Store {
     /// # Errors
     ///
     /// See [`put`](Self::put).
-    pub fn put_on(&mut self, update: &VerifiedUpdate, base: Base) -> Result<Applied, PutError> {
-        let mut group = self.group()?;
-        let applied = group.put(update, base)??;
-        group.commit()?;
+    pub fn put_with_base(
+        &mut self,
+        update: &VerifiedUpdate,
+        base: Base,
+    ) -> Result<ApplyOutcome, PutError> {
+        let mut batch = self.batch()?;
+        let applied = batch.put(update, base)??;
+        batch.commit()?;
         Ok(applied)
     }
 
@@ -167,27 +171,30 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails.
-    pub fn keep_witness(&mut self, witness: &VerifiedWitness) -> Result<WitnessKept, StorageFault> {
+    pub fn put_witness(
+        &mut self,
+        witness: &VerifiedWitness,
+    ) -> Result<WitnessOutcome, StorageError> {
         let transaction = database::begin_write(&self.database)?;
-        let kept = witnesses::keep(&transaction, witness)?;
-        if kept == WitnessKept::New {
+        let outcome = witnesses::insert(&transaction, witness)?;
+        if outcome == WitnessOutcome::Stored {
             transaction.commit()?;
         }
-        Ok(kept)
+        Ok(outcome)
     }
 
     /// Replaces the set of entry versions pinned for this node's adoptions. Returns whether
     /// anything changed.
     ///
-    /// Up to [`KEPT_MAX`](crate::KEPT_MAX) versions are pinned. Versions that are erased, blocked
+    /// Up to [`PINNED_MAX`](crate::PINNED_MAX) versions are pinned. Versions that are erased, blocked
     /// or not currently stored are skipped.
     ///
     /// # Errors
     ///
     /// If storage fails.
-    pub fn keep_entries(&mut self, versions: &BTreeSet<KeptVersion>) -> Result<bool, StorageFault> {
+    pub fn set_pinned(&mut self, versions: &BTreeSet<PinnedVersion>) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
-        let is_changed = kept::keep(&transaction, versions)?;
+        let is_changed = pins::replace(&transaction, versions)?;
         if is_changed {
             transaction.commit()?;
         }
@@ -203,23 +210,23 @@ impl Store {
     pub fn put_all<'a>(
         &mut self,
         updates: impl IntoIterator<Item = &'a VerifiedUpdate>,
-    ) -> Result<Vec<Result<Applied, Refusal>>, StorageFault> {
-        let mut group = self.group()?;
+    ) -> Result<Vec<Result<ApplyOutcome, Rejection>>, StorageError> {
+        let mut batch = self.batch()?;
         let outcomes = updates
             .into_iter()
-            .map(|update| group.put(update, Base::UNKNOWN))
+            .map(|update| batch.put(update, Base::UNKNOWN))
             .collect::<Result<_, _>>()?;
-        group.commit()?;
+        batch.commit()?;
         Ok(outcomes)
     }
 
-    /// Begins a group of changes that are committed together.
+    /// Begins a batch of changes that are committed together.
     ///
     /// # Errors
     ///
     /// If storage fails.
-    pub fn group(&mut self) -> Result<Group<'_>, StorageFault> {
-        Ok(Group::new(
+    pub fn batch(&mut self) -> Result<WriteBatch<'_>, StorageError> {
+        Ok(WriteBatch::new(
             database::begin_write(&self.database)?,
             &self.reader.leaf_cache,
             self.now,
@@ -231,10 +238,10 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageFault> {
-        let mut group = self.group()?;
-        let is_new = group.put_identity(identity)?;
-        group.commit()?;
+    pub fn put_identity(&mut self, identity: &Identity) -> Result<bool, StorageError> {
+        let mut batch = self.batch()?;
+        let is_new = batch.put_identity(identity)?;
+        batch.commit()?;
         Ok(is_new)
     }
 
@@ -244,11 +251,11 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn forget_identity(&mut self, publisher: &PublisherId) -> Result<bool, StorageFault> {
+    pub fn remove_identity(&mut self, publisher: &PublisherId) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
         let is_removed = identities::remove(&transaction, publisher)?;
         if is_removed {
-            transaction.commit().map_err(StorageFault::from)?;
+            transaction.commit().map_err(StorageError::from)?;
         }
         Ok(is_removed)
     }
@@ -259,23 +266,23 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn put_conflict(&mut self, conflict: &Conflict) -> Result<bool, StorageFault> {
+    pub fn put_conflict(&mut self, conflict: &Conflict) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
-        let is_kept = conflicts::keep(&transaction, conflict)?;
-        if is_kept {
+        let is_stored = conflicts::insert(&transaction, conflict)?;
+        if is_stored {
             transaction.commit()?;
         }
-        Ok(is_kept)
+        Ok(is_stored)
     }
 
     /// Deletes expired losing catalogs and returns whether there were any.
     ///
-    /// A loser expires [`LOSER_SECONDS`](crate::LOSER_SECONDS) after the first call that sees it.
+    /// A loser expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after the first call that sees it.
     ///
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn expire_losers(&mut self, now: Timestamp) -> Result<bool, StorageFault> {
+    pub fn expire_losers(&mut self, now: Timestamp) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
         let (started, removed) = losers::expire(&transaction, now)?;
         if started + removed > 0 {
@@ -292,13 +299,13 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn acknowledge(&mut self, count: u64) -> Result<bool, StorageFault> {
+    pub fn acknowledge_alarm(&mut self, count: u64) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
-        let is_ended = alarm::end(&transaction, Some(count))?;
-        if is_ended {
+        let is_cleared = alarm::clear(&transaction, Some(count))?;
+        if is_cleared {
             transaction.commit()?;
         }
-        Ok(is_ended)
+        Ok(is_cleared)
     }
 
     /// Releases [lost entries](Reader::lost_entries) that have been saved as drafts.
@@ -306,9 +313,9 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails. Nothing is written.
-    pub fn forget_lost(&mut self, saved: &[Leaf]) -> Result<(), StorageFault> {
+    pub fn release_lost(&mut self, saved: &[Leaf]) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;
-        alarm::forget_lost(&transaction, saved)?;
+        alarm::release_lost(&transaction, saved)?;
         Ok(transaction.commit()?)
     }
 
@@ -318,7 +325,7 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails.
-    pub fn set_own(&mut self, publisher: &PublisherId) -> Result<(), StorageFault> {
+    pub fn set_own_publisher(&mut self, publisher: &PublisherId) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;
         record::write(
             &mut transaction.open_table(META)?,
@@ -333,16 +340,16 @@ impl Store {
     /// # Errors
     ///
     /// If storage fails.
-    pub fn remember(&mut self, name: &str, bytes: &[u8]) -> Result<(), StorageFault> {
+    pub fn put_peer_state(&mut self, name: &str, bytes: &[u8]) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;
         transaction.open_table(PEER_MEMORY)?.insert(name, bytes)?;
         Ok(transaction.commit()?)
     }
 
     /// Switches to another database with the same rows and returns the old one.
-    pub(crate) fn redirect(&mut self, database: Database) -> Arc<Database> {
+    pub(crate) fn replace_database(&mut self, database: Database) -> Arc<Database> {
         let database = Arc::new(database);
-        self.reader.redirect(database.clone());
+        self.reader.replace_database(database.clone());
         std::mem::replace(&mut self.database, database)
     }
 
@@ -359,7 +366,7 @@ impl Store {
 }
 
 /// Creates all tables, so that readers can open them, and writes the initial metadata.
-fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageFault> {
+fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageError> {
     let transaction = database::begin_write(database)?;
     transaction.open_table(HEADS)?;
     transaction.open_table(HEAD_HISTORY)?;
@@ -380,9 +387,9 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageFaul
     transaction.open_table(QUARANTINE)?;
     transaction.open_table(SNAPSHOTS)?;
     transaction.open_table(FORMER)?;
-    own_frontiers::make_tables(&transaction)?;
-    witnesses::make_table(&transaction)?;
-    kept::make_table(&transaction)?;
+    own_frontiers::create_tables(&transaction)?;
+    witnesses::create_table(&transaction)?;
+    pins::create_table(&transaction)?;
     let mut meta = transaction.open_table(META)?;
     record::write(&mut meta, META_FORMAT, &FORMAT.to_be_bytes())?;
     record::write(&mut meta, META_NETWORK, network.as_bytes())?;

@@ -61,7 +61,7 @@ pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
     TableDefinition::new("quarantine_1");
 
 /// (publisher, digest of a head) → a catalog as it was before an erasure.
-pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
+pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("snapshots_1");
 
 /// publisher → Unix time at which its membership ended. Only covers publishers with a stored
@@ -80,12 +80,12 @@ pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
 /// (publisher, digest of a head) → a catalog that lost a fork.
-pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), PastRow<'_>> =
+pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
 /// (Unix time at which retention started, or `None` until the next expiry run; signed head; encoded
 /// leaves; blocked or erased slugs).
-pub(crate) type PastRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
+pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
 /// digest of a head under this node's delegation → whether this machine has signed or merged it.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");

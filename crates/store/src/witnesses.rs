@@ -7,19 +7,19 @@ use kreisnetz_identity::PublisherId;
 use redb::{ReadableTable, Table, WriteTransaction};
 
 use crate::tables::{Id, WITNESSES, WITNESSES_MAX};
-use crate::{ReadError, Reader, StorageFault, identities};
+use crate::{ReadError, Reader, StorageError, identities};
 
 /// Lowest and highest possible witness IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
 /// Outcome of storing a witness.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum WitnessKept {
+pub enum WitnessOutcome {
     /// The witness was stored, replacing any previous one from the same county.
-    New,
+    Stored,
     /// The witness already stored for this county is preferred: it is for a newer head, or it was
     /// signed earlier for the same head.
-    Held,
+    NotPreferred,
     /// The publisher already has the maximum number of witnesses, and none of them is for an older
     /// head.
     Full,
@@ -28,61 +28,67 @@ pub enum WitnessKept {
 }
 
 /// Creates the table so that readers can open it.
-pub(crate) fn make_table(transaction: &WriteTransaction) -> Result<(), StorageFault> {
+pub(crate) fn create_table(transaction: &WriteTransaction) -> Result<(), StorageError> {
     transaction.open_table(WITNESSES)?;
     Ok(())
 }
 
-pub(crate) fn keep(
+pub(crate) fn insert(
     transaction: &WriteTransaction,
     witness: &VerifiedWitness,
-) -> Result<WitnessKept, StorageFault> {
-    if !identities::contains(transaction, &witness.witness())? {
-        return Ok(WitnessKept::IdentityMissing);
+) -> Result<WitnessOutcome, StorageError> {
+    if !identities::contains(transaction, &witness.author())? {
+        return Ok(WitnessOutcome::IdentityMissing);
     }
     let mut table = transaction.open_table(WITNESSES)?;
-    let (subject, speaker) = (witness.item().publisher, witness.witness());
-    let key = (subject.as_bytes(), speaker.as_bytes());
-    let held = table
+    let (subject, author) = (witness.item().publisher, witness.author());
+    let key = (subject.as_bytes(), author.as_bytes());
+    let existing = table
         .get(key)?
-        .map(|bytes| parsed(bytes.value()))
+        .map(|bytes| parse(bytes.value()))
         .transpose()?;
-    match held {
-        Some(held) if !is_better(witness, &held) => return Ok(WitnessKept::Held),
+    match existing {
+        Some(existing) if !is_better(witness, &existing) => {
+            return Ok(WitnessOutcome::NotPreferred);
+        }
         Some(_) => {}
         None => {
-            if !make_room(&mut table, witness)? {
-                return Ok(WitnessKept::Full);
+            if !evict_if_full(&mut table, witness)? {
+                return Ok(WitnessOutcome::Full);
             }
         }
     }
     table.insert(key, witness.encode().as_slice())?;
-    Ok(WitnessKept::New)
+    Ok(WitnessOutcome::Stored)
 }
 
 /// Prefers the witness signed in a newer epoch, since older keys may have been stolen. Ties go to
 /// the higher witnessed head, then to the earlier statement.
-fn is_better(new: &VerifiedWitness, held: &Witness) -> bool {
+fn is_better(new: &VerifiedWitness, existing: &Witness) -> bool {
     (new.head().epoch, new.item().rank, Reverse(new.issued()))
-        > (held.epoch(), held.item().rank, Reverse(held.issued()))
+        > (
+            existing.epoch(),
+            existing.item().rank,
+            Reverse(existing.issued()),
+        )
 }
 
 /// Frees a slot if the publisher has the maximum number of witnesses. Evicts the witness for the
 /// oldest head, but only if the new witness is for a newer head. Returns whether a slot is free.
-fn make_room(
+fn evict_if_full(
     table: &mut Table<'_, (Id, Id), &'static [u8]>,
     witness: &VerifiedWitness,
-) -> Result<bool, StorageFault> {
+) -> Result<bool, StorageError> {
     let subject = witness.item().publisher;
-    let mut kept = Vec::new();
+    let mut stored = Vec::new();
     for bytes in rows(table, &subject)? {
-        let held = parsed(&bytes)?;
-        kept.push((held.item().rank, held.witness()));
+        let existing = parse(&bytes)?;
+        stored.push((existing.item().rank, existing.author()));
     }
-    if kept.len() < WITNESSES_MAX {
+    if stored.len() < WITNESSES_MAX {
         return Ok(true);
     }
-    match kept.iter().min() {
+    match stored.iter().min() {
         Some((position, oldest)) if *position < witness.item().rank => {
             table.remove((subject.as_bytes(), oldest.as_bytes()))?;
             Ok(true)
@@ -106,7 +112,7 @@ impl Reader {
 fn rows(
     table: &impl ReadableTable<(Id, Id), &'static [u8]>,
     publisher: &PublisherId,
-) -> Result<Vec<Vec<u8>>, StorageFault> {
+) -> Result<Vec<Vec<u8>>, StorageError> {
     let [first, last] = &BOUNDS;
     let mut rows = Vec::new();
     for row in table.range((publisher.as_bytes(), first)..=(publisher.as_bytes(), last))? {
@@ -115,6 +121,6 @@ fn rows(
     Ok(rows)
 }
 
-fn parsed(bytes: &[u8]) -> Result<Witness, StorageFault> {
-    Witness::parse(bytes).map_err(|_| StorageFault::damaged("a witness"))
+fn parse(bytes: &[u8]) -> Result<Witness, StorageError> {
+    Witness::parse(bytes).map_err(|_| StorageError::corrupt("invalid witness"))
 }

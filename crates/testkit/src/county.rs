@@ -38,7 +38,7 @@ pub fn coesfeld() -> County {
     County::with_keys(network(), "05558", "Kreis Coesfeld", key(20), key(21))
 }
 
-/// Signs `head` as it is, whatever catalog it describes.
+/// Signs `head` without checking it against any catalog.
 #[must_use]
 pub fn sign_head(head: &Head, signer: &Signer) -> Verified<Head> {
     verified(&cose::sign1(head, signer.key()), signer)
@@ -143,8 +143,8 @@ impl County {
         let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
         self.sign(revision, START.plus(seq + 1), seen_root(&[]));
         self.delta(match seq {
-            0 => Since::Nothing,
-            _ => Since::Held(seq),
+            0 => Since::Start,
+            _ => Since::Seq(seq),
         })
     }
 
@@ -152,17 +152,17 @@ impl County {
     #[must_use]
     pub fn revise(&self, changes: Vec<Change>, purge_floor: u64) -> Revision {
         let (prev, empty) = (self.update.as_ref(), LeafTree::default());
-        let held = prev.map_or(&empty, VerifiedUpdate::tree);
-        Revision::after(prev.map(VerifiedUpdate::head), held, changes, purge_floor)
+        let stored = prev.map_or(&empty, VerifiedUpdate::tree);
+        Revision::next(prev.map(VerifiedUpdate::head), stored, changes, purge_floor)
             .expect("valid changes")
     }
 
     /// Signs `revision` and makes it the current catalog.
     pub fn sign(&mut self, revision: Revision, issued: Timestamp, seen: Digest) -> Verified<Head> {
         let empty = LeafTree::default();
-        let held = self.update.as_ref().map_or(&empty, VerifiedUpdate::tree);
+        let stored = self.update.as_ref().map_or(&empty, VerifiedUpdate::tree);
         let entry = |digest: &Digest| self.entries.get(digest).cloned();
-        let update = revision.sign(&self.signer, issued, seen, held, entry);
+        let update = revision.sign(&self.signer, issued, seen, stored, entry);
         let update = self.update.insert(update.expect("valid catalog"));
         self.leaves = update.leaves().to_vec();
         self.entries.extend(update.entries().clone());

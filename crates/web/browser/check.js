@@ -1,4 +1,4 @@
-// Checks the pages of a node in Chromium. README.md says what is checked.
+// Checks the pages of a node in Chromium. See README.md for the list of checks.
 
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -13,7 +13,7 @@ import { overflow, unreachable, violations } from './probes.js'
 
 const HEIGHT = 900
 const WIDTHS = [1280, 768, 360]
-// What is left of 1280 pixels at 400 % zoom (WCAG 2.2, 1.4.10).
+// Effective width of 1280 pixels at 400 % zoom (WCAG 2.2, 1.4.10).
 const NARROWEST = 320
 const VARIANTS = ['de', 'en'].flatMap(language =>
   ['light', 'dark'].flatMap(colorScheme => WIDTHS.map(width => ({ language, colorScheme, width }))))
@@ -70,7 +70,7 @@ async function check (name, { language, colorScheme, width }) {
     problems.push(...await overflow(page))
   }
   problems.push(...await violations(page))
-  // Colours do not change where Tab leads.
+  // The colour scheme does not affect the tab order.
   if (colorScheme === 'light') problems.push(...await unreachable(page))
   runs++
   if (problems.length > 0) {

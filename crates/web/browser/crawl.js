@@ -2,7 +2,7 @@
 
 const UNLINKED = ['/no-such-page', '/entries?q=xylophonquartett']
 
-// Returns addresses. The full form takes all of `paths`, the short one the first of each kind.
+// Returns URLs: all of `paths` for the full check, otherwise the first of each kind.
 export async function crawl (origin, paths, full) {
   const addresses = []
   const kinds = new Set()
@@ -17,7 +17,7 @@ export async function crawl (origin, paths, full) {
 
   for (const address of addresses) {
     const response = await fetch(origin + address)
-    // The news link to entries that were withdrawn.
+    // The news page links to withdrawn entries.
     if (!response.ok && response.status !== 410) throw new Error(`${response.status} for ${address}`)
     if (!response.headers.has('content-security-policy')) throw new Error(`no content security policy for ${address}`)
     const html = await response.text()

@@ -1,4 +1,4 @@
-// What is checked on a loaded page. Each probe returns its findings as lines of text.
+// Checks to run on a loaded page. Each probe returns its findings as lines of text.
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
@@ -11,7 +11,7 @@ export function violations (page) {
   }, TAGS)
 }
 
-// Text that the style sheet cuts off counts too, although it makes no scroll bar.
+// Text that the style sheet clips counts too, although it causes no scroll bar.
 export function overflow (page) {
   return page.evaluate(() => {
     const clipping = [...document.querySelectorAll('body *')].filter(element =>
@@ -30,7 +30,7 @@ export async function unreachable (page) {
     document.addEventListener('focusin', ({ target }) => {
       const { width, height } = target.getBoundingClientRect()
       if (getComputedStyle(target).outlineStyle === 'none' || Math.min(width, height) <= 1) return
-      // Within a group of radio buttons one moves with the arrow keys.
+      // Radio buttons within a group are navigated with the arrow keys.
       const reached = target.type === 'radio' ? document.getElementsByName(target.name) : [target]
       for (const control of reached) missed.delete(control)
     })

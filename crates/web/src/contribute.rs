@@ -14,17 +14,17 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
 
 pub use self::answers::Proposal;
-use self::answers::{Answers, FieldError};
+use self::answers::{FieldError, FormValues};
 use self::questions::{FORMS, Form};
 use crate::exchange::{Request, Response, Settings, Source};
 use crate::links::{Link, mailto};
 use crate::routes::respond;
 use crate::ui::Ui;
 
-const THANKS: &str = "/contribute/thanks";
+const THANKS_PATH: &str = "/contribute/thanks";
 
 /// Validates and stores proposals.
-pub trait Proposals {
+pub trait ProposalStore {
     /// Validates the proposal as a draft and returns its errors.
     fn check(&self, proposal: &Proposal) -> Result<Vec<Problem>, Failure>;
     /// Stores a proposal durably. Fails with `too_large` if too many are pending.
@@ -42,7 +42,7 @@ pub struct FormRequest {
 
 /// Why a form request was rejected.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Refusal {
+pub enum Rejection {
     /// The web server did not identify exactly one user.
     Login,
     /// The host name is not configured.
@@ -57,7 +57,7 @@ pub enum Refusal {
     Method,
 }
 
-impl Refusal {
+impl Rejection {
     const fn status_and_code(self) -> (u16, &'static str) {
         match self {
             Self::Login => (403, "login"),
@@ -85,10 +85,10 @@ pub enum Outcome {
 /// Fails only if no page can be rendered, for example because the store is damaged.
 pub fn contribute(
     source: &dyn Source,
-    proposals: &dyn Proposals,
+    proposals: &dyn ProposalStore,
     settings: &Settings,
     request: &Request,
-    form_request: Result<FormRequest, Refusal>,
+    form_request: Result<FormRequest, Rejection>,
 ) -> Result<Outcome, Failure> {
     let ui = &Ui::new(source, settings, request)?;
     let page = match (
@@ -96,9 +96,13 @@ pub fn contribute(
         FORMS.iter().find(|form| form.path() == ui.path),
     ) {
         (Ok(form_request), Some(form)) => return handle_form(ui, proposals, form, &form_request),
-        (Err(refusal), _) => refused(ui, refusal),
-        (Ok(form_request), None) if form_request.form.is_some() => refused(ui, Refusal::Method),
-        _ if ui.path == THANKS => Message::new(ui, "form-thanks", "form-thanks-text").page(200),
+        (Err(rejection), _) => rejection_page(ui, rejection),
+        (Ok(form_request), None) if form_request.form.is_some() => {
+            rejection_page(ui, Rejection::Method)
+        }
+        _ if ui.path == THANKS_PATH => {
+            Message::new(ui, "form-thanks", "form-thanks-text").page(200)
+        }
         _ => respond(source, settings, request),
     };
     page.map(Outcome::Page)
@@ -106,7 +110,7 @@ pub fn contribute(
 
 fn handle_form(
     ui: &Ui<'_>,
-    proposals: &dyn Proposals,
+    proposals: &dyn ProposalStore,
     form: &Form,
     form_request: &FormRequest,
 ) -> Result<Outcome, Failure> {
@@ -134,7 +138,7 @@ fn handle_form(
     let answers = form_request
         .form
         .as_deref()
-        .map_or_else(|| Answers::suggested(ui), Answers::parse);
+        .map_or_else(|| FormValues::suggested(ui), FormValues::parse);
     let show = |status, errors: &[FieldError], alert: Option<&str>| {
         let page = form::Page {
             ui,
@@ -160,16 +164,16 @@ fn handle_form(
     }
     match proposals
         .save(&proposal, &form_request.user)
-        .map_err(|failure| failure.slug())
+        .map_err(|failure| failure.code())
     {
-        Ok(()) => Ok(Outcome::SeeOther(ui.to(THANKS))),
+        Ok(()) => Ok(Outcome::SeeOther(ui.to(THANKS_PATH))),
         Err(ErrorCode::TooLarge) => show(429, &[], Some("form-full")),
         Err(_) => show(500, &[], Some("form-failed")),
     }
 }
 
-fn refused(ui: &Ui<'_>, refusal: Refusal) -> Result<Response, Failure> {
-    let (status, code) = refusal.status_and_code();
+fn rejection_page(ui: &Ui<'_>, rejection: Rejection) -> Result<Response, Failure> {
+    let (status, code) = rejection.status_and_code();
     Message::new(ui, "form-refused", &format!("form-refused-{code}")).page(status)
 }
 

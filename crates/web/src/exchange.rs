@@ -3,34 +3,34 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, CompareData, CompareRequest, Foreign, OverviewData, OverviewRequest, PaperData,
+    ApiResponse, CompareData, CompareRequest, OverviewData, OverviewRequest, PaperData,
     PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    ShowRequest, StatusData, StatusRequest,
+    ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
 
 /// Data source for rendering one page from a single snapshot. Returns the same errors as the
 /// control API.
 pub trait Source {
     /// Returns the members and the news, which every page needs.
-    fn overview(&self, request: &OverviewRequest) -> Result<Answer<OverviewData>, Failure>;
+    fn overview(&self, request: &OverviewRequest) -> Result<ApiResponse<OverviewData>, Failure>;
     /// Equivalent to `kreisnetz search`.
-    fn search(&self, request: &SearchRequest) -> Result<Answer<SearchData>, Failure>;
+    fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
     /// Equivalent to `kreisnetz show`.
-    fn show(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
+    fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Like `show`, but skips the alternative and the witnesses, which are the slowest to compute.
-    fn show_brief(&self, request: &ShowRequest) -> Result<Answer<ShowData>, Failure>;
+    fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Equivalent to `kreisnetz compare`.
-    fn compare(&self, request: &CompareRequest) -> Result<Answer<CompareData>, Failure>;
+    fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;
     /// Equivalent to `kreisnetz paper`.
-    fn paper(&self, request: &PaperRequest) -> Result<Answer<PaperData>, Failure>;
+    fn paper(&self, request: &PaperRequest) -> Result<ApiResponse<PaperData>, Failure>;
     /// Equivalent to `kreisnetz publisher`.
-    fn publisher(&self, request: &PublisherRequest) -> Result<Answer<PublisherData>, Failure>;
+    fn publisher(&self, request: &PublisherRequest) -> Result<ApiResponse<PublisherData>, Failure>;
     /// Equivalent to `kreisnetz status`.
-    fn status(&self, request: &StatusRequest) -> Result<Answer<StatusData>, Failure>;
+    fn status(&self, request: &StatusRequest) -> Result<ApiResponse<StatusData>, Failure>;
     /// Returns the file that `kreisnetz proof` writes.
     fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
     /// Returns the title of an entry, if it is stored.
-    fn title(&self, reference: &str, language: Language) -> Option<Foreign>;
+    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }
 
 /// Settings of the web interface.
@@ -85,10 +85,10 @@ impl Response {
         ))
     }
 
-    pub(crate) fn json(answer: &impl serde::Serialize) -> Result<Self, Failure> {
+    pub(crate) fn json(body: &impl serde::Serialize) -> Result<Self, Failure> {
         Ok(Self::new(
             "application/json",
-            serde_json::to_vec(answer).map_err(Failure::internal)?,
+            serde_json::to_vec(body).map_err(Failure::internal)?,
         ))
     }
 

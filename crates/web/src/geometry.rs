@@ -26,10 +26,10 @@ pub(crate) struct Shape {
 impl Geometry {
     /// Returns the county for an AGS. A municipality's AGS maps to its county.
     pub(crate) fn shape(&self, ags: &str) -> Option<&'static Shape> {
-        let place = self
+        let index = self
             .shapes
             .binary_search_by_key(&ags.get(..5)?, |shape| shape.ags);
-        self.shapes.get(place.ok()?)
+        self.shapes.get(index.ok()?)
     }
 }
 

@@ -21,6 +21,6 @@ mod teaser;
 mod ui;
 
 pub use assets::{Asset, asset};
-pub use contribute::{FormRequest, Outcome, Proposal, Proposals, Refusal, contribute};
+pub use contribute::{FormRequest, Outcome, Proposal, ProposalStore, Rejection, contribute};
 pub use exchange::{HEADERS, Request, Response, Settings, Source};
 pub use routes::{respond, respond_with_files};

@@ -63,7 +63,7 @@ pub(crate) fn mailto(address: &str) -> String {
 }
 
 /// Percent-encodes each segment of a path.
-pub(crate) fn segments(path: &str) -> String {
+pub(crate) fn encode_segments(path: &str) -> String {
     path.split('/')
         .map(encode_path)
         .collect::<Vec<_>>()

@@ -101,31 +101,31 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
 /// Splits a line into spans. The Markdown parser only locates bold text and links; all text is
 /// copied from the source.
 fn spans(text: &str) -> Vec<Span> {
-    let (mut spans, mut done) = (Vec::new(), 0);
+    let (mut spans, mut consumed) = (Vec::new(), 0);
     for (event, range) in Parser::new(text).into_offset_iter() {
         if let Event::Start(tag) = event
-            && range.start >= done
-            && let Some(marked) = marked(&tag, &text[range.clone()])
+            && range.start >= consumed
+            && let Some(styled) = styled_spans(&tag, &text[range.clone()])
             && is_outside_word(text[..range.start].chars().rev())
             && is_outside_word(text[range.end..].chars())
         {
-            spans.push(Span::plain(&text[done..range.start]));
-            spans.extend(marked);
-            done = range.end;
+            spans.push(Span::plain(&text[consumed..range.start]));
+            spans.extend(styled);
+            consumed = range.end;
         }
     }
-    spans.push(Span::plain(&text[done..]));
+    spans.push(Span::plain(&text[consumed..]));
     spans
 }
 
 /// Whether whitespace or the end of the text comes before the next letter or digit.
-fn is_outside_word(mut outwards: impl Iterator<Item = char>) -> bool {
-    outwards
+fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
+    chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())
         .is_none_or(char::is_whitespace)
 }
 
-fn marked(tag: &Tag<'_>, source: &str) -> Option<Vec<Span>> {
+fn styled_spans(tag: &Tag<'_>, source: &str) -> Option<Vec<Span>> {
     match tag {
         Tag::Strong => {
             let text = source.strip_prefix("**")?.strip_suffix("**")?;

@@ -1,6 +1,6 @@
 //! View models for the tables, figures and details in `parts.html`.
 
-use kreisnetz_api::ContactNote;
+use kreisnetz_api::ContactInfo;
 use kreisnetz_present::wording::text::line;
 
 use crate::links::{label, mailto};
@@ -142,7 +142,7 @@ impl Detail {
         }
     }
 
-    pub(crate) fn contact(name: String, contact: &ContactNote) -> Self {
+    pub(crate) fn contact(name: String, contact: &ContactInfo) -> Self {
         let mut detail = Self::new(
             name,
             [&contact.role].into_iter().chain(&contact.phone).map(line),

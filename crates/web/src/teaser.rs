@@ -59,15 +59,15 @@ fn passage(hit: &SearchHit) -> Option<Vec<Span>> {
         return None;
     }
     let text = hit.snippet.as_ref()?.as_untrusted();
-    let (mut spans, mut done) = (Vec::new(), 0);
+    let (mut spans, mut consumed) = (Vec::new(), 0);
     for mark in &hit.why.marks {
-        spans.push(Span::plain(text.get(done..mark.start)?));
+        spans.push(Span::plain(text.get(consumed..mark.start)?));
         spans.push(Span {
             is_strong: true,
             ..Span::plain(text.get(mark.clone())?)
         });
-        done = mark.end;
+        consumed = mark.end;
     }
-    spans.push(Span::plain(text.get(done..)?));
+    spans.push(Span::plain(text.get(consumed..)?));
     Some(spans)
 }

@@ -2,10 +2,10 @@
 
 use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, Value, args, day_of, instant, whole};
+use kreisnetz_api::i18n::{Args, Language, Value, args, instant, integer, utc_day};
 use kreisnetz_api::{
-    Answer, Entry, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind, SearchRequest,
-    ShowData, ShowRequest,
+    ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, PublisherKind,
+    SearchRequest, ShowData, ShowRequest,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::schema::licence;
@@ -14,7 +14,7 @@ use kreisnetz_present::wording::text::line;
 
 use crate::assets;
 use crate::exchange::{Request, Settings, Source};
-use crate::links::{Link, segments};
+use crate::links::{Link, encode_segments};
 use crate::table::Cell;
 
 /// Limits on the number and size of query parameters, which are repeated in links.
@@ -43,7 +43,7 @@ impl<'a> Ui<'a> {
         settings: &'a Settings,
         request: &Request,
     ) -> Result<Self, Failure> {
-        let shortened = |text: &str| {
+        let sanitise = |text: &str| {
             kreisnetz_api::terminal::line(&text[..text.floor_char_boundary(PARAMETER_BYTES_MAX)])
                 .trim()
                 .to_owned()
@@ -51,13 +51,13 @@ impl<'a> Ui<'a> {
         let (chosen, parameters): (Vec<_>, Vec<_>) =
             form_urlencoded::parse(request.query.as_bytes())
                 .take(PARAMETERS_MAX)
-                .map(|(name, value)| (shortened(&name), shortened(&value)))
+                .map(|(name, value)| (sanitise(&name), sanitise(&value)))
                 .filter(|(_, value)| !value.is_empty())
                 .partition(|(name, _)| name == "lang");
         let chosen = chosen.first().and_then(|(_, tag)| tag.parse().ok());
         let language = chosen
             .or(settings.language)
-            .unwrap_or_else(|| preferred(&request.accept_language));
+            .unwrap_or_else(|| negotiate_language(&request.accept_language));
         let overview = source.overview(&OverviewRequest {
             lang: Some(language.tag().to_owned()),
         })?;
@@ -87,13 +87,13 @@ impl<'a> Ui<'a> {
     pub(crate) fn text(&self, key: &str, args: &Args) -> String {
         debug_assert!(
             self.language.try_text(key, args).is_some(),
-            "the message {key} or one of its arguments is missing"
+            "missing message or argument for {key}"
         );
         self.language.text(key, args)
     }
 
     pub(crate) fn number(&self, number: u64) -> String {
-        whole(self.language, number)
+        integer(self.language, number)
     }
 
     pub(crate) fn heading(&self, key: &str) -> Cell {
@@ -103,15 +103,15 @@ impl<'a> Ui<'a> {
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
         self.parameters
             .iter()
-            .find(|(given, _)| given == name)
+            .find(|(key, _)| key == name)
             .map(|(_, value)| value.as_str())
     }
 
     /// Returns the distinct values of a parameter.
     pub(crate) fn all(&self, name: &str) -> Vec<String> {
         let mut values = Vec::new();
-        for (given, value) in &self.parameters {
-            if given == name && !values.contains(value) {
+        for (key, value) in &self.parameters {
+            if key == name && !values.contains(value) {
                 values.push(value.clone());
             }
         }
@@ -119,16 +119,16 @@ impl<'a> Ui<'a> {
     }
 
     pub(crate) fn to(&self, path: &str) -> String {
-        self.address(path, [])
+        self.href(path, [])
     }
 
     /// Builds an internal link, omitting parameters with empty values.
-    pub(crate) fn address<'p>(
+    pub(crate) fn href<'p>(
         &self,
         path: &str,
         parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
     ) -> String {
-        address(
+        build_href(
             path,
             parameters,
             self.is_language_chosen.then_some(self.language),
@@ -136,20 +136,20 @@ impl<'a> Ui<'a> {
     }
 
     /// Returns a link to the first page of the same list, with one parameter changed or removed.
-    pub(crate) fn with(&self, name: &str, value: &str) -> String {
+    pub(crate) fn with_parameter(&self, name: &str, value: &str) -> String {
         let others = self
             .pairs()
             .filter(|(other, _)| ![name, "page"].contains(other));
-        self.address(&self.path, others.chain([(name, value)]))
+        self.href(&self.path, others.chain([(name, value)]))
     }
 
     /// Returns a link to another path with the same parameters.
     pub(crate) fn same_at(&self, path: &str) -> String {
-        self.address(path, self.pairs())
+        self.href(path, self.pairs())
     }
 
     pub(crate) fn entry_href(&self, reference: &str) -> String {
-        self.to(&format!("/entries/{}", segments(reference)))
+        self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
     /// Returns one member per AGS. If an AGS is disputed, the local publisher is preferred, and
@@ -165,7 +165,7 @@ impl<'a> Ui<'a> {
     }
 
     pub(crate) fn publisher_href(&self, publisher: &Publisher) -> String {
-        self.to(&format!("/publishers/{}", segments(&publisher.slug)))
+        self.to(&format!("/publishers/{}", encode_segments(&publisher.slug)))
     }
 
     pub(crate) fn publisher_cell(&self, publisher: &Publisher) -> Cell {
@@ -209,7 +209,7 @@ impl<'a> Ui<'a> {
         }
     }
 
-    pub(crate) fn show(&self, reference: &str) -> Result<Answer<ShowData>, Failure> {
+    pub(crate) fn show(&self, reference: &str) -> Result<ApiResponse<ShowData>, Failure> {
         self.source.show_brief(&self.show_request(reference))
     }
 
@@ -232,10 +232,10 @@ impl<'a> Ui<'a> {
 
     /// Returns the email address of the node's operators.
     pub(crate) fn feedback(&self) -> Option<String> {
-        let of_profile = || Some(line(&self.profile(&self.overview.own)?.contact?.email));
+        let from_profile = || Some(line(&self.profile(&self.overview.own)?.contact?.email));
         Some(self.settings.feedback.clone())
             .filter(|address| !address.is_empty())
-            .or_else(of_profile)
+            .or_else(from_profile)
     }
 
     fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -275,7 +275,7 @@ impl Ui<'_> {
         };
         Link::new(
             other.say("web-language"),
-            address(&self.path, self.pairs(), Some(other)),
+            build_href(&self.path, self.pairs(), Some(other)),
         )
         .note(other.tag())
     }
@@ -300,7 +300,7 @@ impl Ui<'_> {
             .filter(|days| *days > 0)?;
         Some(self.text(
             "web-outdated",
-            &args!["days" => days, "day" => day_of(self.language, compared_at?)],
+            &args!["days" => days, "day" => utc_day(self.language, compared_at?)],
         ))
     }
 
@@ -329,7 +329,7 @@ pub(crate) fn full_name(publisher: &Publisher) -> String {
     county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
-fn address<'p>(
+fn build_href<'p>(
     path: &str,
     parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
     language: Option<Language>,
@@ -348,7 +348,7 @@ fn address<'p>(
 
 /// Picks the supported language with the highest `Accept-Language` weight. Ties go to the first one
 /// listed, and the default is German.
-fn preferred(accept_language: &str) -> Language {
+fn negotiate_language(accept_language: &str) -> Language {
     let weighted = accept_language.rsplit(',').filter_map(|range| {
         let (tag, weight) = range.split_once(';').unwrap_or((range, "q=1"));
         let weight: f32 = weight.trim().strip_prefix("q=")?.parse().ok()?;

@@ -17,7 +17,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::time::Duration;
 
 use futures::{AsyncReadExt, StreamExt, stream};
-use kreisnetz_blobs::{Blob, Reason};
+use kreisnetz_blobs::{Blob, RetentionReason};
 use kreisnetz_catalog::groups::{Groups, group_count};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
@@ -28,65 +28,66 @@ use kreisnetz_protocol::{TransferRequest, TransferResponse};
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{
-    AssetKey, Due, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Results, Schedule, Watched,
+    AssetKey, ChallengeResults, DueAudit, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Schedule,
+    WatchedAsset,
 };
-use super::housekeeping::Known;
+use super::housekeeping::AssetCache;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::{StorageHandle, throttle};
 
 /// Initial delay, to let the node connect and catch up.
-const FIRST_AFTER: Duration = Duration::from_secs(15);
+const INITIAL_DELAY: Duration = Duration::from_secs(15);
 /// Minimum pause between two rounds.
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// Minimum interval between audits of assets that this node neither stores nor is shortlisted for.
-const OTHERS_EVERY: Duration = Duration::from_secs(5 * 60);
+const UNWATCHED_AUDIT_INTERVAL: Duration = Duration::from_secs(5 * 60);
 /// Maximum number of members challenged concurrently.
 const CONCURRENT_MAX: usize = 8;
 /// Maximum number of adopters challenged per audit.
 const ADOPTERS_MAX: usize = 8;
 /// Timeout for all challenges to one peer in a round, and for fetching one manifest.
-const ANSWER_WITHIN: Duration = Duration::from_secs(30);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Audit interval for assets that this node neither stores nor is shortlisted for.
-const RENEW_OTHERS_SECONDS: u64 = 21 * RENEW_SECONDS;
+const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
 /// The challenges of one round. The fields are parallel.
 #[derive(Debug, Default)]
 struct Round {
     assets: Vec<AssetFiles>,
-    due: Vec<Due>,
+    due: Vec<DueAudit>,
 }
 
 /// State kept across audit rounds.
 #[derive(Debug, Default)]
 struct Auditor {
-    known: Known,
+    known: AssetCache,
     audits: BTreeMap<PublisherId, Audits>,
     /// Publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
     /// Whether the last plan replaced a steward, so that its substitute is due.
     has_substitutes: bool,
-    others_at: Option<Instant>,
+    unwatched_audited_at: Option<Instant>,
 }
 
 /// Runs until the node stops.
-pub(super) async fn audit(assets: Assets) {
+pub(super) async fn run(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut auditor = Auditor::default();
-    sleep(FIRST_AFTER).await;
+    sleep(INITIAL_DELAY).await;
     loop {
         (auditor.schedule).set_connected(assets.connected_members().await);
-        let (planning, began) = (assets.clone(), Instant::now());
+        let (planning, start) = (assets.clone(), Instant::now());
         let planned = tokio::task::spawn_blocking(move || (auditor.plan(&planning), auditor));
         let Ok((round, returned)) = planned.await else {
             return;
         };
         auditor = returned;
-        let rest = throttle::rest_after(began.elapsed(), ROUND_PAUSE_MIN);
+        let pause = throttle::pause_after(start.elapsed(), ROUND_PAUSE_MIN);
         let results = assets.challenge_all(&round).await;
         auditor.record(&assets, &round.due, &results);
         auditor.save(&assets.storage).await;
@@ -98,54 +99,55 @@ pub(super) async fn audit(assets: Assets) {
                 () = tokio::time::sleep_until(next) => {}
             }
         }
-        sleep(rest).await;
+        sleep(pause).await;
     }
 }
 
 impl Auditor {
     /// Returns the audits that are due, and updates the stewards. Blocking.
     fn plan(&mut self, assets: &Assets) -> Round {
-        assets.learn(&mut self.known);
+        assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
         let (own, now) = (assets.store_view.membership().own, assets.clock.now());
-        let (derived, kept) = (assets.store_view.derived(), assets.store.kept());
+        let (derived, kept) = (assets.store_view.derived(), assets.store.retained());
         assets.update_candidates();
         // Entries of a publisher that have the same files share one audit.
         let live = self.known.values().flat_map(|(_, assets)| assets);
         let live: BTreeMap<AssetKey, &AssetFiles> = live.map(|it| (it.key(), it)).collect();
-        let (mut watched, mut others) = (Vec::new(), Vec::new());
+        let (mut watched, mut unwatched) = (Vec::new(), Vec::new());
         for (key, asset) in &live {
             let audit = self.audits.get(&key.0).and_then(|all| all.get(&key.1));
             let age = audit.map_or(u64::MAX, |audit| audit.age(now));
             let kept = kept.get(&key.1);
             if key.0 == own || kept.is_some() || assets.stewardship().is_shortlisted(asset, own) {
                 let is_held = kept.is_some_and(|kept| {
-                    kept.valid == Some(true) || kept.reasons.contains(&Reason::Own)
+                    kept.valid == Some(true) || kept.reasons.contains(&RetentionReason::Own)
                 });
-                watched.push(assets.watched(asset, audit, is_held));
-            } else if age > RENEW_OTHERS_SECONDS {
-                let adopters = derived.ledger.of(&asset.subject).len();
-                others.push((Reverse((age, adopters)), asset, audit));
+                watched.push(assets.watched_asset(asset, audit, is_held));
+            } else if age > UNWATCHED_RENEW_SECONDS {
+                let adopters = derived.adoptions.for_subject(&asset.subject).len();
+                unwatched.push((Reverse((age, adopters)), asset, audit));
             }
         }
         let mut due = self.schedule.plan(&watched, Instant::now());
         self.has_substitutes = false;
-        for Watched { key, .. } in &watched {
-            let mut passed_over = self.schedule.passed_over(key);
-            passed_over.remove(&own);
-            self.has_substitutes |= assets.stewardship().pass_over(live[key], passed_over);
+        for WatchedAsset { key, .. } in &watched {
+            let mut excluded = self.schedule.excluded(key);
+            excluded.remove(&own);
+            self.has_substitutes |= assets.stewardship().set_excluded(live[key], excluded);
         }
         if self.has_substitutes {
             assets.substituted.notify_one();
         }
-        let is_turn = (self.others_at).is_none_or(|at| at.elapsed() >= OTHERS_EVERY);
-        if is_turn && !others.is_empty() {
-            self.others_at = Some(Instant::now());
-            others.sort_by_key(|(order, ..)| *order);
-            let chosen = others.into_iter().take(ROUND_ASSETS_MAX);
-            due.extend(chosen.map(|(_, asset, audit)| Due {
+        let is_unwatched_due =
+            (self.unwatched_audited_at).is_none_or(|at| at.elapsed() >= UNWATCHED_AUDIT_INTERVAL);
+        if is_unwatched_due && !unwatched.is_empty() {
+            self.unwatched_audited_at = Some(Instant::now());
+            unwatched.sort_by_key(|(order, ..)| *order);
+            let chosen = unwatched.into_iter().take(ROUND_ASSETS_MAX);
+            due.extend(chosen.map(|(_, asset, audit)| DueAudit {
                 key: asset.key(),
-                members: assets.watched(asset, audit, false).targets,
+                members: assets.watched_asset(asset, audit, false).targets,
                 is_full: true,
             }));
         }
@@ -163,14 +165,14 @@ impl Auditor {
         }
         for (id, audits) in &mut self.audits {
             let live = self.known.get(id).into_iter().flat_map(|(_, live)| live);
-            let live: BTreeSet<Digest> = live.map(|asset| asset.promised.digest).collect();
+            let live: BTreeSet<Digest> = live.map(|asset| asset.summary.digest).collect();
             let before = audits.len();
             audits.retain(|digest, _| live.contains(digest));
             self.unsaved.extend((audits.len() < before).then_some(*id));
         }
     }
 
-    fn record(&mut self, assets: &Assets, round: &[Due], results: &[Results]) {
+    fn record(&mut self, assets: &Assets, round: &[DueAudit], results: &[ChallengeResults]) {
         self.schedule.record(round, results, Instant::now());
         for (due, results) in round.iter().zip(results) {
             let (publisher, digest) = due.key;
@@ -179,7 +181,7 @@ impl Auditor {
             let passed = results.iter().filter(|(_, has_passed)| **has_passed);
             let mut holders = self.schedule.holders(&due.key);
             holders.extend(passed.map(|(id, _)| *id));
-            let mut audit = Audit::after(previous, holders, assets.clock.now());
+            let mut audit = Audit::new(previous, holders, assets.clock.now());
             // A retry must not make the earlier confirmations look fresh.
             if let Some(previous) = previous.filter(|_| !due.is_full) {
                 audit.at = previous.at;
@@ -194,8 +196,8 @@ impl Auditor {
     async fn save(&mut self, storage: &StorageHandle) {
         for id in std::mem::take(&mut self.unsaved) {
             let bytes = self.audits.get(&id).map(copies::encode).unwrap_or_default();
-            if let Err(failure) = storage.remember(&copies::key(&id), bytes).await {
-                tracing::warn!(event = "audit_not_stored", publisher = %id, %failure, "the confirmed copies were not stored");
+            if let Err(failure) = storage.put_record(&copies::key(&id), bytes).await {
+                tracing::warn!(event = "audit_not_stored", publisher = %id, %failure, "failed to store audit results");
                 self.unsaved.insert(id);
             }
         }
@@ -218,12 +220,17 @@ impl Assets {
         nodes.into_keys().collect()
     }
 
-    fn watched(&self, asset: &AssetFiles, last: Option<&Audit>, is_held: bool) -> Watched {
+    fn watched_asset(
+        &self,
+        asset: &AssetFiles,
+        last: Option<&Audit>,
+        is_held: bool,
+    ) -> WatchedAsset {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let now = self.clock.now();
         let is_live = |id: &PublisherId| {
             let known = derived.publisher(id);
-            membership.is_searched(id) && known.is_none_or(|known| !known.is_silent(now))
+            membership.is_member_or_own(id) && known.is_none_or(|known| !known.is_silent(now))
         };
         let mut stewardship = self.stewardship();
         let stewards = stewardship.stewards(asset);
@@ -233,14 +240,14 @@ impl Assets {
             .take(ADOPTERS_MAX)
             .chain(holders.iter().copied())
             .chain([asset.subject.0])
-            .chain(stewardship.passed_over(asset))
+            .chain(stewardship.excluded(asset))
             .filter(is_live)
             .chain(stewards.iter().copied())
             .filter(|id| *id != membership.own)
             .collect();
         targets.extend(is_held.then_some(membership.own));
         let stewards = stewards.into_iter().filter(|id| *id != membership.own);
-        Watched {
+        WatchedAsset {
             key: asset.key(),
             is_own: asset.subject.0 == membership.own,
             targets,
@@ -251,83 +258,92 @@ impl Assets {
     }
 
     /// Runs a round and returns the results for each asset.
-    async fn challenge_all(&self, round: &Round) -> Vec<Results> {
-        let mut answers = vec![Results::new(); round.due.len()];
+    async fn challenge_all(&self, round: &Round) -> Vec<ChallengeResults> {
+        let mut outcomes = vec![ChallengeResults::new(); round.due.len()];
         if round.due.is_empty() {
-            return answers;
+            return outcomes;
         }
-        let finding = round.assets.iter().map(|asset| self.sample(asset));
-        let samples = futures::future::join_all(finding).await;
-        let mut asks: BTreeMap<PublisherId, Vec<(usize, &Sample)>> = BTreeMap::new();
+        let sampling = round.assets.iter().map(|asset| self.sample(asset));
+        let samples = futures::future::join_all(sampling).await;
+        let mut challenges: BTreeMap<PublisherId, Vec<(usize, &Sample)>> = BTreeMap::new();
         let own = self.store_view.membership().own;
         for (index, (due, sample)) in round.due.iter().zip(&samples).enumerate() {
             for id in &due.members {
                 if *id == own {
-                    answers[index].insert(own, self.holds(sample).await);
+                    outcomes[index].insert(own, self.verify_local_copy(sample).await);
                 } else {
-                    asks.entry(*id).or_default().push((index, sample));
+                    challenges.entry(*id).or_default().push((index, sample));
                 }
             }
         }
         let nodes = self.nodes();
-        let mut visits = Vec::new();
-        for (id, asks) in &asks {
+        let mut probes = Vec::new();
+        for (id, challenges) in &challenges {
             for node in nodes.get(id).into_iter().flatten() {
-                visits.push(async move { (*id, self.visit(&node.contact, asks).await) });
+                probes.push(
+                    async move { (*id, self.challenge_node(&node.contact, challenges).await) },
+                );
             }
         }
-        let mut visits = stream::iter(visits).buffer_unordered(CONCURRENT_MAX);
-        while let Some((id, results)) = visits.next().await {
+        let mut probes = stream::iter(probes).buffer_unordered(CONCURRENT_MAX);
+        while let Some((id, results)) = probes.next().await {
             for (index, has_passed) in results {
-                *answers[index].entry(id).or_default() |= has_passed;
+                *outcomes[index].entry(id).or_default() |= has_passed;
             }
         }
-        answers
+        outcomes
     }
 
     async fn sample(&self, asset: &AssetFiles) -> Sample {
-        let holders = self.holders_in_reach(asset).await;
-        let found = timeout(ANSWER_WITHIN, self.manifest(asset, &holders)).await;
+        let holders = self.likely_holders(asset).await;
+        let found = timeout(RESPONSE_TIMEOUT, self.manifest(asset, &holders)).await;
         let manifest = found
             .ok()
             .and_then(Result::ok)
             .map(|(manifest, _)| manifest);
-        let digest = asset.promised.digest;
+        let digest = asset.summary.digest;
         // The keys of `RandomState` come from the operating system, so peers cannot predict this.
         let random = RandomState::new().hash_one(digest);
         Sample {
             digest,
             files: manifest.as_ref().map(|found| found.files().len() as u64),
-            piece: manifest.and_then(|manifest| piece(&manifest, random)),
+            piece: manifest.and_then(|manifest| random_group(&manifest, random)),
         }
     }
 
     /// Verifies the local copy.
-    async fn holds(&self, sample: &Sample) -> bool {
+    async fn verify_local_copy(&self, sample: &Sample) -> bool {
         let (assets, sample) = (self.clone(), sample.clone());
         let check = move || {
             let is_intact =
                 |(blob, group): &(Blob, Groups)| assets.store.slice(blob, group).is_ok();
-            assets.is_here(&sample.digest) && sample.piece.as_ref().is_none_or(is_intact)
+            assets.is_stored(&sample.digest) && sample.piece.as_ref().is_none_or(is_intact)
         };
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
 
     /// Challenges one node. Returns one result per asset, or an empty list if the node is
     /// unreachable.
-    async fn visit(&self, node: &Contact, asks: &[(usize, &Sample)]) -> Vec<(usize, bool)> {
+    async fn challenge_node(
+        &self,
+        node: &Contact,
+        challenges: &[(usize, &Sample)],
+    ) -> Vec<(usize, bool)> {
         let Some(mut stream) = session::open(&self.net, node).await else {
             return Vec::new();
         };
-        let mut results: Vec<_> = asks.iter().map(|(index, _)| (*index, false)).collect();
-        let asking = async {
-            for ((_, sample), (_, has_passed)) in asks.iter().zip(&mut results) {
+        let mut results: Vec<_> = challenges
+            .iter()
+            .map(|(index, _)| (*index, false))
+            .collect();
+        let exchange = async {
+            for ((_, sample), (_, has_passed)) in challenges.iter().zip(&mut results) {
                 *has_passed = challenge(&mut stream, sample).await?;
             }
             Some(())
         };
         // Results collected before a timeout are kept.
-        let _ = timeout(ANSWER_WITHIN, asking).await;
+        let _ = timeout(RESPONSE_TIMEOUT, exchange).await;
         results
     }
 }
@@ -344,7 +360,7 @@ struct Sample {
 }
 
 /// Picks a chunk group uniformly at random from all files.
-fn piece(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
+fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
     let blobs = manifest.files().iter().map(Blob::from);
     let mut blobs = blobs.filter(|blob| blob.size() > 0);
     let total: u64 = blobs.clone().map(|blob| group_count(blob.size())).sum();
@@ -361,7 +377,7 @@ fn piece(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
 async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
     let digest = sample.digest;
     let TransferResponse::Have(have) =
-        session::ask(stream, &TransferRequest::Have { digest }).await?
+        session::round_trip(stream, &TransferRequest::Have { digest }).await?
     else {
         return None;
     };
@@ -376,11 +392,11 @@ async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
         size: blob.size(),
         groups: groups.clone(),
     };
-    match session::ask(stream, &request).await? {
+    match session::round_trip(stream, &request).await? {
         TransferResponse::Follows(bytes) if bytes == blob.slice_bytes(groups) => {
             let mut slice = vec![0; usize::try_from(bytes).ok()?];
             stream.read_exact(&mut slice).await.ok()?;
-            Some(blob.verifies(groups, &slice))
+            Some(blob.is_valid_slice(groups, &slice))
         }
         TransferResponse::Absent => Some(false),
         _ => None,

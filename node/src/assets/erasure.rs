@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_blobs::{Blob, Kept, Reason, WriteError};
+use kreisnetz_blobs::{Blob, RetainedAsset, RetentionReason, WriteError};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::Digest;
 use tokio::time::{Instant, sleep};
@@ -22,24 +22,24 @@ use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
 
 /// Minimum time between two checks for erased entries.
-const PAUSE: Duration = Duration::from_millis(50);
+const PAUSE_MIN: Duration = Duration::from_millis(50);
 
 /// Stops serving the files of erased and blocked entries immediately. Runs separately from
 /// housekeeping, which may be busy with a long fetch.
-pub(super) async fn withhold_at_once(assets: Assets) {
+pub(super) async fn withhold_removed(assets: Assets) {
     let mut changes = assets.store_view.changes();
-    let mut memberships = assets.store_view.memberships();
+    let mut memberships = assets.store_view.membership_changes();
     // Watch the set of withheld files too, since housekeeping may replace it with an outdated one.
     let mut withheld = assets.withheld.subscribe();
     loop {
-        let (checking, began) = (assets.clone(), Instant::now());
-        if tokio::task::spawn_blocking(move || checking.withhold_gone())
+        let (checking, start) = (assets.clone(), Instant::now());
+        if tokio::task::spawn_blocking(move || checking.update_withheld())
             .await
             .is_err()
         {
             return;
         }
-        sleep(throttle::rest_after(began.elapsed(), PAUSE)).await;
+        sleep(throttle::pause_after(start.elapsed(), PAUSE_MIN)).await;
         tokio::select! {
             Ok(()) = changes.changed() => {}
             Ok(()) = memberships.changed() => {}
@@ -50,39 +50,39 @@ pub(super) async fn withhold_at_once(assets: Assets) {
 }
 
 impl Assets {
-    fn withhold_gone(&self) {
+    fn update_withheld(&self) {
         let membership = self.store_view.membership();
-        let mut gone = BTreeSet::new();
-        for (digest, kept) in self.store.kept() {
-            if is_blocked(&kept, &membership) {
+        let mut removed = BTreeSet::new();
+        for (digest, record) in self.store.retained() {
+            if is_blocked(&record, &membership) {
                 self.blocked.notify_one();
-                gone.insert(digest);
-            } else if self.note_erasure(&digest, &kept) {
-                gone.insert(digest);
+                removed.insert(digest);
+            } else if self.record_erasure(&digest, &record) {
+                removed.insert(digest);
             }
         }
         let current = self.withheld.borrow().clone();
-        if let Some(current) = current.filter(|current| !gone.is_subset(current.manifests())) {
-            gone.extend(current.manifests());
-            let more = Arc::new(Withheld::new(&self.store, gone));
+        if let Some(current) = current.filter(|current| !removed.is_subset(current.manifests())) {
+            removed.extend(current.manifests());
+            let extended = Arc::new(Withheld::new(&self.store, removed));
             self.withheld.send_if_modified(|withheld| {
                 // If housekeeping replaced the set meanwhile, the next iteration checks it.
                 let is_current = withheld
                     .as_ref()
                     .is_some_and(|set| Arc::ptr_eq(set, &current));
-                is_current && withheld.replace(more).is_some()
+                is_current && withheld.replace(extended).is_some()
             });
         }
     }
 
     /// Returns whether the manifest's entry was erased. Persists the result, since the slug may be
     /// reused.
-    fn note_erasure(&self, digest: &Digest, kept: &Kept) -> bool {
-        if kept.is_erased {
+    fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
+        if record.is_erased {
             return true;
         }
         // Read errors are ignored here; other users of the store report them.
-        let is_erased = entry_of(kept)
+        let is_erased = entry_of(record)
             .is_some_and(|entry| is_erased(&self.store_view.reader, &entry).unwrap_or(false));
         if is_erased && let Err(error) = self.store.mark_erased(digest) {
             tracing::warn!(manifest = %digest, %error, "an erasure could not be recorded");
@@ -92,48 +92,57 @@ impl Assets {
 
     /// Retires, reinstates and discards manifests. Blocking.
     ///
-    /// `named` lists the live and adopted assets. `held` lists all manifests that are still needed,
+    /// `referenced` lists the live and adopted assets. `needed` lists all manifests that are still needed,
     /// including those retained during an alarm. Returns whether garbage collection is needed.
-    pub(super) fn settle<'a>(
+    pub(super) fn reconcile<'a>(
         &self,
-        kept: &BTreeMap<Digest, Kept>,
-        named: impl Iterator<Item = &'a AssetFiles>,
-        held: &BTreeMap<Digest, BTreeSet<Reason>>,
+        kept: &BTreeMap<Digest, RetainedAsset>,
+        referenced: impl Iterator<Item = &'a AssetFiles>,
+        needed: &BTreeMap<Digest, BTreeSet<RetentionReason>>,
     ) -> bool {
         let mut entries: BTreeMap<Digest, Vec<&Subject>> = BTreeMap::new();
-        for asset in named.filter(|asset| kept.contains_key(&asset.promised.digest)) {
-            let digest = asset.promised.digest;
+        for asset in referenced.filter(|asset| kept.contains_key(&asset.summary.digest)) {
+            let digest = asset.summary.digest;
             entries.entry(digest).or_default().push(&asset.subject);
         }
         let membership = self.store_view.membership();
         let mut is_discarded = false;
         for (digest, record) in kept {
-            let settled = match entries.get(digest) {
-                Some(entries) => self.keep_named(digest, record, entries).map(|()| false),
+            let result = match entries.get(digest) {
+                Some(entries) => self
+                    .keep_referenced(digest, record, entries)
+                    .map(|()| false),
                 None if is_blocked(record, &membership) => self.discard_blocked(digest, record),
-                None if held.contains_key(digest) => self.store.reinstate(digest).map(|()| false),
+                None if needed.contains_key(digest) => self.store.reinstate(digest).map(|()| false),
                 None => self.retire(digest, record),
             };
-            is_discarded |= settled.unwrap_or_else(|error| {
-                tracing::error!(event = "files_not_settled", manifest = %digest, %error, "the files of a removed entry could not be retired or deleted");
+            is_discarded |= result.unwrap_or_else(|error| {
+                tracing::error!(event = "files_not_settled", manifest = %digest, %error, "failed to retire or delete the files of a removed entry");
                 false
             });
         }
         is_discarded
     }
 
-    fn keep_named(&self, digest: &Digest, kept: &Kept, by: &[&Subject]) -> Result<(), WriteError> {
-        let recorded = entry_of(kept);
-        let same = by.iter().find(|entry| Some(**entry) == recorded.as_ref());
-        if let Some((publisher, slug)) = same.or(by.first()) {
-            self.store.attribute(digest, *publisher, slug)?;
+    fn keep_referenced(
+        &self,
+        digest: &Digest,
+        record: &RetainedAsset,
+        entries: &[&Subject],
+    ) -> Result<(), WriteError> {
+        let recorded = entry_of(record);
+        let same = entries
+            .iter()
+            .find(|entry| Some(**entry) == recorded.as_ref());
+        if let Some((publisher, slug)) = same.or(entries.first()) {
+            self.store.set_entry(digest, *publisher, slug)?;
         }
         self.store.reinstate(digest)
     }
 
     /// Discards a blocked manifest, and any retired manifest of the same publisher that shares a
     /// file with it (e.g. the same asset under an earlier slug).
-    fn discard_blocked(&self, digest: &Digest, kept: &Kept) -> Result<bool, WriteError> {
+    fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;
             let files = manifest.iter().flat_map(|manifest| manifest.files());
@@ -141,8 +150,8 @@ impl Assets {
         };
         let files = files_of(digest)?;
         let is_sibling =
-            |other: &Kept| other.publisher == kept.publisher && other.retired.is_some();
-        for (other, record) in self.store.kept() {
+            |other: &RetainedAsset| other.publisher == kept.publisher && other.retired.is_some();
+        for (other, record) in self.store.retained() {
             if is_sibling(&record) && !files.is_disjoint(&files_of(&other)?) {
                 self.store.discard_if(&other, is_sibling)?;
             }
@@ -152,46 +161,53 @@ impl Assets {
     }
 
     /// Starts or ends the grace period. Returns whether it ended.
-    fn retire(&self, digest: &Digest, kept: &Kept) -> Result<bool, WriteError> {
+    fn retire(&self, digest: &Digest, record: &RetainedAsset) -> Result<bool, WriteError> {
         let now = self.clock.now().as_seconds();
-        let is_over = |kept: &Kept| {
-            kept.retired
+        let is_expired = |record: &RetainedAsset| {
+            record
+                .retired
                 .is_some_and(|since| now.saturating_sub(since) >= GRACE_SECONDS)
         };
-        if is_over(kept)
-            && !self.is_listed(digest, kept)
-            && self.store.discard_if(digest, is_over)?
+        if is_expired(record)
+            && !self.is_in_former_catalog(digest, record)
+            && self.store.discard_if(digest, is_expired)?
         {
             return Ok(true);
         }
-        let was_needed = kept.reasons.iter().any(|reason| *reason != Reason::Wanted);
-        if kept.valid != Some(false) && !self.store.retire(digest, now)? && was_needed {
-            tracing::warn!(event = "files_not_retired", manifest = %digest, publisher = %kept.publisher, "the files of a removed entry exceed the quota and are deleted now");
+        let was_needed = record
+            .reasons
+            .iter()
+            .any(|reason| *reason != RetentionReason::Wanted);
+        if record.valid != Some(false) && !self.store.retire(digest, now)? && was_needed {
+            tracing::warn!(event = "files_not_retired", manifest = %digest, publisher = %record.publisher, "the files of a removed entry exceed the quota and are deleted now");
         }
         Ok(false)
     }
 
     /// Whether the manifest is referenced by the stored catalog of a former member, which may be
     /// readmitted.
-    fn is_listed(&self, digest: &Digest, kept: &Kept) -> bool {
-        let entry = entry_of(kept).and_then(|(publisher, slug)| {
+    fn is_in_former_catalog(&self, digest: &Digest, record: &RetainedAsset) -> bool {
+        let entry = entry_of(record).and_then(|(publisher, slug)| {
             let reader = &self.store_view.reader;
             let (digest, _) = reader.leaf(&publisher, &slug).ok()??.entry()?;
-            AssetFiles::of(
+            AssetFiles::from_entry(
                 publisher,
                 &Entry::parse(&reader.entry(&digest).ok()??).ok()?,
             )
         });
-        !self.store_view.membership().is_searched(&kept.publisher)
-            && entry.is_some_and(|asset| asset.promised.digest == *digest)
+        !self
+            .store_view
+            .membership()
+            .is_member_or_own(&record.publisher)
+            && entry.is_some_and(|asset| asset.summary.digest == *digest)
     }
 }
 
-fn entry_of(kept: &Kept) -> Option<Subject> {
-    Some((kept.publisher, kept.slug.clone()?))
+fn entry_of(record: &RetainedAsset) -> Option<Subject> {
+    Some((record.publisher, record.slug.clone()?))
 }
 
-fn is_blocked(kept: &Kept, membership: &MembershipView) -> bool {
-    membership.blocks_catalog(&kept.publisher)
-        || entry_of(kept).is_some_and(|entry| membership.blocks(&entry))
+fn is_blocked(record: &RetainedAsset, membership: &MembershipView) -> bool {
+    membership.blocks_catalog(&record.publisher)
+        || entry_of(record).is_some_and(|entry| membership.blocks(&entry))
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, Reason};
+use kreisnetz_blobs::{Blob, BlobStore, RetentionReason};
 use kreisnetz_catalog::groups::{GROUP_BYTES, Groups};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
@@ -20,37 +20,37 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
 
 use super::Assets;
 use super::holders::Holder;
-use super::session::{Ask, Session, SessionEvent, SessionReport};
+use super::session::{Session, SessionEvent, SessionReport, SessionRequest};
 use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
 /// Capacity of the event queue shared by all sessions.
-const NEWS_MAX: usize = 256;
+const EVENTS_MAX: usize = 256;
 /// Interval for polling idle holders for new data and for discovering new holders.
-const REFRESH_EVERY: Duration = Duration::from_secs(5);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A fetch fails after this long without a usable source.
-const PATIENCE: Duration = Duration::from_secs(20);
+const STALL_TIMEOUT: Duration = Duration::from_secs(20);
 /// A partial file is flushed to disk each time this many bytes have been received.
 const FLUSH_BYTES: u64 = 64 * 1024 * 1024;
 /// Completed files are synced once their total size reaches this many bytes.
-const FINISH_BYTES: u64 = 64 * 1024 * 1024;
+const SYNC_BYTES: u64 = 64 * 1024 * 1024;
 /// Completed files are synced once this many are pending.
-const FINISH_FILES: usize = 64;
+const SYNC_FILES: usize = 64;
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
 /// The files of an asset to fetch: all of them, or one.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) enum Chosen {
+pub(crate) enum FileSelection {
     All,
     One(String),
 }
 
-impl Chosen {
+impl FileSelection {
     /// Selects the file at `path`, or all files if `None`.
-    pub(crate) fn of(path: Option<String>) -> Self {
+    pub(crate) fn from_path(path: Option<String>) -> Self {
         path.map_or(Self::All, Self::One)
     }
 
-    pub(super) fn takes(&self, file: &ManifestFile) -> bool {
+    pub(super) fn includes(&self, file: &ManifestFile) -> bool {
         match self {
             Self::All => true,
             Self::One(path) => file.path().as_str() == path,
@@ -60,7 +60,7 @@ impl Chosen {
 
 /// Result of a fetch.
 #[derive(Clone, Debug)]
-pub(crate) struct Fetched {
+pub(crate) struct FetchOutcome {
     pub(crate) manifest: Manifest,
     /// Bytes downloaded by this fetch.
     pub(crate) fetched: u64,
@@ -75,7 +75,7 @@ pub(crate) struct Fetched {
 pub(crate) struct FetchPlan {
     pub(crate) manifest: Manifest,
     /// Bytes already stored.
-    pub(crate) held: u64,
+    pub(crate) stored_bytes: u64,
     /// Members that the files could be requested from.
     pub(crate) holders: BTreeSet<PublisherId>,
 }
@@ -85,10 +85,10 @@ impl Assets {
     pub(crate) async fn plan(
         &self,
         asset: &AssetFiles,
-        chosen: &Chosen,
+        selection: &FileSelection,
     ) -> Result<FetchPlan, Failure> {
         let (manifest, holders) = self.locate(asset).await?;
-        let (store, files, wanted) = (self.store.clone(), manifest.clone(), chosen.clone());
+        let (store, files, wanted) = (self.store.clone(), manifest.clone(), selection.clone());
         let missing = tokio::task::spawn_blocking(move || missing(&store, &files, &wanted, false))
             .await
             .map_err(Failure::internal)??;
@@ -96,9 +96,9 @@ impl Assets {
             .iter()
             .map(|(size, groups)| groups.bytes(*size))
             .sum();
-        let distinct = distinct_bytes(&manifest, chosen);
+        let distinct = distinct_bytes(&manifest, selection);
         Ok(FetchPlan {
-            held: distinct - bytes,
+            stored_bytes: distinct - bytes,
             manifest,
             holders: holders.into_iter().map(|holder| holder.publisher).collect(),
         })
@@ -109,31 +109,31 @@ impl Assets {
     pub(crate) async fn fetch(
         &self,
         asset: &AssetFiles,
-        chosen: &Chosen,
-        reason: Reason,
+        selection: &FileSelection,
+        reason: RetentionReason,
         progress: &watch::Sender<FetchProgress>,
-    ) -> Result<Fetched, Failure> {
+    ) -> Result<FetchOutcome, Failure> {
         let (manifest, holders) = self.locate(asset).await?;
         let (store, files, wanted, publisher) = (
             self.store.clone(),
             manifest.clone(),
-            chosen.clone(),
+            selection.clone(),
             asset.subject.0,
         );
         let slug = asset.subject.1.clone();
         let spare = self.spare.clone();
         let prepared = tokio::task::spawn_blocking(move || {
-            if store.kept_for(&files.digest()).is_empty() {
+            if store.retention_reasons(&files.digest()).is_empty() {
                 // The manifest is written first, and must also respect the free-space reserve.
                 spare
-                    .make_room(&store, 0)
+                    .make_space(&store, 0)
                     .map_err(|error| write_failure(&error))?;
             }
             spare
                 .keep(&store, publisher, &files, reason)
                 .map_err(|error| keep_failure(&error))?;
             store
-                .attribute(&files.digest(), publisher, &slug)
+                .set_entry(&files.digest(), publisher, &slug)
                 .map_err(|error| write_failure(&error))?;
             let missing = missing(&store, &files, &wanted, true)?;
             let bytes = missing
@@ -141,40 +141,48 @@ impl Assets {
                 .map(|(size, groups)| groups.bytes(*size))
                 .sum();
             spare
-                .make_room(&store, bytes)
+                .make_space(&store, bytes)
                 .map_err(|error| write_failure(&error))?;
             Ok::<_, Failure>((missing, bytes))
         });
         let (missing, bytes) = prepared.await.map_err(Failure::internal)??;
-        let resumed = distinct_bytes(&manifest, chosen) - bytes;
+        let resumed = distinct_bytes(&manifest, selection) - bytes;
         progress.send_replace(FetchProgress {
             done: resumed,
             total: resumed + bytes,
             sources: 0,
         });
-        let mut run = Run::new(self, asset, &manifest, missing, holders);
-        run.until_complete(progress).await?;
-        let (assets, files, wanted) = (self.clone(), manifest.clone(), chosen.clone());
-        tokio::task::spawn_blocking(move || assets.check_sums(&files, &wanted))
+        let mut transfer = Transfer::new(self, asset, &manifest, missing, holders);
+        transfer.drive(progress).await?;
+        let (assets, files, wanted) = (self.clone(), manifest.clone(), selection.clone());
+        tokio::task::spawn_blocking(move || assets.verify_checksums(&files, &wanted))
             .await
             .map_err(Failure::internal)??;
-        Ok(Fetched {
+        Ok(FetchOutcome {
             fetched: bytes,
             resumed,
-            holders: run.gave,
+            holders: transfer.contributors,
             manifest,
         })
     }
 
     /// Checks the SHA-256 of fetched files, which the transfer does not verify. Blocking.
-    fn check_sums(&self, manifest: &Manifest, chosen: &Chosen) -> Result<(), Failure> {
+    fn verify_checksums(
+        &self,
+        manifest: &Manifest,
+        selection: &FileSelection,
+    ) -> Result<(), Failure> {
         if self.store.is_valid(&manifest.digest()) == Some(true) {
             return Ok(());
         }
-        for file in manifest.files().iter().filter(|file| chosen.takes(file)) {
-            self.read_checked(manifest, file)?;
+        for file in manifest
+            .files()
+            .iter()
+            .filter(|file| selection.includes(file))
+        {
+            self.read_verified(manifest, file)?;
         }
-        if *chosen == Chosen::All {
+        if *selection == FileSelection::All {
             self.store
                 .set_valid(manifest, true)
                 .map_err(|error| write_failure(&error))?;
@@ -185,31 +193,31 @@ impl Assets {
 
 /// Returns the size and missing groups of every file in the manifest.
 ///
-/// Unselected files, and duplicates of an earlier file, have no missing groups. If `settles` is
+/// Unselected files, and duplicates of an earlier file, have no missing groups. If `mark_complete` is
 /// set, files that have all their groups are marked complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,
-    chosen: &Chosen,
-    settles: bool,
+    selection: &FileSelection,
+    mark_complete: bool,
 ) -> Result<Vec<(u64, Groups)>, Failure> {
     let mut seen = BTreeSet::new();
     let mut finish = Vec::new();
-    let mut of = |blob: Blob| {
-        if !seen.insert(blob) || store.is_whole(&blob) {
+    let mut missing_groups = |blob: Blob| {
+        if !seen.insert(blob) || store.is_complete(&blob) {
             return Ok(Groups::none());
         }
-        let missing = blob.groups().difference(&store.held(&blob)?);
-        if missing.is_empty() && settles {
+        let missing = blob.groups().difference(&store.stored_groups(&blob)?);
+        if missing.is_empty() && mark_complete {
             // No data is missing (e.g. an empty file), but the file is not yet marked complete.
             store.partial(&blob)?;
             finish.push(blob);
         }
         Ok(missing)
     };
-    let mut of_file = |file: &ManifestFile| {
-        if chosen.takes(file) {
-            of(Blob::from(file))
+    let mut missing_in_file = |file: &ManifestFile| {
+        if selection.includes(file) {
+            missing_groups(Blob::from(file))
         } else {
             Ok(Groups::none())
         }
@@ -217,7 +225,7 @@ fn missing(
     let files = manifest
         .files()
         .iter()
-        .map(|file| Ok((file.size(), of_file(file)?)))
+        .map(|file| Ok((file.size(), missing_in_file(file)?)))
         .collect::<Result<_, _>>();
     let files = files.map_err(|error| write_failure(&error))?;
     store
@@ -226,11 +234,11 @@ fn missing(
     Ok(files)
 }
 
-pub(super) fn distinct_bytes(manifest: &Manifest, chosen: &Chosen) -> u64 {
+pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> u64 {
     manifest
         .files()
         .iter()
-        .filter(|file| chosen.takes(file))
+        .filter(|file| selection.includes(file))
         .map(Blob::from)
         .collect::<BTreeSet<_>>()
         .iter()
@@ -239,7 +247,7 @@ pub(super) fn distinct_bytes(manifest: &Manifest, chosen: &Chosen) -> u64 {
 }
 
 /// A fetch in progress.
-struct Run<'a> {
+struct Transfer<'a> {
     assets: &'a Assets,
     asset: &'a AssetFiles,
     blobs: Vec<Blob>,
@@ -248,22 +256,22 @@ struct Run<'a> {
     /// How many of `holders` are fallbacks.
     fallbacks: usize,
     sessions: BTreeMap<PeerId, Session>,
-    told: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
-    begun: u64,
+    events: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
+    sessions_started: u64,
     start: Instant,
     /// Completed files that are not yet synced.
     complete: Vec<Blob>,
-    finishing: JoinSet<Result<(), Failure>>,
+    sync_tasks: JoinSet<Result<(), Failure>>,
     /// The most recently requested large file, and the bytes received since its last flush.
-    growing: Option<(Blob, u64)>,
+    large_file: Option<(Blob, u64)>,
     /// Allows only one flush at a time, so that flushes do not pile up on a slow disk.
     is_flushing: Arc<AtomicBool>,
-    gave: BTreeSet<PublisherId>,
+    contributors: BTreeSet<PublisherId>,
     /// Peers that sent data that failed verification.
-    wrong: BTreeSet<PeerId>,
+    corrupt_peers: BTreeSet<PeerId>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> Transfer<'a> {
     fn new(
         assets: &'a Assets,
         asset: &'a AssetFiles,
@@ -271,7 +279,7 @@ impl<'a> Run<'a> {
         missing: Vec<(u64, Groups)>,
         holders: Vec<Holder>,
     ) -> Self {
-        let mut run = Self {
+        let mut transfer = Self {
             assets,
             asset,
             blobs: manifest.files().iter().map(Blob::from).collect(),
@@ -279,82 +287,79 @@ impl<'a> Run<'a> {
             holders: BTreeMap::new(),
             fallbacks: 0,
             sessions: BTreeMap::new(),
-            told: mpsc::channel(NEWS_MAX),
-            begun: 0,
+            events: mpsc::channel(EVENTS_MAX),
+            sessions_started: 0,
             start: Instant::now(),
             complete: Vec::new(),
-            finishing: JoinSet::new(),
-            growing: None,
+            sync_tasks: JoinSet::new(),
+            large_file: None,
             is_flushing: Arc::default(),
-            gave: BTreeSet::new(),
-            wrong: BTreeSet::new(),
+            contributors: BTreeSet::new(),
+            corrupt_peers: BTreeSet::new(),
         };
-        run.meet(holders);
-        run
+        transfer.add_holders(holders);
+        transfer
     }
 
-    async fn until_complete(
-        &mut self,
-        progress: &watch::Sender<FetchProgress>,
-    ) -> Result<(), Failure> {
-        let mut refresh = interval(REFRESH_EVERY);
+    async fn drive(&mut self, progress: &watch::Sender<FetchProgress>) -> Result<(), Failure> {
+        let mut refresh = interval(REFRESH_INTERVAL);
         refresh.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let (total, mut moved, mut left) = (
+        let (total, mut last_progress, mut remaining) = (
             progress.borrow().total,
             Instant::now(),
             self.download.missing_bytes(),
         );
         loop {
             while let Some(output) = self.download.next_output() {
-                self.perform(output).await?;
+                self.handle_output(output).await?;
             }
             if self.download.is_complete() {
                 break;
             }
-            if self.download.missing_bytes() < left || !self.download.is_starved() {
-                (moved, left) = (Instant::now(), self.download.missing_bytes());
-            } else if moved.elapsed() > PATIENCE {
-                return Err(self.given_up(total));
+            if self.download.missing_bytes() < remaining || !self.download.is_starved() {
+                (last_progress, remaining) = (Instant::now(), self.download.missing_bytes());
+            } else if last_progress.elapsed() > STALL_TIMEOUT {
+                return Err(self.stall_failure(total));
             }
-            progress.send_if_modified(|shown| {
+            progress.send_if_modified(|current| {
                 let now = FetchProgress {
-                    done: total - left,
+                    done: total - remaining,
                     total,
                     sources: self.download.sources().count() as u64,
                 };
-                std::mem::replace(shown, now) != now
+                std::mem::replace(current, now) != now
             });
-            let deadline = self.instant(self.download.deadline());
+            let deadline = self.to_instant(self.download.deadline());
             tokio::select! {
-                Some((peer, number, news)) = self.told.1.recv() => self.news(peer, number, news)?,
-                Some(finished) = self.finishing.join_next() => finished.map_err(Failure::internal)??,
+                Some((peer, number, news)) = self.events.1.recv() => self.on_session_event(peer, number, news)?,
+                Some(finished) = self.sync_tasks.join_next() => finished.map_err(Failure::internal)??,
                 () = sleep_until(deadline) => self.feed(DownloadInput::DeadlineReached),
                 _ = refresh.tick() => {
                     if self.assets.store_view.membership().is_blocked(&self.asset.subject.0) {
                         return Err(ErrorCode::Blocked.into());
                     }
-                    self.meet(self.assets.holders_in_reach(self.asset).await);
-                    if self.start.elapsed() >= REFRESH_EVERY && self.widen().await {
-                        moved = Instant::now();
+                    self.add_holders(self.assets.likely_holders(self.asset).await);
+                    if self.start.elapsed() >= REFRESH_INTERVAL && self.add_fallbacks().await {
+                        last_progress = Instant::now();
                     }
                     self.feed(DownloadInput::Refresh);
                 }
             }
         }
-        self.finish();
-        while let Some(finished) = self.finishing.join_next().await {
+        self.sync_completed();
+        while let Some(finished) = self.sync_tasks.join_next().await {
             finished.map_err(Failure::internal)??;
         }
         progress.send_replace(FetchProgress {
             done: total,
             total,
-            sources: self.gave.len() as u64,
+            sources: self.contributors.len() as u64,
         });
         Ok(())
     }
 
     /// Adds fallback holders if the download has no usable source. Returns whether any were added.
-    async fn widen(&mut self) -> bool {
+    async fn add_fallbacks(&mut self) -> bool {
         if !self.download.is_starved() {
             return false;
         }
@@ -363,11 +368,11 @@ impl<'a> Run<'a> {
         more.truncate(HOLDERS_MAX);
         let added = more.len();
         self.fallbacks += added;
-        self.meet(more);
+        self.add_holders(more);
         added > 0
     }
 
-    fn meet(&mut self, holders: Vec<Holder>) {
+    fn add_holders(&mut self, holders: Vec<Holder>) {
         for holder in holders {
             let peer = holder.contact.peer();
             self.holders.entry(peer).or_insert(holder);
@@ -382,7 +387,7 @@ impl<'a> Run<'a> {
         self.download.handle(now, input);
     }
 
-    fn instant(&self, millis: u64) -> Instant {
+    fn to_instant(&self, millis: u64) -> Instant {
         let now = Instant::now();
         let due = self
             .start
@@ -391,10 +396,15 @@ impl<'a> Run<'a> {
         due.clamp(now + Duration::from_millis(1), now + SLEEP_MAX)
     }
 
-    fn news(&mut self, peer: PeerId, number: u64, news: SessionEvent) -> Result<(), Failure> {
+    fn on_session_event(
+        &mut self,
+        peer: PeerId,
+        number: u64,
+        news: SessionEvent,
+    ) -> Result<(), Failure> {
         let input = match news {
-            SessionEvent::NotWritten(error) => return Err(write_failure(&error)),
-            SessionEvent::Happened(input) => input,
+            SessionEvent::WriteFailed(error) => return Err(write_failure(&error)),
+            SessionEvent::Input(input) => input,
         };
         if self
             .sessions
@@ -405,21 +415,21 @@ impl<'a> Run<'a> {
         }
         match &input {
             DownloadInput::Verified { groups, .. } => {
-                self.gave
+                self.contributors
                     .extend(self.holders.get(&peer).map(|holder| holder.publisher));
                 self.flush(groups.count() * GROUP_BYTES);
             }
-            DownloadInput::WrongGroup { .. } => drop(self.wrong.insert(peer)),
+            DownloadInput::WrongGroup { .. } => drop(self.corrupt_peers.insert(peer)),
             _ => {}
         }
         self.feed(input);
         Ok(())
     }
 
-    async fn perform(&mut self, output: DownloadOutput<PeerId>) -> Result<(), Failure> {
+    async fn handle_output(&mut self, output: DownloadOutput<PeerId>) -> Result<(), Failure> {
         match output {
             DownloadOutput::RequestHave { peer } => {
-                self.ask(peer, Ask::Have(self.asset.promised.digest))
+                self.send_request(peer, SessionRequest::Have(self.asset.summary.digest))
             }
             DownloadOutput::Request {
                 peer,
@@ -429,13 +439,15 @@ impl<'a> Run<'a> {
             } => {
                 let blob = self.blobs[file];
                 if blob.size() > FLUSH_BYTES
-                    && self.growing.is_none_or(|(growing, _)| growing != blob)
+                    && self
+                        .large_file
+                        .is_none_or(|(large_file, _)| large_file != blob)
                 {
-                    self.growing = Some((blob, 0));
+                    self.large_file = Some((blob, 0));
                 }
-                self.ask(
+                self.send_request(
                     peer,
-                    Ask::Groups {
+                    SessionRequest::Groups {
                         request,
                         blob,
                         groups,
@@ -448,39 +460,39 @@ impl<'a> Run<'a> {
             }
             DownloadOutput::FileComplete { file } => {
                 self.complete.push(self.blobs[file]);
-                if self.complete.len() >= FINISH_FILES
-                    || self.complete.iter().map(Blob::size).sum::<u64>() >= FINISH_BYTES
+                if self.complete.len() >= SYNC_FILES
+                    || self.complete.iter().map(Blob::size).sum::<u64>() >= SYNC_BYTES
                 {
-                    self.finish();
+                    self.sync_completed();
                 }
             }
         }
         Ok(())
     }
 
-    fn ask(&mut self, peer: PeerId, ask: Ask) {
+    fn send_request(&mut self, peer: PeerId, ask: SessionRequest) {
         let Some(holder) = self.holders.get(&peer) else {
             return;
         };
-        let begin = || {
-            self.begun += 1;
-            Session::begin(
-                self.begun,
+        let spawn = || {
+            self.sessions_started += 1;
+            Session::spawn(
+                self.sessions_started,
                 self.assets.net.clone(),
                 holder.contact.clone(),
                 Arc::clone(&self.assets.store),
-                self.told.0.clone(),
+                self.events.0.clone(),
             )
         };
-        self.sessions.entry(peer).or_insert_with(begin).ask(ask);
+        self.sessions.entry(peer).or_insert_with(spawn).send(ask);
     }
 
     /// Flushes a large file in the background during its download, so that the final sync is short.
-    fn flush(&mut self, came: u64) {
-        let Some((blob, bytes)) = &mut self.growing else {
+    fn flush(&mut self, received: u64) {
+        let Some((blob, bytes)) = &mut self.large_file else {
             return;
         };
-        *bytes += came;
+        *bytes += received;
         if *bytes >= FLUSH_BYTES && !self.is_flushing.swap(true, Ordering::Relaxed) {
             *bytes = 0;
             let (store, blob, is_flushing) = (
@@ -488,7 +500,7 @@ impl<'a> Run<'a> {
                 *blob,
                 Arc::clone(&self.is_flushing),
             );
-            self.finishing.spawn_blocking(move || {
+            self.sync_tasks.spawn_blocking(move || {
                 let flushed = store.flush(&blob).map_err(|error| write_failure(&error));
                 is_flushing.store(false, Ordering::Relaxed);
                 flushed
@@ -497,13 +509,13 @@ impl<'a> Run<'a> {
     }
 
     /// Syncs the completed files in the background.
-    fn finish(&mut self) {
+    fn sync_completed(&mut self) {
         let (store, complete) = (
             Arc::clone(&self.assets.store),
             std::mem::take(&mut self.complete),
         );
         if !complete.is_empty() {
-            self.finishing.spawn_blocking(move || {
+            self.sync_tasks.spawn_blocking(move || {
                 store
                     .finish(&complete)
                     .map_err(|error| write_failure(&error))
@@ -511,42 +523,42 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn given_up(&self, total: u64) -> Failure {
-        let left = self.download.missing_bytes();
-        let slug = match () {
-            () if !self.wrong.is_empty()
-                && self.wrong.len() + self.fallbacks >= self.holders.len() =>
+    fn stall_failure(&self, total: u64) -> Failure {
+        let remaining = self.download.missing_bytes();
+        let code = match () {
+            () if !self.corrupt_peers.is_empty()
+                && self.corrupt_peers.len() + self.fallbacks >= self.holders.len() =>
             {
                 ErrorCode::HashMismatch
             }
-            () if left == total
-                && self.gave.is_empty()
+            () if remaining == total
+                && self.contributors.is_empty()
                 && self.download.sources().next().is_none() =>
             {
                 ErrorCode::NoHolder
             }
             () => ErrorCode::FilesIncomplete,
         };
-        Failure::new(slug)
-            .with("held_bytes", total - left)
+        Failure::new(code)
+            .with("held_bytes", total - remaining)
             .with("total_bytes", total)
     }
 }
 
 /// Deletes unreferenced files and logs the result.
-pub(super) fn collect(store: &BlobStore) {
-    match store.collect(SystemTime::now()) {
+pub(super) fn collect_garbage(store: &BlobStore) {
+    match store.collect_garbage(SystemTime::now()) {
         Ok(collected) if collected.files > 0 => {
             tracing::info!(
                 event = "files_collected",
                 files = collected.files,
                 bytes = collected.bytes,
-                "files that nobody keeps were deleted"
+                "deleted unreferenced files"
             );
         }
         Ok(_) => {}
         Err(error) => {
-            tracing::error!(event = "files_not_collected", %error, "files that nobody keeps were not deleted")
+            tracing::error!(event = "files_not_collected", %error, "failed to delete unreferenced files")
         }
     }
 }

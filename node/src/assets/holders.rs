@@ -11,16 +11,16 @@ use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
 
 use super::Assets;
-use kreisnetz_replica::address_book::PledgingNode;
+use kreisnetz_replica::address_book::MemberNode;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::files::AssetFiles;
 
 /// Default storage pledge in GiB, for members whose `node` entry has none.
-const PLEDGE_UNSTATED: u64 = 1;
+const DEFAULT_PLEDGE_GIB: u64 = 1;
 
 /// For this long after startup, a member counts as a reachable steward candidate even if its
 /// catalog is not yet known.
-const MEETING_TIME: Duration = Duration::from_secs(600);
+const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub(super) struct Holder {
 impl Assets {
     /// Returns the nodes that should hold an asset: those of adopters, confirmed holders, stewards
     /// and the publisher.
-    pub(super) async fn holders_in_reach(&self, asset: &AssetFiles) -> Vec<Holder> {
+    pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
         let (derived, now) = (self.store_view.derived(), self.clock.now());
         let is_live = |id: &PublisherId| !derived.publisher(id).is_some_and(|it| it.is_silent(now));
@@ -42,7 +42,7 @@ impl Assets {
         likely.retain(is_live);
         likely.extend(stewards(&digest, &publisher, self.candidates()));
         likely.push(publisher);
-        self.in_reach(likely, false).await
+        self.reachable_nodes(likely, false).await
     }
 
     /// Returns the nodes to try if the likely holders fail: connected members, substitute stewards,
@@ -56,12 +56,16 @@ impl Assets {
         let former = shortlist(&digest, &publisher, as_live);
         let listed = shortlist(&digest, &publisher, candidates);
         let listed = listed.iter().chain(&former).map(|one| one.publisher);
-        self.in_reach(listed.chain(self.adopters(asset)).collect(), true)
+        self.reachable_nodes(listed.chain(self.adopters(asset)).collect(), true)
             .await
     }
 
     /// Returns the connected or dialable nodes of `members`, connected ones first.
-    async fn in_reach(&self, members: Vec<PublisherId>, adds_connected: bool) -> Vec<Holder> {
+    async fn reachable_nodes(
+        &self,
+        members: Vec<PublisherId>,
+        include_connected: bool,
+    ) -> Vec<Holder> {
         let reports = self.net.peers().await.unwrap_or_default();
         let reports: BTreeMap<PeerId, PeerReport> = reports
             .into_iter()
@@ -70,11 +74,11 @@ impl Assets {
         let (nodes, membership) = (self.nodes(), self.store_view.membership());
         let rest = nodes
             .keys()
-            .filter(|_| adds_connected)
+            .filter(|_| include_connected)
             .map(|id| (*id, false));
         let mut seen = BTreeSet::from([membership.own]);
         let (mut connected, mut others) = (Vec::new(), Vec::new());
-        for (publisher, is_dialled) in members.into_iter().map(|id| (id, true)).chain(rest) {
+        for (publisher, may_dial) in members.into_iter().map(|id| (id, true)).chain(rest) {
             if !seen.insert(publisher) || membership.is_blocked(&publisher) {
                 continue;
             }
@@ -84,7 +88,7 @@ impl Assets {
                     || report.is_some_and(|report| !report.addresses.is_empty());
                 if report.is_some_and(|report| matches!(report.link, Link::Connected { .. })) {
                     connected.push(Holder { publisher, contact });
-                } else if is_dialled && has_address {
+                } else if may_dial && has_address {
                     others.push(Holder { publisher, contact });
                 }
             }
@@ -96,11 +100,11 @@ impl Assets {
     pub(super) fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let live = derived
-            .ledger
-            .of(&asset.subject)
+            .adoptions
+            .for_subject(&asset.subject)
             .into_iter()
             .filter(|adoption| {
-                adoption.stage != "ended" && membership.is_searched(&adoption.adopter)
+                adoption.stage != "ended" && membership.is_member_or_own(&adoption.adopter)
             });
         live.map(|adoption| adoption.adopter).collect()
     }
@@ -116,22 +120,22 @@ impl Assets {
         let (nodes, now) = (self.nodes(), self.clock.now());
         // A new node has the catalogs of only a few members. If only those members counted, the
         // node would become a steward of every asset.
-        let is_new_here = self.started.elapsed() < MEETING_TIME;
+        let is_warming_up = self.started.elapsed() < WARM_UP;
         let candidate = |publisher: PublisherId| {
             let known = derived.publisher(&publisher);
             let profile = membership.register.identity(&publisher)?;
             let nodes = nodes.get(&publisher).map(Vec::as_slice).unwrap_or_default();
-            let stated = nodes.iter().filter_map(|node| node.storage_gib);
+            let pledges = nodes.iter().filter_map(|node| node.storage_gib);
             let addresses = || nodes.iter().flat_map(|node| node.contact.addresses());
-            let is_unmet = is_new_here && derived.head(&publisher).is_none();
+            let lacks_catalog = is_warming_up && derived.head(&publisher).is_none();
             Some(Candidate {
                 publisher,
                 county: profile.ags().filter(|_| profile.class() == Class::County),
                 is_silent: known.is_some_and(|known| known.is_silent(now)),
-                gib: stated
+                gib: pledges
                     .reduce(u64::saturating_add)
-                    .unwrap_or(PLEDGE_UNSTATED),
-                has_address: addresses().next().is_some() || is_unmet,
+                    .unwrap_or(DEFAULT_PLEDGE_GIB),
+                has_address: addresses().next().is_some() || lacks_catalog,
                 serves_https: addresses().flatten().any(|part| part == Protocol::Https),
             })
         };
@@ -139,9 +143,9 @@ impl Assets {
             .publishers
             .keys()
             .copied()
-            .filter(|id| membership.is_searched(id))
+            .filter(|id| membership.is_member_or_own(id))
             .collect();
-        if is_new_here {
+        if is_warming_up {
             members.extend(membership.admission.members());
         }
         members.into_iter().filter_map(candidate).collect()
@@ -149,11 +153,11 @@ impl Assets {
 
     /// Returns the nodes of all members, from their `node` entries. For a trustee without a
     /// published address, falls back to the charter.
-    pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<PledgingNode>> {
-        let mut nodes = self.book.pledging();
+    pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
+        let mut nodes = self.book.member_nodes();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {
-            let of_publisher = nodes.entry(*publisher).or_default();
-            match of_publisher
+            let publisher_nodes = nodes.entry(*publisher).or_default();
+            match publisher_nodes
                 .iter_mut()
                 .find(|node| node.contact.peer() == contact.peer())
             {
@@ -161,7 +165,7 @@ impl Assets {
                     node.contact = contact.clone();
                 }
                 Some(_) => {}
-                None => of_publisher.push(PledgingNode {
+                None => publisher_nodes.push(MemberNode {
                     contact: contact.clone(),
                     storage_gib: None,
                 }),

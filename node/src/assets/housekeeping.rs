@@ -14,9 +14,9 @@ use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Kept, Reason};
+use kreisnetz_blobs::{RetainedAsset, RetentionReason};
 use kreisnetz_catalog::{Rank, Ranked};
-use kreisnetz_entries::entry::{Entry, Reading, Status};
+use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::NetworkEvent;
@@ -28,35 +28,35 @@ use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
-use super::fetch::{Chosen, collect};
+use super::fetch::{FileSelection, collect_garbage};
 use super::withheld::Withheld;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_replica::files::sightings::{Sighting, note, unconfirmed};
+use kreisnetz_replica::files::sightings::{Sighting, record, unconfirmed};
 use kreisnetz_replica::storage::throttle;
 
 /// Minimum interval between housekeeping rounds.
-const LOOK_EVERY: Duration = Duration::from_secs(3);
+const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
-const LOOK_AGAIN: Duration = Duration::from_secs(120);
+const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of missing assets retried in a round that no event triggered.
 const IDLE_RETRIES_MAX: usize = 12;
 /// Maximum number of idle rounds between two retries.
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Garbage collection runs at least once in this many rounds, to expire files that were only
 /// fetched on demand.
-const COLLECT_EVERY: u64 = 30;
+const GC_EVERY_ROUNDS: u64 = 30;
 /// Maximum time spent on one publisher in a round, so that a slow one cannot hold up the others.
-const TURN: Duration = Duration::from_secs(120);
+const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Each member's valid assets with files, and the rank of the head they were read from.
-pub(super) type Known = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
+pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
 /// State kept across housekeeping rounds.
 #[derive(Debug, Default)]
-struct Memory {
-    known: Known,
+struct State {
+    known: AssetCache,
     /// Manifests with a checksum mismatch whose files are already deleted.
     rejected: BTreeSet<Digest>,
 }
@@ -93,63 +93,66 @@ impl Retries {
 }
 
 /// Runs housekeeping until `stop` is cancelled.
-pub(super) async fn keep_house(assets: Assets, is_steward: bool, stop: CancellationToken) {
+pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
-    let mut memory = Memory::default();
+    let mut state = State::default();
     let mut retries = Retries::default();
-    for looks in 0_u64.. {
+    for round_number in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
             return;
         };
-        let mut memberships = assets.store_view.memberships();
+        let mut memberships = assets.store_view.membership_changes();
         let membership = memberships.borrow_and_update().clone();
         let mut catalogs = assets.store_view.changes();
         let before = catalogs.borrow_and_update().clone();
-        let (looking, began) = (assets.clone(), Instant::now());
-        let looked = tokio::task::spawn_blocking(move || {
-            let missing =
-                looking.look(&mut memory, is_steward, looks.is_multiple_of(COLLECT_EVERY));
-            (memory, missing)
+        let (planner, start) = (assets.clone(), Instant::now());
+        let planned = tokio::task::spawn_blocking(move || {
+            let missing = planner.plan_round(
+                &mut state,
+                is_steward,
+                round_number.is_multiple_of(GC_EVERY_ROUNDS),
+            );
+            (state, missing)
         });
-        let Ok((looked_at, missing)) = looked.await else {
+        let Ok((returned, missing)) = planned.await else {
             return;
         };
-        memory = looked_at;
-        let rest = throttle::rest_after(began.elapsed(), LOOK_EVERY);
+        state = returned;
+        let pause = throttle::pause_after(start.elapsed(), ROUND_INTERVAL_MIN);
         let due = retries.due(&missing);
         let round = async {
-            if assets.fetch_all(due, looks).await {
+            if assets.fetch_all(due, round_number).await {
                 tokio::select! {
-                    () = arrival(&mut events), if !missing.is_empty() => {}
+                    () = inbound_connection(&mut events), if !missing.is_empty() => {}
                     () = assets.substituted.notified() => {}
                     Ok(()) = changes.changed() => {}
                     Ok(()) = fork_changes.changed() => {}
                     () = assets.rejected.notified() => {}
-                    () = sleep(LOOK_AGAIN) => retries.is_idle = true,
+                    () = sleep(ROUND_INTERVAL_MAX) => retries.is_idle = true,
                 }
             }
-            sleep(rest).await;
+            sleep(pause).await;
         };
         // Blocking a publisher takes effect immediately, even during a fetch.
-        let has_moved = |now: &Arc<MembershipView>| {
+        let has_changed = |now: &Arc<MembershipView>| {
             let derived = assets.store_view.derived();
             let mut publishers = derived.publishers.keys();
             now.charter.digest() != membership.charter.digest()
-                || publishers.any(|id| now.is_searched(id) != membership.is_searched(id))
+                || publishers.any(|id| now.is_member_or_own(id) != membership.is_member_or_own(id))
         };
         // A recovery also interrupts the round, but only after a delay. Otherwise a member could
         // starve fetches by constantly starting new epochs.
         let recovery = async {
-            sleep(rest).await;
+            sleep(pause).await;
             let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
             changed.await.is_ok()
         };
         tokio::select! {
             () = stop.cancelled() => return,
             true = recovery => {}
-            () = async { sleep(rest).await; assets.blocked.notified().await } => {}
-            is_closed = async { memberships.wait_for(has_moved).await.is_err() } => if is_closed { return },
+            () = async { sleep(pause).await; assets.blocked.notified().await } => {}
+            is_closed = async { memberships.wait_for(has_changed).await.is_err() } => if is_closed { return },
             () = round => {}
         }
     }
@@ -164,7 +167,7 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
 
 /// Waits for an inbound connection. Holders that cannot be dialled connect to the stewards
 /// themselves, and only briefly.
-async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>) {
+async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
             Ok(NetworkEvent::Connected {
@@ -180,24 +183,24 @@ async fn arrival(events: &mut broadcast::Receiver<NetworkEvent>) {
 impl Assets {
     /// Updates the reasons for keeping each manifest, and deletes files that are no longer needed.
     /// Returns the assets to fetch, each with its reason.
-    fn look(
+    fn plan_round(
         &self,
-        memory: &mut Memory,
+        state: &mut State,
         is_steward: bool,
-        is_due: bool,
-    ) -> Vec<(AssetFiles, Reason)> {
-        let Memory { known, rejected } = memory;
+        is_gc_due: bool,
+    ) -> Vec<(AssetFiles, RetentionReason)> {
+        let State { known, rejected } = state;
         // Read the stored manifests before the catalogs, so that no manifest is newer than the
         // catalogs.
-        let kept = self.store.kept();
+        let kept = self.store.retained();
         let epochs_before = known
             .iter()
             .map(|(id, (rank, _))| (*id, rank.epoch))
             .collect();
-        self.learn(known);
+        self.refresh_cache(known);
         // Read the alarm after the catalogs. A foreign head is stored together with its alarm, so
         // we cannot see the head and miss the alarm.
-        let trusted = self.trusted().unwrap_or_else(|failure| {
+        let trusted = self.trusted_manifests().unwrap_or_else(|failure| {
             tracing::warn!(%failure, "the trusted catalog could not be read");
             Some(BTreeSet::new())
         });
@@ -205,28 +208,29 @@ impl Assets {
         let own = membership.own;
         self.update_candidates();
         let mut spare = Vec::new();
-        let mut wanted: BTreeMap<Digest, BTreeSet<Reason>> = BTreeMap::new();
+        let mut wanted: BTreeMap<Digest, BTreeSet<RetentionReason>> = BTreeMap::new();
         let mut missing = Vec::new();
         for asset in known.values().flat_map(|(_, assets)| assets) {
-            let digest = asset.promised.digest;
+            let digest = asset.summary.digest;
             let reason = if asset.subject.0 != own {
                 let mut stewardship = self.stewardship();
                 let is_chosen = is_steward
                     && stewardship.is_shortlisted(asset, own)
                     && stewardship.stewards(asset).contains(&own);
-                is_chosen.then_some(Reason::Stewarded)
+                is_chosen.then_some(RetentionReason::Stewarded)
             } else if trusted
                 .as_ref()
                 .is_none_or(|trusted| trusted.contains(&digest))
             {
-                Some(Reason::Own)
+                Some(RetentionReason::Own)
             } else {
                 // The asset may have been published with a stolen key, so the quota applies.
-                Some(Reason::Stewarded)
+                Some(RetentionReason::Stewarded)
             };
             wanted.entry(digest).or_default().extend(reason);
             missing.extend(reason.map(|reason| (asset.clone(), reason)));
-            let was_steward = |kept: &Kept| kept.reasons.contains(&Reason::Stewarded);
+            let was_steward =
+                |kept: &RetainedAsset| kept.reasons.contains(&RetentionReason::Stewarded);
             if reason.is_none() && kept.get(&digest).is_some_and(was_steward) {
                 let known = derived.publisher(&asset.subject.0);
                 let is_silent = known.is_some_and(|known| known.is_silent(self.clock.now()));
@@ -236,34 +240,43 @@ impl Assets {
         // Another entry may reference the same files.
         spare.retain(|(_, digest)| wanted.get(digest).is_none_or(BTreeSet::is_empty));
         for (_, digest) in &spare {
-            wanted.entry(*digest).or_default().insert(Reason::Stewarded);
+            wanted
+                .entry(*digest)
+                .or_default()
+                .insert(RetentionReason::Stewarded);
         }
         self.spare.set(spare);
-        if let Err(error) = self.spare.make_room(&self.store, 0) {
-            tracing::debug!(%error, "the reserve of the disk is not free");
+        if let Err(error) = self.spare.make_space(&self.store, 0) {
+            tracing::debug!(%error, "failed to free the disk reserve");
         }
         let live: BTreeSet<Digest> = wanted.keys().copied().collect();
         let mut offered = live.clone();
-        let adopted = self.adopted();
+        let adopted = self.adopted_assets();
         for asset in &adopted {
-            let digest = asset.promised.digest;
-            wanted.entry(digest).or_default().insert(Reason::Adopted);
-            if membership.is_searched(&asset.subject.0) {
+            let digest = asset.summary.digest;
+            wanted
+                .entry(digest)
+                .or_default()
+                .insert(RetentionReason::Adopted);
+            if membership.is_member_or_own(&asset.subject.0) {
                 offered.insert(digest);
             }
         }
         if let Some(trusted) = &trusted {
             let held = kept.iter().filter(|(digest, kept)| {
-                kept.reasons.contains(&Reason::Own) || trusted.contains(digest)
+                kept.reasons.contains(&RetentionReason::Own) || trusted.contains(digest)
             });
             for (digest, _) in held {
-                wanted.entry(*digest).or_default().insert(Reason::Own);
+                wanted
+                    .entry(*digest)
+                    .or_default()
+                    .insert(RetentionReason::Own);
             }
         }
-        let doubted = self
+        let suspect = self
             .record_sightings(known, &epochs_before, &kept, &adopted)
             .and_then(|()| unconfirmed(&self.store_view.reader, &derived))
-            .map(|found| BTreeSet::from_iter(found.iter().map(|seen| seen.manifest)))
+            .map(|found| BTreeSet::from_iter(found.iter().map(|sighting| sighting.manifest)))
             .unwrap_or_else(|failure| {
                 tracing::warn!(%failure, "only the files of current entries are served");
                 kept.keys().copied().collect()
@@ -272,30 +285,30 @@ impl Assets {
             // Our own files are stored before their entry is signed.
             let is_new = kept.publisher == own && kept.retired.is_none() && !kept.is_erased;
             let is_offered = is_new || offered.contains(digest);
-            !is_offered || (doubted.contains(digest) && !live.contains(digest))
+            !is_offered || (suspect.contains(digest) && !live.contains(digest))
         });
         let withheld = Withheld::new(&self.store, withheld.map(|(digest, _)| *digest).collect());
         self.withheld.send_replace(Some(Arc::new(withheld)));
         let invalid = kept.iter().filter(|(_, kept)| kept.valid == Some(false));
         let before = std::mem::replace(rejected, invalid.map(|(digest, _)| *digest).collect());
-        let named = known.values().flat_map(|(_, assets)| assets);
-        let is_discarded = self.settle(&kept, named.chain(&adopted), &wanted);
-        if self.adjust(&wanted) || is_discarded || is_due || *rejected != before {
-            collect(&self.store);
+        let referenced = known.values().flat_map(|(_, assets)| assets);
+        let is_discarded = self.reconcile(&kept, referenced.chain(&adopted), &wanted);
+        if self.update_reasons(&wanted) || is_discarded || is_gc_due || *rejected != before {
+            collect_garbage(&self.store);
         }
         missing.retain(|(asset, reason)| {
-            let digest = &asset.promised.digest;
+            let digest = &asset.summary.digest;
             match self.store.is_valid(digest) {
                 Some(false) => false,
-                None if *reason != Reason::Own => true,
-                _ => !self.is_here(digest),
+                None if *reason != RetentionReason::Own => true,
+                _ => !self.is_stored(digest),
             }
         });
         missing
     }
 
     /// Returns the manifests in the trusted version of our catalog, or `None` if there is no alarm.
-    fn trusted(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
+    fn trusted_manifests(&self) -> Result<Option<BTreeSet<Digest>>, Failure> {
         let reader = &self.store_view.reader;
         let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
             return Ok(None);
@@ -313,35 +326,39 @@ impl Assets {
     /// Stewarded copies need no record, since they are served only while their entry is live.
     fn record_sightings(
         &self,
-        known: &Known,
+        known: &AssetCache,
         epochs_before: &BTreeMap<PublisherId, u64>,
-        kept: &BTreeMap<Digest, Kept>,
+        kept: &BTreeMap<Digest, RetainedAsset>,
         adopted: &[AssetFiles],
     ) -> Result<(), Failure> {
         let derived = self.store_view.derived();
-        let is_used = |kept: &Kept| kept.reasons.iter().any(|why| *why != Reason::Stewarded);
+        let is_used = |kept: &RetainedAsset| {
+            kept.reasons
+                .iter()
+                .any(|reason| *reason != RetentionReason::Stewarded)
+        };
         let used: BTreeSet<Digest> = kept
             .iter()
             .filter_map(|(digest, kept)| is_used(kept).then_some(*digest))
-            .chain(adopted.iter().map(|asset| asset.promised.digest))
+            .chain(adopted.iter().map(|asset| asset.summary.digest))
             .collect();
         Handle::current().block_on(self.sightings.update(|table| {
-            table.retain(|_, seen| seen.is_fetched || used.contains(&seen.manifest));
+            table.retain(|_, sighting| sighting.is_fetched || used.contains(&sighting.manifest));
             for asset in adopted {
                 // The adoption may predate a recovery seen in this round, so prefer the earlier
                 // epoch.
                 let publisher = &asset.subject.0;
                 let epoch = epochs_before.get(publisher).copied();
                 if let Some(epoch) = epoch.or_else(|| Some(derived.head(publisher)?.epoch)) {
-                    let seen = Sighting::of(asset, epoch);
-                    table.entry(seen.key()).or_insert(seen);
+                    let sighting = Sighting::new(asset, epoch);
+                    table.entry(sighting.key()).or_insert(sighting);
                 }
             }
             for (rank, assets) in known.values() {
                 for asset in assets {
-                    let digest = asset.promised.digest;
+                    let digest = asset.summary.digest;
                     if used.contains(&digest) || table.contains_key(&(asset.subject.0, digest)) {
-                        note(table, Sighting::of(asset, rank.epoch));
+                        record(table, Sighting::new(asset, rank.epoch));
                     }
                 }
             }
@@ -349,14 +366,17 @@ impl Assets {
     }
 
     /// Reloads the assets of publishers whose head changed.
-    pub(super) fn learn(&self, known: &mut Known) {
+    pub(super) fn refresh_cache(&self, known: &mut AssetCache) {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
-        known.retain(|id, _| derived.publishers.contains_key(id) && membership.is_searched(id));
+        known
+            .retain(|id, _| derived.publishers.contains_key(id) && membership.is_member_or_own(id));
         for (id, publisher) in &derived.publishers {
             let Some(head) = publisher.head.as_ref().map(Ranked::rank) else {
                 continue;
             };
-            if !membership.is_searched(id) || known.get(id).is_some_and(|(held, _)| *held == head) {
+            if !membership.is_member_or_own(id)
+                || known.get(id).is_some_and(|(held, _)| *held == head)
+            {
                 continue;
             }
             match self.assets_of(id) {
@@ -383,8 +403,8 @@ impl Assets {
             .filter(|leaf| may_have_files(leaf.kind()))
             .filter_map(|leaf| {
                 let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
-                let Reading { entry, status } = entry.read(&writer);
-                let files = AssetFiles::of(*publisher, &entry)?;
+                let SanitisedEntry { entry, status } = entry.read(&writer);
+                let files = AssetFiles::from_entry(*publisher, &entry)?;
                 // Stewards are chosen regardless of software version, so they also keep files of
                 // entries they cannot interpret.
                 let is_valid = is_own || !matches!(status, Status::Invalid(_));
@@ -394,11 +414,11 @@ impl Assets {
     }
 
     /// Returns the assets that this county has adopted and still uses, at the adopted version.
-    fn adopted(&self) -> Vec<AssetFiles> {
+    fn adopted_assets(&self) -> Vec<AssetFiles> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
-            .ledger
-            .by(own)
+            .adoptions
+            .by_adopter(own)
             .filter(|(_, adoption)| adoption.stage != "ended");
         let files = live.filter_map(|(_, adoption)| {
             let bytes = self
@@ -406,83 +426,90 @@ impl Assets {
                 .reader
                 .entry(&adoption.about_digest)
                 .ok()??;
-            AssetFiles::of(adoption.named.0, &Entry::parse(&bytes).ok()?)
+            AssetFiles::from_entry(adoption.target.0, &Entry::parse(&bytes).ok()?)
         });
         files.collect()
     }
 
     /// Adds and removes the retention reasons that derive from catalogs. Leaves pins and on-demand
     /// fetches alone. Returns whether any reason was removed.
-    fn adjust(&self, wanted: &BTreeMap<Digest, BTreeSet<Reason>>) -> bool {
-        let mut is_taken = false;
-        for (digest, kept) in self.store.kept() {
+    fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
+        let mut is_released = false;
+        for (digest, kept) in self.store.retained() {
             let wanted = wanted.get(&digest).cloned().unwrap_or_default();
-            for reason in [Reason::Own, Reason::Adopted, Reason::Stewarded] {
-                let done = match (wanted.contains(&reason), kept.reasons.contains(&reason)) {
+            for reason in [
+                RetentionReason::Own,
+                RetentionReason::Adopted,
+                RetentionReason::Stewarded,
+            ] {
+                let result = match (wanted.contains(&reason), kept.reasons.contains(&reason)) {
                     (true, false) if kept.valid != Some(false) => {
                         match self.store.manifest(&digest) {
                             Ok(Some(manifest)) => self
                                 .store
-                                .keep(kept.publisher, &manifest, reason)
+                                .retain(kept.publisher, &manifest, reason)
                                 .map_err(|error| error.to_string()),
-                            Ok(None) => Err("the list of files is damaged".to_owned()),
+                            Ok(None) => Err("the manifest is corrupt".to_owned()),
                             Err(error) => Err(error.to_string()),
                         }
                     }
                     (false, true) => {
-                        is_taken = true;
+                        is_released = true;
                         self.store
                             .release(&digest, reason)
                             .map_err(|error| error.to_string())
                     }
                     _ => Ok(()),
                 };
-                if let Err(error) = done {
-                    tracing::warn!(manifest = %digest, %error, "why files are kept could not be noted");
+                if let Err(error) = result {
+                    tracing::warn!(manifest = %digest, %error, "failed to update retention reasons");
                 }
             }
         }
-        is_taken
+        is_released
     }
 
-    pub(super) fn is_here(&self, digest: &Digest) -> bool {
+    pub(super) fn is_stored(&self, digest: &Digest) -> bool {
         let Ok(Some(manifest)) = self.store.manifest(digest) else {
             return false;
         };
         manifest
             .files()
             .iter()
-            .all(|file| self.store.is_whole(&file.into()))
+            .all(|file| self.store.is_complete(&file.into()))
     }
 
     /// Fetches the missing assets, one publisher at a time. Returns `false` if any publisher timed
     /// out.
-    async fn fetch_all(&self, missing: &[(AssetFiles, Reason)], round: u64) -> bool {
+    async fn fetch_all(&self, missing: &[(AssetFiles, RetentionReason)], round: u64) -> bool {
         let mut is_done = true;
         for assets in missing.chunk_by(|(a, _), (b, _)| a.subject.0 == b.subject.0) {
             // Rotate the order each round, so that a slow asset does not starve the rest.
             let (last, first) =
                 assets.split_at(usize::try_from(round).unwrap_or_default() % assets.len());
-            is_done &= timeout(TURN, self.fetch_each(first.iter().chain(last)))
+            is_done &= timeout(PUBLISHER_TIMEOUT, self.fetch_each(first.iter().chain(last)))
                 .await
                 .is_ok();
         }
         is_done
     }
 
-    async fn fetch_each(&self, assets: impl Iterator<Item = &(AssetFiles, Reason)>) {
+    async fn fetch_each(&self, assets: impl Iterator<Item = &(AssetFiles, RetentionReason)>) {
         for (asset, reason) in assets {
             let (progress, _) = watch::channel(FetchProgress::default());
             let slug = &asset.subject.1;
-            match self.fetch(asset, &Chosen::All, *reason, &progress).await {
+            match self
+                .fetch(asset, &FileSelection::All, *reason, &progress)
+                .await
+            {
                 Ok(fetched) => {
-                    tracing::info!(event = "files_kept", %slug, ?reason, bytes = fetched.fetched, "files were fetched to be kept here")
+                    tracing::info!(event = "files_kept", %slug, ?reason, bytes = fetched.fetched, "fetched files to retain")
                 }
-                Err(failure) if failure.slug() == ErrorCode::NoHolder => {
+                Err(failure) if failure.code() == ErrorCode::NoHolder => {
                     tracing::debug!(%slug, "no holder yet")
                 }
                 Err(failure) => {
-                    tracing::info!(event = "files_not_kept", %slug, ?reason, %failure, "files are not kept here yet")
+                    tracing::info!(event = "files_not_kept", %slug, ?reason, %failure, "failed to fetch files; will retry")
                 }
             }
         }
@@ -490,7 +517,7 @@ impl Assets {
 }
 
 fn may_have_files(kind: &str) -> bool {
-    schema::named(kind).is_none_or(Schema::has_files)
+    schema::by_name(kind).is_none_or(Schema::has_files)
 }
 
 #[cfg(test)]

@@ -5,21 +5,21 @@ use std::time::Duration;
 use futures::stream::FuturesUnordered;
 use futures::{AsyncReadExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{ManifestRefused, accept_manifest};
+use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::{sleep, timeout};
 
 use super::holders::Holder;
 use super::{Assets, session};
-use kreisnetz_replica::files::{AssetFiles, false_checksum, write_failure};
+use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
 /// Timeout for a manifest request to one holder.
-const LIST_WITHIN: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Delay before the next holder is queried in parallel.
-const ASK_NEXT_AFTER: Duration = Duration::from_secs(1);
+const HEDGE_DELAY: Duration = Duration::from_secs(1);
 /// Maximum number of concurrent requests. Each response can be up to [`MANIFEST_BYTES_MAX`] long.
-const ASKED_MAX: usize = 8;
+const IN_FLIGHT_MAX: usize = 8;
 
 impl Assets {
     /// Returns the manifest and the holders to download the files from. Tries the fallbacks if the
@@ -28,16 +28,16 @@ impl Assets {
         &self,
         asset: &AssetFiles,
     ) -> Result<(Manifest, Vec<Holder>), Failure> {
-        let mut holders = self.holders_in_reach(asset).await;
-        let is_among = |holders: &[Holder], one: &Holder| {
+        let mut holders = self.likely_holders(asset).await;
+        let contains = |holders: &[Holder], other: &Holder| {
             let mut peers = holders.iter().map(|holder| holder.contact.peer());
-            peers.any(|peer| peer == one.contact.peer())
+            peers.any(|peer| peer == other.contact.peer())
         };
         let mut all = self.fallbacks(asset).await;
-        all.retain(|fallback| !is_among(&holders, fallback));
+        all.retain(|fallback| !contains(&holders, fallback));
         all.splice(..0, holders.iter().cloned());
         let (manifest, sender) = self.manifest(asset, &all).await?;
-        let sender = sender.filter(|sender| !is_among(&holders, sender));
+        let sender = sender.filter(|sender| !contains(&holders, sender));
         holders.splice(..0, sender);
         Ok((manifest, holders))
     }
@@ -52,36 +52,36 @@ impl Assets {
         asset: &AssetFiles,
         holders: &[Holder],
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        let (store, digest) = (self.store.clone(), asset.promised.digest);
+        let (store, digest) = (self.store.clone(), asset.summary.digest);
         if store.is_valid(&digest) == Some(false) {
-            return Err(false_checksum());
+            return Err(checksum_mismatch());
         }
-        let held = tokio::task::spawn_blocking(move || store.manifest(&digest))
+        let stored = tokio::task::spawn_blocking(move || store.manifest(&digest))
             .await
             .map_err(Failure::internal)?;
-        if let Some(manifest) = held.map_err(|error| write_failure(&error))? {
+        if let Some(manifest) = stored.map_err(|error| write_failure(&error))? {
             return Ok((manifest, None));
         }
-        let ask = |holder| async move {
-            let asked = timeout(LIST_WITHIN, self.ask_for_list(holder, asset)).await;
-            Some((holder, asked.ok()??))
+        let request = |holder| async move {
+            let pending = timeout(REQUEST_TIMEOUT, self.request_manifest(holder, asset)).await;
+            Some((holder, pending.ok()??))
         };
-        let (mut others, mut asked) = (holders.iter(), FuturesUnordered::new());
+        let (mut remaining, mut pending) = (holders.iter(), FuturesUnordered::new());
         loop {
-            asked.extend(others.next().map(ask));
-            let answer = tokio::select! {
-                Some(answer) = asked.next() => answer,
-                () = sleep(ASK_NEXT_AFTER), if others.len() > 0 && asked.len() < ASKED_MAX => continue,
+            pending.extend(remaining.next().map(request));
+            let response = tokio::select! {
+                Some(response) = pending.next() => response,
+                () = sleep(HEDGE_DELAY), if remaining.len() > 0 && pending.len() < IN_FLIGHT_MAX => continue,
                 else => return Err(Failure::new(ErrorCode::NoHolder)),
             };
-            let Some((holder, document)) = answer else {
+            let Some((holder, document)) = response else {
                 continue;
             };
-            match accept_manifest(&document, &asset.promised) {
+            match accept_manifest(&document, &asset.summary) {
                 Ok(manifest) => return Ok((manifest, Some(holder.clone()))),
                 // A digest mismatch is the sender's offence. Any other error is in signed data, so
                 // the publisher caused it.
-                Err(ManifestRefused::Digest) => {
+                Err(InvalidManifest::Digest) => {
                     let _ = self
                         .net
                         .offended(holder.contact.peer(), Offence::of(Reason::WrongGroup))
@@ -97,11 +97,12 @@ impl Assets {
         }
     }
 
-    async fn ask_for_list(&self, holder: &Holder, asset: &AssetFiles) -> Option<Vec<u8>> {
+    async fn request_manifest(&self, holder: &Holder, asset: &AssetFiles) -> Option<Vec<u8>> {
         let mut stream = session::open(&self.net, &holder.contact).await?;
-        let digest = asset.promised.digest;
-        let answer = session::ask(&mut stream, &TransferRequest::Manifest { digest }).await?;
-        let TransferResponse::Follows(bytes) = answer else {
+        let digest = asset.summary.digest;
+        let response =
+            session::round_trip(&mut stream, &TransferRequest::Manifest { digest }).await?;
+        let TransferResponse::Follows(bytes) = response else {
             return None;
         };
         let bytes = usize::try_from(bytes)

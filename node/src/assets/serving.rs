@@ -25,84 +25,84 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 use super::withheld::{self, Withheld};
 
 /// Retry delay sent to a peer when all slots are in use, in milliseconds.
-const BUSY_MS: u64 = 1_000;
+const BUSY_RETRY_MS: u64 = 1_000;
 /// Size of one write. The peer must accept each write within the idle timeout.
-const PIECE_BYTES: usize = 128 * 1024;
+const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 
 /// Serves files from the blob store.
 #[derive(Clone, Debug)]
-pub(crate) struct FileServing {
+pub(crate) struct FileServer {
     store: Arc<BlobStore>,
-    withheld: withheld::Shared,
+    withheld: withheld::WithheldSender,
     /// Counted per guest, so that a new stream does not reset the limit.
-    guest_lists: Arc<Mutex<BTreeMap<PeerId, Lists>>>,
+    guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
     slots: Slots,
-    pace: Pace,
-    is_hostile: bool,
+    upload_limiter: UploadLimiter,
+    sends_corrupt_data: bool,
 }
 
-impl FileServing {
+impl FileServer {
     /// `upload_rate` limits the total for all peers, in bytes per second.
     pub(crate) fn new(store: Arc<BlobStore>, upload_rate: Option<u64>) -> Self {
         Self {
             store,
-            withheld: withheld::Shared::default(),
-            guest_lists: Arc::default(),
+            withheld: withheld::WithheldSender::default(),
+            guest_limiters: Arc::default(),
             slots: Slots::new(),
-            pace: Pace::new(upload_rate),
-            is_hostile: is_hostile(),
+            upload_limiter: UploadLimiter::new(upload_rate),
+            sends_corrupt_data: sends_corrupt_data(),
         }
     }
 
     /// Returns the channel that sets the files to withhold. No files are served until the first set
     /// has been sent.
-    pub(crate) fn withheld(&self) -> withheld::Shared {
+    pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }
 
-    fn allows_list(&self, guest: PeerId) -> bool {
+    fn allows_guest_request(&self, guest: PeerId) -> bool {
         let mut guests = self
-            .guest_lists
+            .guest_limiters
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        guests.retain(|_, lists| !lists.is_expired());
-        guests.entry(guest).or_default().may()
+        guests.retain(|_, limiter| !limiter.is_expired());
+        guests.entry(guest).or_default().try_acquire()
     }
 }
 
-impl FileSource for FileServing {
+impl FileSource for FileServer {
     fn serve(
         &self,
         peer: PeerId,
         is_member: bool,
         stream: SyncStream,
     ) -> BoxFuture<'static, Option<Offence>> {
-        let serving = self.clone();
+        let server = self.clone();
         async move {
-            let ended = serving.converse((!is_member).then_some(peer), stream).await;
-            if let Err(Ended::Offence(offence)) = ended { Some(offence) } else { None }
+            let result = server.serve_stream((!is_member).then_some(peer), stream).await;
+            if let Err(StreamError::Offence(offence)) = result { Some(offence) } else { None }
         }
-        .map(move |offence| offence.inspect(|offence| tracing::debug!(%peer, reason = offence.reason.code(), "a question for files")))
+        .map(move |offence| offence.inspect(|offence| tracing::debug!(%peer, reason = offence.reason.code(), "invalid file request")))
         .boxed()
     }
 }
 
 /// Reason why a stream ended before the peer closed it.
-enum Ended {
+enum StreamError {
     Offence(Offence),
-    Broken,
+    Closed,
 }
 
 /// A response header and body.
-struct Answer {
-    head: TransferResponse,
+struct Response {
+    header: TransferResponse,
     body: Vec<u8>,
 }
 
 /// A response and the slot it occupies until it is sent. Idle streams occupy no slot.
-struct Ready {
-    answer: Answer,
-    _place: Option<Slot>,
+struct PreparedResponse {
+    response: Response,
+    _slot: Option<Slot>,
 }
 
 /// Limits the number of responses in flight.
@@ -124,154 +124,176 @@ impl Slots {
     }
 
     /// Acquires a slot, if one is free.
-    fn take(&self, is_member: bool) -> Option<Slot> {
-        let as_guest = if is_member {
+    fn try_acquire(&self, is_member: bool) -> Option<Slot> {
+        let guest_permit = if is_member {
             None
         } else {
             Some(Arc::clone(&self.for_guests).try_acquire_owned().ok()?)
         };
-        Some((Arc::clone(&self.all).try_acquire_owned().ok()?, as_guest))
+        Some((
+            Arc::clone(&self.all).try_acquire_owned().ok()?,
+            guest_permit,
+        ))
     }
 }
 
-impl FileServing {
-    async fn converse(&self, guest: Option<PeerId>, stream: SyncStream) -> Result<(), Ended> {
-        let (mut reading, mut writing) = stream.split();
-        let mut lists = Lists::default();
-        let mut answer = self.next(guest, &mut reading, &mut lists).await?;
-        while let Some(ready) = answer {
-            // Read the next response from disk while sending this one.
-            let (sent, next) = tokio::join!(
-                self.send(&mut writing, ready),
-                self.next(guest, &mut reading, &mut lists)
-            );
-            sent?;
-            answer = next?;
-        }
-        Ok(frames::finish(&mut writing, idle()).await?)
-    }
-
-    async fn next(
+impl FileServer {
+    async fn serve_stream(
         &self,
         guest: Option<PeerId>,
-        reading: &mut (impl futures::AsyncRead + Unpin),
-        lists: &mut Lists,
-    ) -> Result<Option<Ready>, Ended> {
-        let Some(request) = frames::read(reading, TRANSFER_REQUEST_BYTES_MAX, idle()).await? else {
+        stream: SyncStream,
+    ) -> Result<(), StreamError> {
+        let (mut reader, mut writer) = stream.split();
+        let mut limiter = RequestLimiter::default();
+        let mut response = self.prepare_next(guest, &mut reader, &mut limiter).await?;
+        while let Some(ready) = response {
+            // Read the next response from disk while sending this one.
+            let (sent, next) = tokio::join!(
+                self.send(&mut writer, ready),
+                self.prepare_next(guest, &mut reader, &mut limiter)
+            );
+            sent?;
+            response = next?;
+        }
+        Ok(frames::finish(&mut writer, idle_deadline()).await?)
+    }
+
+    async fn prepare_next(
+        &self,
+        guest: Option<PeerId>,
+        reader: &mut (impl futures::AsyncRead + Unpin),
+        limiter: &mut RequestLimiter,
+    ) -> Result<Option<PreparedResponse>, StreamError> {
+        let Some(request) =
+            frames::read(reader, TRANSFER_REQUEST_BYTES_MAX, idle_deadline()).await?
+        else {
             return Ok(None);
         };
         let request = TransferRequest::decode(&request).map_err(|error| match error {
-            MessageError::UnknownType(_) => Ended::Broken,
-            MessageError::Malformed(_) => Ended::Offence(Offence::of(Reason::Malformed)),
+            MessageError::UnknownType(_) => StreamError::Closed,
+            MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
-        let busy = |millis| Ready {
-            answer: Answer {
-                head: TransferResponse::Busy(millis),
+        let busy = |millis| PreparedResponse {
+            response: Response {
+                header: TransferResponse::Busy(millis),
                 body: Vec::new(),
             },
-            _place: None,
+            _slot: None,
         };
         if !matches!(request, TransferRequest::Groups { .. })
-            && !guest.map_or_else(|| lists.may(), |guest| self.allows_list(guest))
+            && !guest.map_or_else(
+                || limiter.try_acquire(),
+                |guest| self.allows_guest_request(guest),
+            )
         {
             return Ok(Some(busy(10_000)));
         }
         let mut withheld = self.withheld.subscribe();
-        let withheld = timeout_at(idle(), withheld.wait_for(Option::is_some))
+        let withheld = timeout_at(idle_deadline(), withheld.wait_for(Option::is_some))
             .await
             .ok()
             .and_then(|withheld| withheld.ok()?.clone());
         let Some(withheld) = withheld else {
-            return Ok(Some(busy(BUSY_MS)));
+            return Ok(Some(busy(BUSY_RETRY_MS)));
         };
-        let Some(slot) = self.slots.take(guest.is_none()) else {
-            return Ok(Some(busy(BUSY_MS)));
+        let Some(slot) = self.slots.try_acquire(guest.is_none()) else {
+            return Ok(Some(busy(BUSY_RETRY_MS)));
         };
         let store = Arc::clone(&self.store);
-        let answer = tokio::task::spawn_blocking(move || answer(&store, &withheld, &request))
-            .await
-            .map_err(|_| Ended::Broken)?;
-        Ok(Some(Ready {
-            answer,
-            _place: Some(slot),
+        let response =
+            tokio::task::spawn_blocking(move || build_response(&store, &withheld, &request))
+                .await
+                .map_err(|_| StreamError::Closed)?;
+        Ok(Some(PreparedResponse {
+            response,
+            _slot: Some(slot),
         }))
     }
 
     async fn send(
         &self,
-        writing: &mut (impl AsyncWrite + Unpin),
-        ready: Ready,
-    ) -> Result<(), Ended> {
-        let Ready { mut answer, _place } = ready;
-        if let Some(last) = answer.body.last_mut().filter(|_| self.is_hostile) {
+        writer: &mut (impl AsyncWrite + Unpin),
+        ready: PreparedResponse,
+    ) -> Result<(), StreamError> {
+        let PreparedResponse {
+            mut response,
+            _slot,
+        } = ready;
+        if let Some(last) = response.body.last_mut().filter(|_| self.sends_corrupt_data) {
             *last ^= 1;
         }
-        self.pace.wait(answer.body.len()).await;
-        frames::write(writing, &answer.head.encode(), HAVE_BYTES_MAX, idle()).await?;
-        for piece in answer.body.chunks(PIECE_BYTES) {
-            timeout_at(idle(), writing.write_all(piece))
+        self.upload_limiter.wait(response.body.len()).await;
+        frames::write(
+            writer,
+            &response.header.encode(),
+            HAVE_BYTES_MAX,
+            idle_deadline(),
+        )
+        .await?;
+        for chunk in response.body.chunks(WRITE_CHUNK_BYTES) {
+            timeout_at(idle_deadline(), writer.write_all(chunk))
                 .await
-                .map_err(|_| Ended::Broken)?
-                .map_err(|_| Ended::Broken)?;
+                .map_err(|_| StreamError::Closed)?
+                .map_err(|_| StreamError::Closed)?;
         }
-        timeout_at(idle(), writing.flush())
+        timeout_at(idle_deadline(), writer.flush())
             .await
-            .map_err(|_| Ended::Broken)?
-            .map_err(|_| Ended::Broken)?;
-        if matches!(answer.head, TransferResponse::Busy(_)) {
-            Err(Ended::Broken)
+            .map_err(|_| StreamError::Closed)?
+            .map_err(|_| StreamError::Closed)?;
+        if matches!(response.header, TransferResponse::Busy(_)) {
+            Err(StreamError::Closed)
         } else {
             Ok(())
         }
     }
 }
 
-impl From<FrameError> for Ended {
+impl From<FrameError> for StreamError {
     fn from(error: FrameError) -> Self {
         match translate::request_offence(&error) {
             // Leaving a stream open for further requests is not an offence.
             Some(offence) if !matches!(error, FrameError::Deadline) => Self::Offence(offence),
-            _ => Self::Broken,
+            _ => Self::Closed,
         }
     }
 }
 
-fn answer(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> Answer {
-    let absent = || Answer {
-        head: TransferResponse::Absent,
+fn build_response(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> Response {
+    let absent = || Response {
+        header: TransferResponse::Absent,
         body: Vec::new(),
     };
     match request {
-        TransferRequest::Have { .. } if withheld.covers(request) => Answer {
-            head: TransferResponse::Have(Have::default()),
+        TransferRequest::Have { .. } if withheld.covers(request) => Response {
+            header: TransferResponse::Have(Have::default()),
             body: Vec::new(),
         },
         _ if withheld.covers(request) => absent(),
         TransferRequest::Manifest { digest } => match store.manifest(digest) {
             Ok(Some(manifest)) => {
                 let body = manifest.encode();
-                Answer {
-                    head: TransferResponse::Follows(body.len() as u64),
+                Response {
+                    header: TransferResponse::Follows(body.len() as u64),
                     body,
                 }
             }
             Ok(None) => absent(),
             Err(error) => {
-                tracing::error!(event = "integrity_failed", %error, "a list of files could not be read for a peer");
+                tracing::error!(event = "integrity_failed", %error, "failed to read a manifest for a peer");
                 absent()
             }
         },
-        TransferRequest::Have { digest } => Answer {
-            head: TransferResponse::Have(have(store, digest)),
+        TransferRequest::Have { digest } => Response {
+            header: TransferResponse::Have(have(store, digest)),
             body: Vec::new(),
         },
         TransferRequest::Groups { root, size, groups } => {
             match store.slice(&Blob::new(*root, *size), groups) {
-                Ok(body) => Answer {
-                    head: TransferResponse::Follows(body.len() as u64),
+                Ok(body) => Response {
+                    header: TransferResponse::Follows(body.len() as u64),
                     body,
                 },
-                Err(SliceError::NotHeld) => absent(),
+                Err(SliceError::NotStored) => absent(),
                 Err(error) => {
                     tracing::error!(event = "integrity_failed", %error, "a file could not be read for a peer");
                     absent()
@@ -287,44 +309,44 @@ fn have(store: &BlobStore, digest: &Digest) -> Have {
         return Have::default();
     };
     let mut have = Have::default();
-    for (slot, file) in (0_u64..).zip(manifest.files()) {
+    for (index, file) in (0_u64..).zip(manifest.files()) {
         let blob = Blob::from(file);
-        if store.is_whole(&blob) {
-            have.whole.insert(slot..slot + 1);
-        } else if let Ok(held) = store.held(&blob)
+        if store.is_complete(&blob) {
+            have.whole.insert(index..index + 1);
+        } else if let Ok(held) = store.stored_groups(&blob)
             && !held.is_empty()
         {
-            have.partial.insert(slot, held);
+            have.partial.insert(index, held);
         }
     }
     have.fitting()
 }
 
 /// Whether to send corrupt data, for integration tests. Always `false` in release builds.
-fn is_hostile() -> bool {
+fn sends_corrupt_data() -> bool {
     cfg!(debug_assertions)
         && std::env::var_os("KREISNETZ_TEST_FILES").is_some_and(|value| value == "corrupt")
 }
 
-fn idle() -> Instant {
+fn idle_deadline() -> Instant {
     Instant::now() + Duration::from_millis(IDLE_MS_MAX)
 }
 
 /// Rate limiter for `Have` and `Manifest` requests. There is one per guest, and one for each stream
 /// that a member opens.
 #[derive(Debug, Default)]
-struct Lists {
+struct RequestLimiter {
     since: Option<Instant>,
     count: u32,
 }
 
-impl Lists {
+impl RequestLimiter {
     fn is_expired(&self) -> bool {
         self.since
             .is_none_or(|since| since.elapsed() > Duration::from_secs(10))
     }
 
-    fn may(&mut self) -> bool {
+    fn try_acquire(&mut self) -> bool {
         if self.is_expired() {
             *self = Self {
                 since: Some(Instant::now()),
@@ -338,16 +360,16 @@ impl Lists {
 
 /// Limits the combined upload rate of all streams.
 #[derive(Clone, Debug)]
-struct Pace {
+struct UploadLimiter {
     bytes_per_second: Option<u64>,
-    free: Arc<Mutex<Option<Instant>>>,
+    next_free: Arc<Mutex<Option<Instant>>>,
 }
 
-impl Pace {
+impl UploadLimiter {
     fn new(bytes_per_second: Option<u64>) -> Self {
         Self {
             bytes_per_second: bytes_per_second.filter(|rate| *rate > 0),
-            free: Arc::default(),
+            next_free: Arc::default(),
         }
     }
 
@@ -355,14 +377,17 @@ impl Pace {
         let Some(rate) = self.bytes_per_second else {
             return;
         };
-        let mine = {
-            let mut free = self.free.lock().unwrap_or_else(PoisonError::into_inner);
+        let send_at = {
+            let mut next_free = self
+                .next_free
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
             let now = Instant::now();
-            let mine = free.unwrap_or(now).max(now);
-            *free = Some(mine + Duration::from_secs_f64(bytes as f64 / rate as f64));
-            mine
+            let send_at = next_free.unwrap_or(now).max(now);
+            *next_free = Some(send_at + Duration::from_secs_f64(bytes as f64 / rate as f64));
+            send_at
         };
-        sleep_until(mine).await;
+        sleep_until(send_at).await;
     }
 }
 
@@ -372,39 +397,43 @@ mod tests {
 
     #[tokio::test]
     async fn streams_share_rate_limit() {
-        let pace = Pace::new(Some(1_000_000));
-        let begin = Instant::now();
-        tokio::join!(pace.wait(100_000), pace.wait(50_000), pace.wait(1));
+        let upload_limiter = UploadLimiter::new(Some(1_000_000));
+        let start = Instant::now();
+        tokio::join!(
+            upload_limiter.wait(100_000),
+            upload_limiter.wait(50_000),
+            upload_limiter.wait(1)
+        );
         assert!(
-            begin.elapsed().as_millis() >= 150,
+            start.elapsed().as_millis() >= 150,
             "the third waits for the first two"
         );
-        let unlimited = Pace::new(None).wait(usize::MAX).now_or_never();
-        assert!(unlimited.is_some(), "without a rate nobody waits");
+        let unlimited = UploadLimiter::new(None).wait(usize::MAX).now_or_never();
+        assert!(unlimited.is_some(), "no delay without a rate limit");
     }
 
     #[test]
     fn reserves_slots_for_members() {
         let slots = Slots::new();
         let guests: Vec<_> = (0..FILE_RESPONSES_MAX)
-            .map_while(|_| slots.take(false))
+            .map_while(|_| slots.try_acquire(false))
             .collect();
         assert_eq!(guests.len(), FILE_RESPONSES_TO_GUESTS_MAX);
         let members: Vec<_> = (0..FILE_RESPONSES_MAX)
-            .map_while(|_| slots.take(true))
+            .map_while(|_| slots.try_acquire(true))
             .collect();
         assert_eq!(
             members.len(),
             FILE_RESPONSES_MAX - FILE_RESPONSES_TO_GUESTS_MAX
         );
         drop(members);
-        assert!(slots.take(true).is_some() && slots.take(false).is_none());
+        assert!(slots.try_acquire(true).is_some() && slots.try_acquire(false).is_none());
     }
 
     #[test]
     fn rate_limits_list_requests() {
-        let mut lists = Lists::default();
-        let answered = (0..100).filter(|_| lists.may()).count();
-        assert_eq!(answered, TRANSFER_LISTS_PER_TEN_SECONDS as usize);
+        let mut limiter = RequestLimiter::default();
+        let allowed = (0..100).filter(|_| limiter.try_acquire()).count();
+        assert_eq!(allowed, TRANSFER_LISTS_PER_TEN_SECONDS as usize);
     }
 }

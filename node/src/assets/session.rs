@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::{Buf, Bytes};
 use futures::{AsyncReadExt, AsyncWrite};
-use kreisnetz_blobs::{Blob, BlobStore, TakeError, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, ReceiveError, WriteError};
 use kreisnetz_catalog::groups::Groups;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames;
@@ -25,23 +25,23 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};
 
 /// Capacity of the request queue. Covers all outstanding group requests and a `Have` request.
-const ASKS_MAX: usize = REQUESTS_PER_HOLDER + 4;
+const REQUESTS_MAX: usize = REQUESTS_PER_HOLDER + 4;
 /// Read buffer size. Equals yamux's initial window, so that one read can drain it.
-const PIECE_BYTES: usize = 256 * 1024;
+const READ_BUFFER_BYTES: usize = 256 * 1024;
 /// Capacity of the queue between the stream and the verifier thread.
-const PIECES_MAX: usize = 4;
+const CHUNKS_MAX: usize = 4;
 /// Progress is reported each time this many groups have been verified.
-const TELL_EVERY: u64 = 16;
+const REPORT_EVERY_GROUPS: u64 = 16;
 /// Timeout for dialling a peer and opening a stream.
-const DIAL_WITHIN: Duration = Duration::from_secs(8);
+const DIAL_TIMEOUT: Duration = Duration::from_secs(8);
 /// Redial interval. If both sides dial simultaneously, both attempts may be dropped.
-const DIAL_AGAIN: Duration = Duration::from_secs(2);
+const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
 /// Interval for polling the connection while dialling.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A request to the peer of a session.
 #[derive(Debug)]
-pub(super) enum Ask {
+pub(super) enum SessionRequest {
     /// Asks which files of this manifest the peer has.
     Have(Digest),
     /// Requests chunk groups of one file.
@@ -55,9 +55,9 @@ pub(super) enum Ask {
 /// An event that a session reports to the fetch.
 #[derive(Debug)]
 pub(super) enum SessionEvent {
-    Happened(DownloadInput<PeerId>),
+    Input(DownloadInput<PeerId>),
     /// Writing to the local disk failed.
-    NotWritten(WriteError),
+    WriteFailed(WriteError),
 }
 
 /// An event with its peer and session number. The number is used to ignore events from dropped
@@ -68,35 +68,39 @@ pub(super) type SessionReport = (PeerId, u64, SessionEvent);
 #[derive(Debug)]
 pub(super) struct Session {
     pub(super) number: u64,
-    asks: mpsc::Sender<Ask>,
+    requests: mpsc::Sender<SessionRequest>,
     task: JoinHandle<()>,
 }
 
 impl Session {
-    pub(super) fn begin(
+    pub(super) fn spawn(
         number: u64,
         net: NetworkHandle,
         contact: Contact,
         store: Arc<BlobStore>,
-        told: mpsc::Sender<SessionReport>,
+        events: mpsc::Sender<SessionReport>,
     ) -> Self {
-        let (asks, questions) = mpsc::channel(ASKS_MAX);
+        let (requests, queue) = mpsc::channel(REQUESTS_MAX);
         let peer = contact.peer();
-        let taker = Taker {
+        let verifier = Verifier {
             peer,
             number,
             store,
-            told,
+            events,
         };
-        let task = tokio::spawn(run(net, contact, questions, taker));
-        Self { number, asks, task }
+        let task = tokio::spawn(run(net, contact, queue, verifier));
+        Self {
+            number,
+            requests,
+            task,
+        }
     }
 
     /// Queues a request. If the queue is full, the request is dropped and times out in the download
     /// state machine.
-    pub(super) fn ask(&self, ask: Ask) {
-        if self.asks.try_send(ask).is_err() {
-            tracing::debug!("a question for files found no room");
+    pub(super) fn send(&self, next: SessionRequest) {
+        if self.requests.try_send(next).is_err() {
+            tracing::debug!("file request queue is full; dropping request");
         }
     }
 }
@@ -109,7 +113,7 @@ impl Drop for Session {
 
 /// Opens a file transfer stream, dialling the peer first if necessary.
 pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncStream> {
-    let deadline = Instant::now() + DIAL_WITHIN;
+    let deadline = Instant::now() + DIAL_TIMEOUT;
     let mut dialled: Option<Instant> = None;
     loop {
         match timeout_at(deadline, net.open_files(contact.peer()))
@@ -119,17 +123,17 @@ pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncS
         {
             Ok(stream) => return Some(stream),
             Err(OpenError::NotConnected) if Instant::now() < deadline => {
-                if dialled.is_none_or(|dialled| dialled.elapsed() >= DIAL_AGAIN) {
+                if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
                     dialled = Some(Instant::now());
                     if !net.connect(contact.clone()).await.ok()? {
                         return None;
                     }
                 }
-                sleep(LOOK_EVERY).await;
+                sleep(POLL_INTERVAL).await;
             }
-            Err(OpenError::TooMany) if Instant::now() < deadline => sleep(LOOK_EVERY).await,
+            Err(OpenError::TooMany) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
             Err(error) => {
-                tracing::debug!(peer = %contact.peer(), %error, "no stream of files");
+                tracing::debug!(peer = %contact.peer(), %error, "failed to open a file stream");
                 return None;
             }
         }
@@ -137,42 +141,42 @@ pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncS
 }
 
 /// Sends one request and returns the response header.
-pub(super) async fn ask(
+pub(super) async fn round_trip(
     stream: &mut SyncStream,
     request: &TransferRequest,
 ) -> Option<TransferResponse> {
     write(stream, request).await.ok()?;
     let deadline = Instant::now() + Duration::from_millis(IDLE_MS_MAX);
-    let head = frames::read(stream, HAVE_BYTES_MAX, deadline)
+    let header = frames::read(stream, HAVE_BYTES_MAX, deadline)
         .await
         .ok()??;
-    TransferResponse::decode(&head).ok()
+    TransferResponse::decode(&header).ok()
 }
 
 async fn run(
     net: NetworkHandle,
     contact: Contact,
-    mut questions: mpsc::Receiver<Ask>,
-    taker: Taker,
+    mut queue: mpsc::Receiver<SessionRequest>,
+    verifier: Verifier,
 ) {
-    let (peer, number, told) = (taker.peer, taker.number, taker.told.clone());
+    let (peer, number, events) = (verifier.peer, verifier.number, verifier.events.clone());
     if let Some(stream) = open(&net, &contact).await {
-        let (mut reading, mut writing) = stream.split();
-        let (pieces, incoming) = mpsc::channel(PIECES_MAX);
-        let (pending, open) = mpsc::channel(ASKS_MAX);
-        let taking = tokio::task::spawn_blocking(move || {
-            taker.take_all(
+        let (mut reader, mut writer) = stream.split();
+        let (chunks, incoming) = mpsc::channel(CHUNKS_MAX);
+        let (pending, open) = mpsc::channel(REQUESTS_MAX);
+        let verifying = tokio::task::spawn_blocking(move || {
+            verifier.run(
                 open,
                 Incoming {
-                    pieces: incoming,
+                    chunks: incoming,
                     current: Bytes::new(),
                 },
             )
         });
-        let pumping = async move {
-            let mut buffer = vec![0; PIECE_BYTES];
-            while let Ok(read @ 1..) = reading.read(&mut buffer).await {
-                if pieces
+        let receive = async move {
+            let mut buffer = vec![0; READ_BUFFER_BYTES];
+            while let Ok(read @ 1..) = reader.read(&mut buffer).await {
+                if chunks
                     .send(Bytes::copy_from_slice(&buffer[..read]))
                     .await
                     .is_err()
@@ -181,37 +185,37 @@ async fn run(
                 }
             }
         };
-        let asking = async move {
-            while let Some(ask) = questions.recv().await {
-                let request = request(&ask);
-                if pending.send(ask).await.is_err() || write(&mut writing, &request).await.is_err()
+        let send = async move {
+            while let Some(next) = queue.recv().await {
+                let request = to_wire(&next);
+                if pending.send(next).await.is_err() || write(&mut writer, &request).await.is_err()
                 {
                     return;
                 }
             }
         };
         tokio::select! {
-            () = pumping => {}
-            () = asking => {}
+            () = receive => {}
+            () = send => {}
         }
-        let _ = taking.await;
+        let _ = verifying.await;
     }
-    let _ = told
+    let _ = events
         .send((
             peer,
             number,
-            SessionEvent::Happened(DownloadInput::Lost { peer }),
+            SessionEvent::Input(DownloadInput::Lost { peer }),
         ))
         .await;
 }
 
 async fn write(
-    writing: &mut (impl AsyncWrite + Unpin),
+    writer: &mut (impl AsyncWrite + Unpin),
     request: &TransferRequest,
 ) -> Result<(), frames::FrameError> {
     let deadline = Instant::now() + Duration::from_millis(IDLE_MS_MAX);
     frames::write(
-        writing,
+        writer,
         &request.encode(),
         TRANSFER_REQUEST_BYTES_MAX,
         deadline,
@@ -219,10 +223,10 @@ async fn write(
     .await
 }
 
-fn request(ask: &Ask) -> TransferRequest {
-    match ask {
-        Ask::Have(digest) => TransferRequest::Have { digest: *digest },
-        Ask::Groups { blob, groups, .. } => TransferRequest::Groups {
+fn to_wire(next: &SessionRequest) -> TransferRequest {
+    match next {
+        SessionRequest::Have(digest) => TransferRequest::Have { digest: *digest },
+        SessionRequest::Groups { blob, groups, .. } => TransferRequest::Groups {
             root: *blob.root(),
             size: blob.size(),
             groups: groups.clone(),
@@ -231,83 +235,87 @@ fn request(ask: &Ask) -> TransferRequest {
 }
 
 /// Verifies and stores responses on a blocking thread.
-struct Taker {
+struct Verifier {
     peer: PeerId,
     number: u64,
     store: Arc<BlobStore>,
-    told: mpsc::Sender<SessionReport>,
+    events: mpsc::Sender<SessionReport>,
 }
 
 /// The session has ended.
-struct Over;
+struct SessionEnded;
 
-impl Taker {
-    fn take_all(self, mut open: mpsc::Receiver<Ask>, mut incoming: Incoming) {
-        while let Some(ask) = open.blocking_recv() {
-            if self.take(&ask, &mut incoming).is_err() {
+impl Verifier {
+    fn run(self, mut in_flight: mpsc::Receiver<SessionRequest>, mut incoming: Incoming) {
+        while let Some(next) = in_flight.blocking_recv() {
+            if self.handle_response(&next, &mut incoming).is_err() {
                 return;
             }
         }
     }
 
-    fn take(&self, ask: &Ask, incoming: &mut Incoming) -> Result<(), Over> {
+    fn handle_response(
+        &self,
+        next: &SessionRequest,
+        incoming: &mut Incoming,
+    ) -> Result<(), SessionEnded> {
         let peer = self.peer;
-        let head = incoming.frame().map_err(|_| Over)?;
-        match (ask, TransferResponse::decode(&head)) {
+        let header = incoming.frame().map_err(|_| SessionEnded)?;
+        match (next, TransferResponse::decode(&header)) {
             (_, Ok(TransferResponse::Busy(millis))) => {
-                self.tell(DownloadInput::Busy { peer, millis })?;
-                Err(Over)
+                self.report(DownloadInput::Busy { peer, millis })?;
+                Err(SessionEnded)
             }
-            (Ask::Have(_), Ok(TransferResponse::Have(have))) => {
-                self.tell(DownloadInput::Has { peer, have })
+            (SessionRequest::Have(_), Ok(TransferResponse::Have(have))) => {
+                self.report(DownloadInput::Has { peer, have })
             }
-            (Ask::Groups { request, .. }, Ok(TransferResponse::Absent)) => {
-                self.tell(DownloadInput::Absent {
+            (SessionRequest::Groups { request, .. }, Ok(TransferResponse::Absent)) => {
+                self.report(DownloadInput::Absent {
                     peer,
                     request: *request,
                 })
             }
             (
-                Ask::Groups {
+                SessionRequest::Groups {
                     request,
                     blob,
                     groups,
                 },
                 Ok(TransferResponse::Follows(bytes)),
             ) if bytes == blob.slice_bytes(groups) => {
-                self.take_groups(*request, blob, groups, incoming)
+                self.receive_groups(*request, blob, groups, incoming)
             }
             // A body of unknown length may follow, so the stream is unusable. This is not an
             // offence.
-            (_, Err(MessageError::UnknownType(_))) => Err(Over),
+            (_, Err(MessageError::UnknownType(_))) => Err(SessionEnded),
             // After a response that does not match its request, later ones cannot be trusted
             // either.
             _ => {
-                self.tell(DownloadInput::WrongGroup { peer })?;
-                Err(Over)
+                self.report(DownloadInput::WrongGroup { peer })?;
+                Err(SessionEnded)
             }
         }
     }
 
-    fn take_groups(
+    fn receive_groups(
         &self,
         request: TransferId,
         blob: &Blob,
         groups: &Groups,
         incoming: &mut Incoming,
-    ) -> Result<(), Over> {
+    ) -> Result<(), SessionEnded> {
         let peer = self.peer;
-        let mut came = Groups::none();
-        let taken = self
+        let mut verified = Groups::none();
+        let result = self
             .store
             .partial(blob)
-            .map_err(TakeError::Write)
+            .map_err(ReceiveError::Write)
             .and_then(|partial| {
-                partial.take(groups, incoming, |group| {
-                    came.insert(group..group + 1);
-                    if came.count() >= TELL_EVERY {
-                        let groups = std::mem::take(&mut came);
-                        let _ = self.tell(DownloadInput::Verified {
+                partial.receive(groups, incoming, |group| {
+                    verified.insert(group..group + 1);
+                    if verified.count() >= REPORT_EVERY_GROUPS {
+                        let groups = std::mem::take(&mut verified);
+                        let _ = self.report(DownloadInput::Verified {
                             peer,
                             request,
                             groups,
@@ -315,40 +323,42 @@ impl Taker {
                     }
                 })
             });
-        if !came.is_empty() {
-            self.tell(DownloadInput::Verified {
+        if !verified.is_empty() {
+            self.report(DownloadInput::Verified {
                 peer,
                 request,
-                groups: came,
+                groups: verified,
             })?;
         }
-        match taken {
-            Ok(()) => self.tell(DownloadInput::Completed { peer, request }),
-            Err(TakeError::WrongGroup { group }) => {
-                tracing::warn!(%peer, group, "a holder sent a wrong group");
-                self.tell(DownloadInput::WrongGroup { peer })?;
-                Err(Over)
+        match result {
+            Ok(()) => self.report(DownloadInput::Completed { peer, request }),
+            Err(ReceiveError::InvalidGroup { group }) => {
+                tracing::warn!(%peer, group, "holder sent a corrupt chunk group");
+                self.report(DownloadInput::WrongGroup { peer })?;
+                Err(SessionEnded)
             }
-            Err(TakeError::BrokenOff(_)) => Err(Over),
-            Err(TakeError::Write(error)) => {
-                let _ =
-                    self.told
-                        .blocking_send((peer, self.number, SessionEvent::NotWritten(error)));
-                Err(Over)
+            Err(ReceiveError::Truncated(_)) => Err(SessionEnded),
+            Err(ReceiveError::Write(error)) => {
+                let _ = self.events.blocking_send((
+                    peer,
+                    self.number,
+                    SessionEvent::WriteFailed(error),
+                ));
+                Err(SessionEnded)
             }
         }
     }
 
-    fn tell(&self, input: DownloadInput<PeerId>) -> Result<(), Over> {
-        self.told
-            .blocking_send((self.peer, self.number, SessionEvent::Happened(input)))
-            .map_err(|_| Over)
+    fn report(&self, input: DownloadInput<PeerId>) -> Result<(), SessionEnded> {
+        self.events
+            .blocking_send((self.peer, self.number, SessionEvent::Input(input)))
+            .map_err(|_| SessionEnded)
     }
 }
 
 /// Blocking reader for the stream's incoming bytes.
 struct Incoming {
-    pieces: mpsc::Receiver<Bytes>,
+    chunks: mpsc::Receiver<Bytes>,
     current: Bytes,
 }
 
@@ -370,8 +380,8 @@ impl Incoming {
 impl Read for Incoming {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.current.is_empty() {
-            match self.pieces.blocking_recv() {
-                Some(piece) => self.current = piece,
+            match self.chunks.blocking_recv() {
+                Some(chunk) => self.current = chunk,
                 None => return Ok(0),
             }
         }

@@ -3,15 +3,15 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
 
-use kreisnetz_blobs::{BlobStore, KeepError, Reason, WriteError};
+use kreisnetz_blobs::{BlobStore, RetainError, RetentionReason, WriteError};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 
 /// Manifests of the spare copies, in eviction order. Shared between clones.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Spare(Arc<Mutex<Vec<Digest>>>);
+pub(super) struct SpareCopies(Arc<Mutex<Vec<Digest>>>);
 
-impl Spare {
+impl SpareCopies {
     /// Replaces the list with `(publisher_is_silent, manifest)` pairs. Copies of silent publishers
     /// are evicted last.
     pub(super) fn set(&self, mut copies: Vec<(bool, Digest)>) {
@@ -19,23 +19,23 @@ impl Spare {
         *self.lock() = copies.into_iter().map(|(_, digest)| digest).collect();
     }
 
-    /// Like [`BlobStore::keep`], but evicts spare copies if that satisfies the quotas.
+    /// Like [`BlobStore::retain`], but evicts spare copies if that satisfies the quotas.
     pub(super) fn keep(
         &self,
         store: &BlobStore,
         publisher: PublisherId,
         manifest: &Manifest,
-        reason: Reason,
-    ) -> Result<(), KeepError> {
+        reason: RetentionReason,
+    ) -> Result<(), RetainError> {
         loop {
-            let (excess, of, error) = match store.keep(publisher, manifest, reason) {
-                Err(error @ KeepError::Quota { limit, needed }) => {
+            let (excess, owner, error) = match store.retain(publisher, manifest, reason) {
+                Err(error @ RetainError::Quota { limit, needed }) => {
                     (needed - limit, Some(publisher), error)
                 }
-                Err(error @ KeepError::Total { limit, needed }) => (needed - limit, None, error),
-                done => return done,
+                Err(error @ RetainError::Total { limit, needed }) => (needed - limit, None, error),
+                result => return result,
             };
-            let victims = self.victims(store, of);
+            let victims = self.evictable(store, owner);
             let is_enough = victims.iter().map(|(_, bytes)| bytes).sum::<u64>() >= excess;
             match victims.first() {
                 Some((digest, _)) if is_enough => evict(store, digest)?,
@@ -44,26 +44,27 @@ impl Spare {
         }
     }
 
-    /// Like [`BlobStore::require_room`], but evicts spare copies until there is enough free space.
-    pub(super) fn make_room(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
+    /// Like [`BlobStore::require_free_space`], but evicts spare copies until there is enough free space.
+    pub(super) fn make_space(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
-            match store.require_room(bytes) {
+            match store.require_free_space(bytes) {
                 Err(WriteError::DiskFull) => {
-                    let victims = self.victims(store, None);
+                    let victims = self.evictable(store, None);
                     evict(store, &victims.first().ok_or(WriteError::DiskFull)?.0)?;
                 }
-                done => return done,
+                result => return result,
             }
         }
     }
 
     /// Returns the spare copies that are kept for no other reason, with their sizes.
-    fn victims(&self, store: &BlobStore, of: Option<PublisherId>) -> Vec<(Digest, u64)> {
-        let kept = store.kept();
+    fn evictable(&self, store: &BlobStore, owner: Option<PublisherId>) -> Vec<(Digest, u64)> {
+        let kept = store.retained();
         let victim = |digest: &Digest| {
             let kept = kept.get(digest)?;
-            let is_spare = kept.reasons.iter().eq([&Reason::Stewarded]);
-            (is_spare && of.is_none_or(|of| of == kept.publisher)).then_some((*digest, kept.bytes))
+            let is_spare = kept.reasons.iter().eq([&RetentionReason::Stewarded]);
+            (is_spare && owner.is_none_or(|owner| owner == kept.publisher))
+                .then_some((*digest, kept.bytes))
         };
         self.lock().iter().filter_map(victim).collect()
     }
@@ -74,8 +75,8 @@ impl Spare {
 }
 
 fn evict(store: &BlobStore, digest: &Digest) -> Result<(), WriteError> {
-    store.release(digest, Reason::Stewarded)?;
-    let bytes = store.collect(SystemTime::now())?.bytes;
+    store.release(digest, RetentionReason::Stewarded)?;
+    let bytes = store.collect_garbage(SystemTime::now())?.bytes;
     tracing::info!(event = "spare_copy_evicted", manifest = %digest, bytes, "files kept as a former steward were deleted to free space");
     Ok(())
 }
@@ -103,7 +104,7 @@ mod tests {
         };
         let (store, spare) = (
             BlobStore::open(folder.path(), limits).unwrap(),
-            Spare::default(),
+            SpareCopies::default(),
         );
         let keep = |number, bytes| {
             let publisher = PublisherId::from_bytes([number; 32]);
@@ -111,11 +112,11 @@ mod tests {
                 &store,
                 publisher,
                 &manifest(number, bytes),
-                Reason::Stewarded,
+                RetentionReason::Stewarded,
             )
         };
         let [silent, active] = [1, 2].map(|number| manifest(number, 10_000).digest());
-        let held = || [silent, active].map(|digest| store.kept().contains_key(&digest));
+        let held = || [silent, active].map(|digest| store.retained().contains_key(&digest));
         spare.set(vec![(true, silent), (false, active)]);
         (1..=3).for_each(|number| keep(number, 10_000).unwrap());
         assert_eq!(held(), [true, true]);

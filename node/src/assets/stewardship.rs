@@ -17,7 +17,7 @@ pub(super) struct Stewardship {
     candidates: Vec<Candidate>,
     /// Indices into `candidates`. Cached because a shortlist costs one hash per member.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
-    passed_over: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
+    excluded: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }
 
 impl Stewardship {
@@ -35,23 +35,27 @@ impl Stewardship {
     }
 
     pub(super) fn stewards(&mut self, asset: &AssetFiles) -> Vec<PublisherId> {
-        let (passed_over, mut listed) = (self.passed_over(asset), self.shortlist(asset));
-        listed.retain(|one| !passed_over.contains(&one.publisher));
-        stewards(&asset.promised.digest, &asset.subject.0, listed)
+        let (excluded, mut listed) = (self.excluded(asset), self.shortlist(asset));
+        listed.retain(|one| !excluded.contains(&one.publisher));
+        stewards(&asset.summary.digest, &asset.subject.0, listed)
     }
 
-    pub(super) fn passed_over(&self, asset: &AssetFiles) -> BTreeSet<PublisherId> {
-        let members = self.passed_over.get(&asset.key());
+    pub(super) fn excluded(&self, asset: &AssetFiles) -> BTreeSet<PublisherId> {
+        let members = self.excluded.get(&asset.key());
         members.cloned().unwrap_or_default()
     }
 
     /// Sets the members that fail the audits of an asset. Returns whether they changed.
-    pub(super) fn pass_over(&mut self, asset: &AssetFiles, members: BTreeSet<PublisherId>) -> bool {
-        let is_changed = self.passed_over(asset) != members;
+    pub(super) fn set_excluded(
+        &mut self,
+        asset: &AssetFiles,
+        members: BTreeSet<PublisherId>,
+    ) -> bool {
+        let is_changed = self.excluded(asset) != members;
         if members.is_empty() {
-            self.passed_over.remove(&asset.key());
+            self.excluded.remove(&asset.key());
         } else {
-            self.passed_over.insert(asset.key(), members);
+            self.excluded.insert(asset.key(), members);
         }
         is_changed
     }
@@ -70,7 +74,7 @@ impl Stewardship {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_blobs::Promised;
+    use kreisnetz_blobs::ManifestSummary;
     use kreisnetz_catalog::STEWARDS;
 
     use super::*;
@@ -87,7 +91,7 @@ mod tests {
         };
         let asset = AssetFiles {
             subject: (candidate(0).publisher, "kuubu".parse().unwrap()),
-            promised: Promised {
+            summary: ManifestSummary {
                 digest: Digest::of(b"manifest"),
                 bytes: 1,
                 files: 1,
@@ -96,7 +100,7 @@ mod tests {
         let mut stewardship = Stewardship::default();
         stewardship.set_candidates((1..40).map(candidate).collect());
         let first = stewardship.stewards(&asset);
-        assert!(stewardship.pass_over(&asset, first[..4].iter().copied().collect()));
+        assert!(stewardship.set_excluded(&asset, first[..4].iter().copied().collect()));
         let second = stewardship.stewards(&asset);
         assert_eq!((second.len(), second[0]), (STEWARDS, first[4]));
         assert!(second[1..].iter().all(|id| !first.contains(id)));

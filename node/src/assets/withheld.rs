@@ -10,7 +10,7 @@ use kreisnetz_protocol::TransferRequest;
 use tokio::sync::watch;
 
 /// The current set, or `None` until the catalogs have been read after startup.
-pub(crate) type Shared = watch::Sender<Option<Arc<Withheld>>>;
+pub(crate) type WithheldSender = watch::Sender<Option<Arc<Withheld>>>;
 
 #[derive(Debug)]
 pub(crate) struct Withheld {
@@ -31,7 +31,7 @@ impl Withheld {
         };
         let mut files: BTreeSet<Blob> = manifests.iter().flat_map(files_of).collect();
         if !files.is_empty() {
-            let kept = store.kept();
+            let kept = store.retained();
             for shared in kept
                 .keys()
                 .filter(|digest| !manifests.contains(digest))

@@ -11,23 +11,23 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::service::{InForce, Lookups};
+use crate::service::{Lookups, SharedSettings};
 use kreisnetz_home::Home;
 use kreisnetz_home::policy;
 use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Debounce interval. During a sync, every incoming catalog may affect admission.
-const GATHERED: Duration = Duration::from_secs(1);
+const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
-const LOOK_EVERY: Duration = Duration::from_secs(60);
+const POLICY_POLL_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The local policy as last read, and the settings that determine its path.
 #[derive(Clone, Debug)]
 pub(super) struct PolicyFile {
     pub(super) home: Home,
-    pub(super) settings: InForce,
-    pub(super) read: Policy,
+    pub(super) settings: SharedSettings,
+    pub(super) current: Policy,
 }
 
 impl PolicyFile {
@@ -37,35 +37,35 @@ impl PolicyFile {
             &self.home,
             &self.settings.borrow().loaded.config,
         )) {
-            Ok(policy) => self.read = policy,
+            Ok(policy) => self.current = policy,
             Err(failure) => {
-                tracing::warn!(event = "policy_refused", %failure, "the local policy is as it was")
+                tracing::warn!(event = "policy_refused", %failure, "invalid local policy; keeping the previous one")
             }
         }
-        self.read.clone()
+        self.current.clone()
     }
 }
 
 /// Recomputes admission whenever it may have changed, until `stop` is cancelled.
-pub(super) async fn follow(
+pub(super) async fn run(
     (store_view, storage, net, lookups): (StoreView, StorageHandle, NetworkHandle, Lookups),
     mut policy: PolicyFile,
     stop: CancellationToken,
 ) {
-    let (mut due, mut settings, mut asked) = (
-        store_view.admission_due(),
+    let (mut due, mut settings, mut lookup_ids) = (
+        store_view.admission_changes(),
         policy.settings.subscribe(),
         lookups.0.subscribe(),
     );
-    let mut before = Some(policy.read.clone());
-    if tell(&net, &store_view.membership(), &lookups)
+    let mut before = Some(policy.current.clone());
+    if request_identities(&net, &store_view.membership(), &lookups)
         .await
         .is_err()
     {
         return;
     }
     loop {
-        let is_told = tokio::select! {
+        let is_notified = tokio::select! {
             () = stop.cancelled() => return,
             changed = due.changed() => match changed {
                 Ok(()) => true,
@@ -75,46 +75,52 @@ pub(super) async fn follow(
                 Ok(()) => false,
                 Err(_) => return,
             },
-            changed = asked.changed() => {
-                if changed.is_err() || tell(&net, &store_view.membership(), &lookups).await.is_err() {
+            changed = lookup_ids.changed() => {
+                if changed.is_err() || request_identities(&net, &store_view.membership(), &lookups).await.is_err() {
                     return;
                 }
                 continue;
             }
-            () = tokio::time::sleep(LOOK_EVERY) => false,
+            () = tokio::time::sleep(POLICY_POLL_INTERVAL) => false,
         };
-        if is_told {
+        if is_notified {
             tokio::select! {
                 () = stop.cancelled() => return,
-                () = tokio::time::sleep(GATHERED) => {}
+                () = tokio::time::sleep(DEBOUNCE) => {}
             }
             due.mark_unchanged();
         }
-        let now = policy.reread();
-        if !is_told && before.as_ref() == Some(&now) {
+        let current = policy.reread();
+        if !is_notified && before.as_ref() == Some(&current) {
             continue;
         }
-        match storage.admit(now.clone()).await {
-            Ok(membership) if tell(&net, &membership, &lookups).await.is_err() => return,
-            Ok(_) => before = Some(now),
+        match storage.admit(current.clone()).await {
+            Ok(membership)
+                if request_identities(&net, &membership, &lookups)
+                    .await
+                    .is_err() =>
+            {
+                return;
+            }
+            Ok(_) => before = Some(current),
             Err(failure) => {
-                tracing::warn!(event = "admission_waits", %failure, "who belongs to the network is as it was");
+                tracing::warn!(event = "admission_waits", %failure, "admission failed; membership is unchanged");
                 before = None;
             }
         }
     }
 }
 
-async fn tell(
+async fn request_identities(
     net: &NetworkHandle,
     membership: &Arc<MembershipView>,
-    Lookups(asked): &Lookups,
+    Lookups(lookup_ids): &Lookups,
 ) -> Result<(), kreisnetz_net::handle::NetworkStopped> {
-    let asked: Vec<PublisherId> = asked.borrow().iter().copied().collect();
+    let lookup_ids: Vec<PublisherId> = lookup_ids.borrow().iter().copied().collect();
     net.want_identities(
-        asked
+        lookup_ids
             .into_iter()
-            .chain(membership.register.spoken_for())
+            .chain(membership.register.referenced_publishers())
             .collect(),
     )
     .await

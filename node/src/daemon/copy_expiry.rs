@@ -16,7 +16,7 @@ pub(super) async fn run(copy: StoreCopy, stop: CancellationToken) {
         let copy = copy.clone();
         let counted = spawn_blocking(move || copy.count_hour()).await;
         if let Err(failure) = counted.map_err(Failure::internal).flatten() {
-            tracing::warn!(event = "store_copy_kept", %failure, "the copy of the store stays longer than a day");
+            tracing::warn!(event = "store_copy_kept", %failure, "failed to expire the pre-migration copy of the store");
         }
     }
 }

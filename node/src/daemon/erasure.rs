@@ -13,7 +13,7 @@ use kreisnetz_identity::Timestamp;
 use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
-use kreisnetz_authoring::drafts::published::Published;
+use kreisnetz_authoring::drafts::published::PublishedDrafts;
 use kreisnetz_authoring::drafts::withdrawn;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
@@ -21,12 +21,12 @@ use kreisnetz_replica::derived::erasure::is_erased;
 use kreisnetz_replica::storage::StoreView;
 
 /// Maximum time between two checks.
-const EVERY: Duration = Duration::from_secs(60 * 60);
+const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 /// Minimum time between two checks.
-const PAUSE: Duration = Duration::from_secs(1);
+const INTERVAL_MIN: Duration = Duration::from_secs(1);
 
 pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreView, clock: Clock) {
-    let mut memberships = store_view.memberships();
+    let mut memberships = store_view.membership_changes();
     let mut forks = store_view.fork_changes();
     loop {
         let own = memberships.borrow_and_update().own;
@@ -36,23 +36,23 @@ pub(super) async fn run(drafts: PathBuf, conflicts: PathBuf, store_view: StoreVi
         if let Err(failure) = checked.map_err(Failure::internal).flatten() {
             tracing::error!(event = "drafts_not_erased", %failure, "drafts of withdrawn or blocked entries could not be removed; delete them by hand");
         }
-        store_view.index().indexed(own, Vec::new()).await;
-        sleep(PAUSE).await;
+        store_view.index().wait_indexed(own, Vec::new()).await;
+        sleep(INTERVAL_MIN).await;
         tokio::select! {
             Ok(()) = memberships.changed() => {}
             Ok(()) = forks.changed() => {}
-            () = sleep(EVERY) => {}
+            () = sleep(INTERVAL_MAX) => {}
         }
     }
 }
 
 fn check(drafts: &Path, conflicts: &Path, view: &StoreView, now: Timestamp) -> Result<(), Failure> {
     // Only check published drafts: a new draft may reuse the slug of an erased entry.
-    let published = Published::of(drafts);
+    let published = PublishedDrafts::load(drafts);
     let published = published.slugs().filter_map(|slug| slug.parse().ok());
-    let of_drafts = check_folder(drafts, published.collect(), view, now);
+    let drafts_result = check_folder(drafts, published.collect(), view, now);
     let lost = withdrawn::slugs(conflicts)?.into_iter().collect();
-    check_folder(conflicts, lost, view, now).and(of_drafts)
+    check_folder(conflicts, lost, view, now).and(drafts_result)
 }
 
 fn check_folder(

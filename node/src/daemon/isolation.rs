@@ -20,13 +20,13 @@ use tokio::time::{sleep, timeout};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
-const FIRST_AFTER: Duration = Duration::from_secs(30);
+const INITIAL_DELAY: Duration = Duration::from_secs(30);
 const INTERVAL_MAX: Duration = Duration::from_secs(15 * 60);
-const ASK_TIMEOUT: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of nodes to ask in one round.
-const ASKED_MAX: usize = 4;
+const PEERS_MAX: usize = 4;
 
-pub(super) struct Isolation {
+pub(super) struct IsolationMonitor {
     pub(super) identity: Arc<Identity>,
     pub(super) rules: DialRules,
     pub(super) net: NetworkHandle,
@@ -35,17 +35,17 @@ pub(super) struct Isolation {
     pub(super) storage: StorageHandle,
 }
 
-impl Isolation {
+impl IsolationMonitor {
     /// Never returns.
-    pub(super) async fn watch(self) {
-        let mut interval = FIRST_AFTER;
+    pub(super) async fn run(self) {
+        let mut interval = INITIAL_DELAY;
         loop {
             // Ignore the error: if the network has stopped, the node is shutting down.
             let status = self.net.status().await.unwrap_or_default();
-            let alone = status.connectivity.fewer_than(1).unwrap_or_default();
-            if alone < FIRST_AFTER {
-                interval = FIRST_AFTER;
-                sleep(FIRST_AFTER.saturating_sub(alone)).await;
+            let isolated_for = status.connectivity.fewer_than(1).unwrap_or_default();
+            if isolated_for < INITIAL_DELAY {
+                interval = INITIAL_DELAY;
+                sleep(INITIAL_DELAY.saturating_sub(isolated_for)).await;
             } else {
                 self.examine_heads().await;
                 interval = (interval * 2).min(INTERVAL_MAX);
@@ -55,19 +55,19 @@ impl Isolation {
     }
 
     async fn examine_heads(&self) {
-        let peers = self.choose().await;
-        let asked = peers
+        let peers = self.sample_peers().await;
+        let requests = peers
             .iter()
-            .map(|peer| timeout(ASK_TIMEOUT, self.ask(peer)));
-        for head in join_all(asked).await.into_iter().flatten().flatten() {
+            .map(|peer| timeout(REQUEST_TIMEOUT, self.request_head(peer)));
+        for head in join_all(requests).await.into_iter().flatten().flatten() {
             if let Err(failure) = self.storage.examine(Box::new(head)).await {
-                tracing::warn!(event = "head_not_examined", %failure, "a head was not compared with the stored ones");
+                tracing::warn!(event = "head_not_examined", %failure, "failed to check a head against the stored history");
             }
         }
     }
 
     /// Returns a random sample of other members' dialable nodes.
-    async fn choose(&self) -> Vec<PeerReport> {
+    async fn sample_peers(&self) -> Vec<PeerReport> {
         let mut peers = self.net.peers().await.unwrap_or_default();
         let (owners, own) = (
             self.book.owners(&self.store_view.membership()),
@@ -81,12 +81,12 @@ impl Isolation {
         });
         let random = RandomState::new();
         peers.sort_by_cached_key(|peer| random.hash_one(peer.peer));
-        peers.truncate(ASKED_MAX);
+        peers.truncate(PEERS_MAX);
         peers
     }
 
     /// Requests our catalog from `peer`, but reads only the first frame, which contains the head.
-    async fn ask(&self, peer: &PeerReport) -> Option<Verified<Head>> {
+    async fn request_head(&self, peer: &PeerReport) -> Option<Verified<Head>> {
         let mut client = Client::connect(&self.rules, &peer.addresses).await.ok()?;
         let request = Request::Delta {
             publisher: self.identity.publisher(),

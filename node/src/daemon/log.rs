@@ -1,6 +1,6 @@
 //! Logging setup. Logs go to stderr, are in English, and contain no catalog contents or secrets.
 
-pub(super) mod flood;
+pub(super) mod rate_limit;
 mod recent;
 mod stderr;
 
@@ -14,10 +14,10 @@ use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, Registry, fmt, reload};
 
-use flood::Flood;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Log, LogFormat};
-use recent::Recent;
+use rate_limit::LogLimiter;
+use recent::RecentLog;
 pub use stderr::as_journal_error;
 use stderr::{Stderr, is_journal};
 
@@ -38,7 +38,7 @@ pub enum Verbosity {
 #[derive(Clone, Debug)]
 pub(super) struct LogControl {
     filter: reload::Handle<EnvFilter, Registry>,
-    pub(super) flood: Flood,
+    pub(super) limiter: LogLimiter,
     stderr: Stderr,
     verbosity: Verbosity,
 }
@@ -63,7 +63,7 @@ impl LogControl {
 /// # Errors
 ///
 /// Returns `config_invalid` if the level is invalid.
-pub(super) fn start(
+pub(super) fn init(
     settings: &Log,
     verbosity: Verbosity,
     home: &Home,
@@ -72,7 +72,7 @@ pub(super) fn start(
     let stderr = Stderr::new(
         settings.addresses,
         is_journal || settings.format == LogFormat::Journal,
-        Recent::of(home),
+        RecentLog::new(home),
     );
     let (filter, handle) = reload::Layer::new(filter(settings, verbosity)?);
     let lines = fmt::layer().with_writer(stderr.clone()).with_target(false);
@@ -84,16 +84,16 @@ pub(super) fn start(
         LogFormat::Journal => lines.without_time().with_ansi(false).boxed(),
         LogFormat::Auto | LogFormat::Text => lines.with_ansi(has_colour).boxed(),
     };
-    let flood = Flood::default();
+    let limiter = LogLimiter::default();
     tracing_subscriber::registry()
         .with(filter)
         .with(lines)
-        .with(flood.clone())
+        .with(limiter.clone())
         .try_init()
         .map_err(Failure::internal)?;
     Ok(LogControl {
         filter: handle,
-        flood,
+        limiter,
         stderr,
         verbosity,
     })

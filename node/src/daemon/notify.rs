@@ -11,12 +11,12 @@ use std::{io, process, thread};
 use kreisnetz_api::terminal;
 use rustix::time::{ClockId, clock_gettime};
 
-use kreisnetz_home::system::threads::main_run_time;
+use kreisnetz_home::system::threads::main_cpu_time;
 
 /// Send timeout, in case systemd's queue is full.
-const SEND_WITHIN: Duration = Duration::from_secs(5);
+const SEND_TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval for extending the startup timeout.
-const EXTEND_EVERY: Duration = Duration::from_secs(1);
+const EXTEND_INTERVAL: Duration = Duration::from_secs(1);
 /// Startup times out after this long without progress.
 const EXTEND_BY: Duration = Duration::from_secs(90);
 /// Maximum length of the status line in characters. systemd drops messages over 4096 bytes.
@@ -30,7 +30,7 @@ pub(super) struct Notifier {
 }
 
 /// Guard that keeps extending the startup timeout until dropped.
-pub(super) struct Starting {
+pub(super) struct StartupGuard {
     _until_dropped: mpsc::Sender<()>,
 }
 
@@ -63,13 +63,13 @@ impl Notifier {
 
     /// Extends the startup timeout as long as the main thread uses CPU time. Repairing a large
     /// store can take minutes, but a hung startup should time out.
-    pub(super) fn starting(&self) -> Starting {
+    pub(super) fn starting(&self) -> StartupGuard {
         let (sender, started) = mpsc::channel();
         let notifier = self.clone();
         let extend = move || {
             let mut before = None;
-            while started.recv_timeout(EXTEND_EVERY) == Err(RecvTimeoutError::Timeout) {
-                let now = main_run_time();
+            while started.recv_timeout(EXTEND_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                let now = main_cpu_time();
                 if now.is_none() || now != before {
                     notifier.send(&format!("EXTEND_TIMEOUT_USEC={}", EXTEND_BY.as_micros()));
                 }
@@ -79,7 +79,7 @@ impl Notifier {
         if self.is_connected() {
             let _ = thread::Builder::new().spawn(extend).inspect_err(warn);
         }
-        Starting {
+        StartupGuard {
             _until_dropped: sender,
         }
     }
@@ -127,10 +127,10 @@ fn open(name: &str) -> io::Result<(UnixDatagram, SocketAddr)> {
         None => SocketAddr::from_pathname(name)?,
     };
     let socket = UnixDatagram::unbound()?;
-    socket.set_write_timeout(Some(SEND_WITHIN))?;
+    socket.set_write_timeout(Some(SEND_TIMEOUT))?;
     Ok((socket, address))
 }
 
 fn warn(error: &io::Error) {
-    tracing::warn!(event = "notify_failed", %error, "systemd cannot be told how the node is");
+    tracing::warn!(event = "notify_failed", %error, "failed to notify systemd");
 }

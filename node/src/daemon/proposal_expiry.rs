@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::system::clock::Clock;
 
-const EVERY: Duration = Duration::from_secs(60 * 60);
+const INTERVAL: Duration = Duration::from_secs(60 * 60);
 
 pub(super) async fn run(folder: ProposalFolder, clock: Clock, stop: CancellationToken) {
     loop {
@@ -22,7 +22,7 @@ pub(super) async fn run(folder: ProposalFolder, clock: Clock, stop: Cancellation
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(EVERY) => {}
+            () = sleep(INTERVAL) => {}
         }
     }
 }

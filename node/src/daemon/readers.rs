@@ -10,17 +10,17 @@ use tokio_util::sync::CancellationToken;
 use kreisnetz_home::Home;
 
 /// How long to wait for another writer to exit.
-const WRITER_GONE_AFTER: Duration = Duration::from_secs(3);
+const WRITER_TIMEOUT: Duration = Duration::from_secs(3);
 /// Retry interval.
-const TRY_EVERY: Duration = Duration::from_millis(20);
+const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Calls `open`, retrying briefly while the home is in use.
-pub(super) fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
-    let end = Instant::now() + WRITER_GONE_AFTER;
+pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, Failure> {
+    let deadline = Instant::now() + WRITER_TIMEOUT;
     loop {
         match open() {
-            Err(failure) if failure.slug() == ErrorCode::HomeInUse && Instant::now() < end => {
-                sleep(TRY_EVERY)
+            Err(failure) if failure.code() == ErrorCode::HomeInUse && Instant::now() < deadline => {
+                sleep(RETRY_INTERVAL)
             }
             opened => return opened,
         }
@@ -31,7 +31,7 @@ pub(super) fn patiently<T>(open: impl Fn() -> Result<T, Failure>) -> Result<T, F
 /// requested first.
 ///
 /// The caller must hold the home lock, which keeps new readers out.
-pub(super) fn after_readers<T>(
+pub(super) fn open_after_readers<T>(
     home: &Home,
     stop: &CancellationToken,
     open: impl Fn() -> Result<T, Failure>,
@@ -44,8 +44,8 @@ pub(super) fn after_readers<T>(
     };
     let mut is_logged = false;
     while !stop.is_cancelled() {
-        match patiently(&open) {
-            Err(failure) if failure.slug() == ErrorCode::HomeInUse && !has_writer() => {}
+        match retry_while_in_use(&open) {
+            Err(failure) if failure.code() == ErrorCode::HomeInUse && !has_writer() => {}
             opened => return opened.map(Some),
         }
         if !std::mem::replace(&mut is_logged, true) {

@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::service::Node;
 
-const CHECK_EVERY: Duration = Duration::from_secs(60);
+const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// Tracks the age of our head.
@@ -24,7 +24,7 @@ struct HeadAge(Option<(Rank, Timestamp)>);
 impl HeadAge {
     /// Returns the age in seconds, as an absolute difference so that a future date cannot suppress
     /// renewal.
-    fn of(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
+    fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,
             Some((known, since)) if known == rank => since,
@@ -37,7 +37,7 @@ impl HeadAge {
 
 /// Re-signs the catalog whenever its head is older than [`RENEW_AFTER`]. Starts after the first
 /// reconciliation with a peer.
-pub(super) async fn renew(node: Node, net: NetworkHandle, stop: CancellationToken) {
+pub(super) async fn run(node: Node, net: NetworkHandle, stop: CancellationToken) {
     let renewing = async {
         if net.caught_up().await.is_err() {
             return;
@@ -45,7 +45,7 @@ pub(super) async fn renew(node: Node, net: NetworkHandle, stop: CancellationToke
         let (mut age, mut logged) = (HeadAge::default(), None);
         loop {
             if let Some(head) = node.own_head()
-                && age.of(head.rank(), head.issued, node.now()) >= RENEW_AFTER.as_secs()
+                && age.observe(head.rank(), head.issued, node.now()) >= RENEW_AFTER.as_secs()
             {
                 match node.renew(head.rank()).await {
                     Ok(seq) => {
@@ -53,14 +53,14 @@ pub(super) async fn renew(node: Node, net: NetworkHandle, stop: CancellationToke
                         tracing::info!(event = "head_renewed", seq, "the head was renewed");
                     }
                     // Already logged by the storage thread.
-                    Err(failure) if failure.slug() == ErrorCode::Moved => {}
-                    Err(failure) if logged.replace(failure.slug()) == Some(failure.slug()) => {}
+                    Err(failure) if failure.code() == ErrorCode::Moved => {}
+                    Err(failure) if logged.replace(failure.code()) == Some(failure.code()) => {}
                     Err(failure) => {
                         tracing::warn!(event = "head_not_renewed", %failure, "the head could not be renewed");
                     }
                 }
             }
-            tokio::time::sleep(CHECK_EVERY).await;
+            tokio::time::sleep(CHECK_INTERVAL).await;
         }
     };
     stop.run_until_cancelled(renewing).await;
@@ -82,18 +82,18 @@ mod tests {
     #[test]
     fn old_or_future_head_is_due_at_start() {
         for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
-            assert!(HeadAge::default().of(rank(1), issued, NOW) >= WEEK);
+            assert!(HeadAge::default().observe(rank(1), issued, NOW) >= WEEK);
         }
-        assert_eq!(HeadAge::default().of(rank(1), NOW, NOW.plus(5)), 5);
+        assert_eq!(HeadAge::default().observe(rank(1), NOW, NOW.plus(5)), 5);
     }
 
     #[test]
     fn later_heads_use_local_clock() {
         for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
             let mut age = HeadAge::default();
-            age.of(rank(1), NOW, NOW);
-            assert_eq!(age.of(rank(2), issued, NOW.plus(60)), 0);
-            assert_eq!(age.of(rank(2), issued, NOW.plus(60 + WEEK)), WEEK);
+            age.observe(rank(1), NOW, NOW);
+            assert_eq!(age.observe(rank(2), issued, NOW.plus(60)), 0);
+            assert_eq!(age.observe(rank(2), issued, NOW.plus(60 + WEEK)), WEEK);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::service::{InForce, Settings};
+use crate::service::{Settings, SharedSettings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_net::handle::NetworkHandle;
@@ -11,24 +11,24 @@ use tokio_util::sync::CancellationToken;
 
 use super::log::LogControl;
 use super::notify::Notifier;
-use kreisnetz_home::config::{Loaded, Reloaded};
+use kreisnetz_home::config::{LoadedConfig, ReloadOutcome};
 
 /// Creates the channel with the initial settings.
-pub(super) fn begin(loaded: Loaded) -> InForce {
+pub(super) fn channel(loaded: LoadedConfig) -> SharedSettings {
     Arc::new(watch::Sender::new(Arc::new(Settings { loaded })))
 }
 
 /// Reloads the settings on request, until `stop` is cancelled.
-pub(super) async fn follow(
-    settings: InForce,
-    asked: Arc<Notify>,
+pub(super) async fn reload_on_request(
+    settings: SharedSettings,
+    reload: Arc<Notify>,
     (log, net, notifier): (LogControl, NetworkHandle, Notifier),
     stop: CancellationToken,
 ) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            () = asked.notified() => {}
+            () = reload.notified() => {}
         }
         notifier.reloading();
         let before = Arc::clone(&settings.borrow());
@@ -37,13 +37,13 @@ pub(super) async fn follow(
             return;
         };
         match read.and_then(|read| log.set(&read.loaded.config.log).map(|()| read)) {
-            Ok(Reloaded {
+            Ok(ReloadOutcome {
                 loaded,
                 changed,
-                waiting,
+                needs_restart: waiting,
             }) => {
-                let every = loaded.config.replication.reconcile_every.duration();
-                if net.reconcile_every(every).await.is_err() {
+                let interval = loaded.config.replication.reconcile_every.duration();
+                if net.reconcile_every(interval).await.is_err() {
                     return;
                 }
                 let (changed, need_restart) = (changed.join(" "), waiting.join(" "));
@@ -51,12 +51,12 @@ pub(super) async fn follow(
                     event = "settings_read",
                     changed,
                     need_restart,
-                    "the settings were read again"
+                    "reloaded settings"
                 );
                 settings.send_replace(Arc::new(Settings { loaded }));
             }
             Err(failure) => {
-                tell(&failure);
+                log_errors(&failure);
                 // Wake the status line, which reports the failed reload.
                 settings.send_modify(|_| {});
             }
@@ -66,7 +66,7 @@ pub(super) async fn follow(
 }
 
 /// Logs each configuration error with its file and line.
-fn tell(failure: &Failure) {
+fn log_errors(failure: &Failure) {
     for problem in failure.problems() {
         let place = problem.line.map_or_else(
             || problem.file.clone(),
@@ -80,5 +80,5 @@ fn tell(failure: &Failure) {
             "correct it, then send SIGHUP again"
         );
     }
-    tracing::error!(event = "settings_refused", %failure, "the settings are as they were; `kreisnetz config check` looks at the files");
+    tracing::error!(event = "settings_refused", %failure, "keeping the previous settings; run `kreisnetz config check`");
 }

@@ -16,16 +16,16 @@ use tokio_util::sync::CancellationToken;
 
 /// Signals within this window count as one: a terminal signals the entire process group, and `sudo`
 /// may forward a duplicate.
-const ONE_WISH: Duration = Duration::from_secs(1);
+const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Time limit for a graceful shutdown.
-const END_MAX: Duration = Duration::from_secs(30);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The installed signal handlers.
 pub(super) struct Signals {
     terminate: Signal,
     interrupt: Signal,
-    hang_up: Signal,
-    meaningless: [Signal; 3],
+    hangup: Signal,
+    ignored: [Signal; 3],
     had_terminal: bool,
 }
 
@@ -35,36 +35,38 @@ impl Signals {
     /// # Errors
     ///
     /// Returns `internal` if a handler cannot be installed.
-    pub(super) fn catch() -> Result<Self, Failure> {
-        let caught = |kind| {
-            signal(kind).map_err(|error| Failure::internal(format!("catching signals: {error}")))
+    pub(super) fn install() -> Result<Self, Failure> {
+        let register = |kind| {
+            signal(kind).map_err(|error| {
+                Failure::internal(format!("failed to install a signal handler: {error}"))
+            })
         };
         Ok(Self {
-            terminate: caught(SignalKind::terminate())?,
-            interrupt: caught(SignalKind::interrupt())?,
-            hang_up: caught(SignalKind::hangup())?,
-            meaningless: [
-                caught(SignalKind::user_defined1())?,
-                caught(SignalKind::user_defined2())?,
-                caught(SignalKind::alarm())?,
+            terminate: register(SignalKind::terminate())?,
+            interrupt: register(SignalKind::interrupt())?,
+            hangup: register(SignalKind::hangup())?,
+            ignored: [
+                register(SignalKind::user_defined1())?,
+                register(SignalKind::user_defined2())?,
+                register(SignalKind::alarm())?,
             ],
             had_terminal: has_terminal(),
         })
     }
 
     /// Handles signals until the process exits.
-    pub(super) async fn obey(mut self, stop: CancellationToken, reload: Arc<Notify>) {
+    pub(super) async fn run(mut self, stop: CancellationToken, reload: Arc<Notify>) {
         let mut first: Option<Instant> = None;
-        let [user_1, user_2, alarm] = &mut self.meaningless;
+        let [user_1, user_2, alarm] = &mut self.ignored;
         loop {
-            let (name, slug) = tokio::select! {
+            let (name, code) = tokio::select! {
                 _ = self.terminate.recv() => ("SIGTERM", ErrorCode::Terminated),
                 _ = self.interrupt.recv() => ("SIGINT", ErrorCode::Interrupted),
                 _ = async { tokio::select! { _ = user_1.recv() => {}, _ = user_2.recv() => {}, _ = alarm.recv() => {} } } => {
-                    tracing::warn!(event = "signal_ignored", "SIGUSR1, SIGUSR2 and SIGALRM mean nothing to the node; SIGTERM ends it");
+                    tracing::warn!(event = "signal_ignored", "ignoring SIGUSR1, SIGUSR2 or SIGALRM; send SIGTERM to stop the node");
                     continue;
                 }
-                _ = self.hang_up.recv() => {
+                _ = self.hangup.recv() => {
                     if !self.had_terminal || has_terminal() {
                         reload.notify_one();
                         continue;
@@ -75,18 +77,18 @@ impl Signals {
             };
             match first {
                 None => {
-                    tracing::info!(event = "stopping", signal = name, "the node stops");
+                    tracing::info!(event = "stopping", signal = name, "shutting down");
                     first = Some(Instant::now());
                     stop.cancel();
                 }
-                Some(first) if first.elapsed() < ONE_WISH => {}
+                Some(first) if first.elapsed() < DEBOUNCE => {}
                 Some(_) => {
                     tracing::warn!(
                         event = "stopped_at_once",
                         signal = name,
-                        "the node ends at once; nothing that was acknowledged is lost"
+                        "exiting immediately; acknowledged writes are safe"
                     );
-                    exit(slug.exit().into());
+                    exit(code.exit().into());
                 }
             }
         }
@@ -94,14 +96,14 @@ impl Signals {
 }
 
 /// Forces the process to exit if shutdown takes too long.
-pub(super) async fn limit_end(stop: CancellationToken) {
+pub(super) async fn enforce_shutdown_timeout(stop: CancellationToken) {
     stop.cancelled().await;
     // Use an OS thread, since the runtime itself may be stuck.
     thread::spawn(|| {
-        thread::sleep(END_MAX);
+        thread::sleep(SHUTDOWN_TIMEOUT);
         tracing::error!(
             event = "stopped_at_once",
-            "the node did not end in time; nothing that was acknowledged is lost"
+            "shutdown timed out; acknowledged writes are safe"
         );
         exit(ErrorCode::Internal.exit().into());
     });

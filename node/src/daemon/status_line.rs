@@ -7,8 +7,8 @@ use kreisnetz_api::{Level, NodeState, StatusData, StatusRequest};
 use tokio::time::timeout;
 
 use super::notify::Notifier;
-use crate::service::InForce;
 use crate::service::Node;
+use crate::service::SharedSettings;
 
 /// Initial update interval after startup or a reload, when the status changes quickly. Doubles
 /// after each update.
@@ -18,14 +18,14 @@ const UPDATE_MAX: Duration = Duration::from_secs(60);
 
 /// Updates the line periodically, in the `ui.lang` language or in English by default. Never
 /// returns.
-pub(super) async fn keep(notifier: Notifier, node: Node, settings: InForce) {
+pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings) {
     let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
     let language = settings.borrow().loaded.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);
     loop {
         let lang = Some(language.tag().to_owned());
         notifier.status(&match node.query(StatusRequest { lang }).await {
-            Ok(answer) => line(&answer.data, language),
+            Ok(response) => line(&response.data, language),
             Err(failure) => failure.message(language),
         });
         wait = match timeout(wait, reloads.changed()).await {
@@ -42,13 +42,13 @@ fn line(status: &StatusData, language: Language) -> String {
         NodeState::Degraded => "status-state-degraded",
         _ => "status-state-not-ready",
     });
-    let figures = args![
+    let arguments = args![
         "state" => state,
         "county" => &status.publisher.slug,
         "peers" => status.peers.connected,
         "entries" => status.replica.entries,
     ];
-    let line = language.text("service-status", &figures);
+    let line = language.text("service-status", &arguments);
     match status.checks.iter().find(|check| check.level != Level::Ok) {
         Some(check) => format!("{line}; {}", check.message),
         None => line,

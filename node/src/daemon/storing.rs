@@ -15,77 +15,77 @@ use kreisnetz_net::frames::FrameError;
 use kreisnetz_net::storing::{Examined, Source, StoreJob};
 use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
 use kreisnetz_protocol::{DeltaFrames, ResponseFrames, SmallDelta, StoreOutcome, StoreRead};
-use kreisnetz_store::{ReadError, Serving as StoredDelta};
+use kreisnetz_store::{DeltaStream as StoredDelta, ReadError};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use kreisnetz_home::charter_file::Update;
-use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, Writes};
+use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, WriteGroup};
 
 /// Maximum number of frames read ahead of a slow peer.
 const FRAMES_AHEAD: usize = 1;
 
 /// Maximum number of store jobs in flight. The engine limits their total size.
-const CATALOGS_AT_ONCE: usize = 64;
+const JOBS_IN_FLIGHT_MAX: usize = 64;
 
 /// Delay before retrying an identity that was rejected because the disk was full.
-const IDENTITIES_AGAIN_AFTER: Duration = Duration::from_secs(5);
+const IDENTITY_RETRY_DELAY: Duration = Duration::from_secs(5);
 
 /// Forwards jobs to the storage thread until the channel closes.
 ///
 /// An identity reaches the thread before any later job. Large catalogs are verified in parallel,
 /// and queued jobs are batched.
-pub async fn keep(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
-    let mut storing = JoinSet::new();
+pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
+    let mut tasks = JoinSet::new();
     // The network requests each identity only once. If the disk is too full to store one, keep it
     // here for a retry.
-    let mut left: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
-    let mut again_at = Instant::now();
+    let mut deferred: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
+    let mut retry_at = Instant::now();
     loop {
         let job = tokio::select! {
             biased;
-            Some(ended) = storing.join_next() => {
-                if let Some(identity) = left_over(ended) {
-                    again_at = Instant::now() + IDENTITIES_AGAIN_AFTER;
-                    left.insert(identity.publisher(), identity);
+            Some(result) = tasks.join_next() => {
+                if let Some(identity) = identity_to_retry(result) {
+                    retry_at = Instant::now() + IDENTITY_RETRY_DELAY;
+                    deferred.insert(identity.publisher(), identity);
                 }
                 continue;
             }
-            () = sleep_until(again_at), if !left.is_empty() => {
-                let Some((_, identity)) = left.pop_first() else { continue };
+            () = sleep_until(retry_at), if !deferred.is_empty() => {
+                let Some((_, identity)) = deferred.pop_first() else { continue };
                 StoreJob::Identity { identity }
             }
-            job = jobs.recv(), if storing.len() < CATALOGS_AT_ONCE => match job {
+            job = jobs.recv(), if tasks.len() < JOBS_IN_FLIGHT_MAX => match job {
                 Some(job) => job,
                 None => break,
             },
         };
-        let mut waiting = vec![job];
-        waiting.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
-        for job in &waiting {
+        let mut batch = vec![job];
+        batch.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
+        for job in &batch {
             match job {
-                StoreJob::Identity { identity } => left.remove(&identity.publisher()),
-                StoreJob::ForgetIdentity { publisher } => left.remove(publisher),
+                StoreJob::Identity { identity } => deferred.remove(&identity.publisher()),
+                StoreJob::ForgetIdentity { publisher } => deferred.remove(publisher),
                 _ => None,
             };
         }
-        if let Err(StorageStopped) = hand_over(waiting, &storage, &mut storing).await {
+        if let Err(StorageStopped) = submit(batch, &storage, &mut tasks).await {
             break;
         }
     }
-    while let Some(ended) = storing.join_next().await {
-        left_over(ended);
+    while let Some(result) = tasks.join_next().await {
+        identity_to_retry(result);
     }
 }
 
 /// Submits jobs in order. Consecutive identities and small catalogs share a transaction.
-async fn hand_over(
+async fn submit(
     jobs: Vec<StoreJob>,
     storage: &StorageHandle,
-    storing: &mut JoinSet<Option<Arc<Identity>>>,
+    tasks: &mut JoinSet<Option<Arc<Identity>>>,
 ) -> Result<(), StorageStopped> {
-    let mut writes = Writes::default();
+    let mut writes = WriteGroup::default();
     for job in jobs {
         let is_small = is_small_write(&job);
         if !is_small {
@@ -93,7 +93,7 @@ async fn hand_over(
         }
         match job {
             StoreJob::Identity { identity } => {
-                storing.spawn(keep_identity(
+                tasks.spawn(store_identity(
                     Arc::clone(&identity),
                     writes.identity(identity),
                 ));
@@ -101,16 +101,16 @@ async fn hand_over(
             StoreJob::ForgetIdentity { publisher } => storage.forget_identity(publisher).await?,
             StoreJob::Catalog { delta, reply } if is_small => writes.catalog(delta, reply),
             StoreJob::Catalog { delta, reply } => {
-                storing.spawn(keep_catalog(storage.clone(), delta, reply));
+                tasks.spawn(store_catalog(storage.clone(), delta, reply));
             }
             StoreJob::Charter { chain } => {
-                storing.spawn(keep_charter(storage.clone(), chain));
+                tasks.spawn(store_charter(storage.clone(), chain));
             }
             StoreJob::Conflict { conflict } => {
-                storing.spawn(keep_conflict(storage.clone(), conflict));
+                tasks.spawn(store_conflict(storage.clone(), conflict));
             }
             StoreJob::Examine { head, reply } => {
-                storing.spawn(examine(storage.clone(), head, reply));
+                tasks.spawn(examine(storage.clone(), head, reply));
             }
         }
     }
@@ -129,18 +129,18 @@ fn is_small_write(job: &StoreJob) -> bool {
 }
 
 /// Waits for the write. Returns the identity for a retry if the disk was full.
-async fn keep_identity(
+async fn store_identity(
     identity: Arc<Identity>,
-    answer: oneshot::Receiver<Result<bool, Failure>>,
+    response: oneshot::Receiver<Result<bool, Failure>>,
 ) -> Option<Arc<Identity>> {
-    let Ok(Err(failure)) = answer.await else {
+    let Ok(Err(failure)) = response.await else {
         return None;
     };
     tracing::warn!(event = "identity_refused", publisher = %identity.publisher(), %failure, "an identity was not stored");
-    (failure.slug() == ErrorCode::DiskFull).then_some(identity)
+    (failure.code() == ErrorCode::DiskFull).then_some(identity)
 }
 
-async fn keep_catalog(
+async fn store_catalog(
     storage: StorageHandle,
     delta: Box<Delta>,
     reply: oneshot::Sender<StoreOutcome>,
@@ -151,14 +151,14 @@ async fn keep_catalog(
     None
 }
 
-async fn keep_conflict(storage: StorageHandle, conflict: Box<Conflict>) -> Option<Arc<Identity>> {
+async fn store_conflict(storage: StorageHandle, conflict: Box<Conflict>) -> Option<Arc<Identity>> {
     if let Err(failure) = storage.put_conflict(conflict).await {
         tracing::warn!(event = "conflict_not_stored", %failure, "a conflict was not stored");
     }
     None
 }
 
-async fn keep_charter(storage: StorageHandle, chain: Arc<Chain>) -> Option<Arc<Identity>> {
+async fn store_charter(storage: StorageHandle, chain: Arc<Chain>) -> Option<Arc<Identity>> {
     if let Err(failure) = storage.update_charter(Update::Extend(chain)).await {
         tracing::warn!(event = "charter_not_stored", %failure, "a new charter was not stored, so the previous one stays in force");
     }
@@ -176,14 +176,14 @@ async fn examine(
             is_unmerged: found.is_unmerged,
         })),
         Err(failure) => {
-            tracing::warn!(event = "head_not_examined", %failure, "a head was not compared with the stored ones")
+            tracing::warn!(event = "head_not_examined", %failure, "failed to check a head against the stored history")
         }
     }
     None
 }
 
-fn left_over(ended: Result<Option<Arc<Identity>>, JoinError>) -> Option<Arc<Identity>> {
-    ended.unwrap_or_else(|error| {
+fn identity_to_retry(result: Result<Option<Arc<Identity>>, JoinError>) -> Option<Arc<Identity>> {
+    result.unwrap_or_else(|error| {
         tracing::error!(%error, "storing failed");
         None
     })
@@ -191,11 +191,11 @@ fn left_over(ended: Result<Option<Arc<Identity>>, JoinError>) -> Option<Arc<Iden
 
 /// Serves catalogs from the store. Each read runs on a blocking thread.
 #[derive(Clone, Debug)]
-pub struct Serving {
+pub struct CatalogServer {
     store_view: StoreView,
 }
 
-impl Serving {
+impl CatalogServer {
     #[must_use]
     pub const fn new(store_view: StoreView) -> Self {
         Self { store_view }
@@ -209,22 +209,22 @@ impl Serving {
             .map(|known| Arc::clone(&known.identity))
     }
 
-    fn read(&self, reading: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
+    fn read(&self, request: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
         let reader = &self.store_view.reader;
-        match reading {
-            StoreRead::Batch(readings) => send_all(
+        match request {
+            StoreRead::Batch(requests) => send_all(
                 frames,
-                ResponseFrames::batch(readings, |publisher, since| {
+                ResponseFrames::batch(requests, |publisher, since| {
                     self.read_small(publisher, since)
                 }),
             ),
             StoreRead::Delta { publisher, since } => {
-                let read = |identity: &Identity| reader.delta_of(identity, since);
+                let read = |identity: &Identity| reader.delta_with_identity(identity, since);
                 self.send_catalog(&publisher, since, read, frames);
             }
             StoreRead::Loser { publisher, head } => {
                 let read = |identity: &Identity| reader.loser(identity, &head);
-                self.send_catalog(&publisher, Since::Nothing, read, frames);
+                self.send_catalog(&publisher, Since::Start, read, frames);
             }
             StoreRead::Witness { publisher } => send_all(frames, self.read_witness(&publisher)),
         }
@@ -234,7 +234,7 @@ impl Serving {
         match self.earliest_witness(publisher) {
             Ok(witness) => ResponseFrames::witness(witness.map(|witness| witness.encode())),
             Err(error) => {
-                tracing::error!(event = "integrity_failed", %publisher, %error, "a frontier of an own head could not be read for a peer");
+                tracing::error!(event = "integrity_failed", %publisher, %error, "failed to read our witness statement for a peer");
                 ResponseFrames::absent()
             }
         }
@@ -249,7 +249,7 @@ impl Serving {
         let Some(identity) = self.identity(publisher) else {
             return Ok(None);
         };
-        let Some(newest) = self.store_view.reader.head_of(&identity)? else {
+        let Some(newest) = self.store_view.reader.head_with_identity(&identity)? else {
             return Ok(None);
         };
         match self
@@ -266,7 +266,11 @@ impl Serving {
     /// unreadable; the peer then requests it separately.
     fn read_small(&self, publisher: &PublisherId, since: Since) -> Option<SmallDelta> {
         let identity = self.identity(publisher)?;
-        let mut delta = self.store_view.reader.delta_of(&identity, since).ok()??;
+        let mut delta = self
+            .store_view
+            .reader
+            .delta_with_identity(&identity, since)
+            .ok()??;
         if !delta.is_complete() {
             return None;
         }
@@ -324,20 +328,20 @@ fn send_all(frames: &mpsc::Sender<Vec<u8>>, all: Vec<Vec<u8>>) {
     }
 }
 
-impl Source for Serving {
+impl Source for CatalogServer {
     fn serve(
         &self,
-        reading: StoreRead,
+        request: StoreRead,
         mut sink: FrameSink,
     ) -> BoxFuture<'static, Result<(), FrameError>> {
         let source = self.clone();
         async move {
             let (sender, mut frames) = mpsc::channel(FRAMES_AHEAD);
-            let reading = tokio::task::spawn_blocking(move || source.read(reading, &sender));
+            let request = tokio::task::spawn_blocking(move || source.read(request, &sender));
             while let Some(frame) = frames.recv().await {
                 sink.send(&frame).await?;
             }
-            if let Err(error) = reading.await {
+            if let Err(error) = request.await {
                 tracing::error!(%error, "reading for a peer failed");
             }
             sink.finish().await

@@ -17,7 +17,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::notify::Notifier;
 use crate::service::Node;
-use kreisnetz_home::system::threads::run_time;
+use kreisnetz_home::system::threads::cpu_time;
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StorageHandle;
 
@@ -25,14 +25,14 @@ use kreisnetz_replica::storage::StorageHandle;
 const ROUNDS: u32 = 6;
 /// A part that stays busy without responding for this many watchdog timeouts is assumed to be in an
 /// infinite loop.
-const BUSY_LIMITS_MAX: u32 = 30;
+const BUSY_TIMEOUTS_MAX: u32 = 30;
 
 /// Liveness probe for one part.
 pub(super) struct Probe {
     part: &'static str,
     /// Name prefixes of the part's threads.
     threads: &'static [&'static str],
-    ask: Box<dyn Fn() -> AbortOnDropHandle<()> + Send>,
+    request: Box<dyn Fn() -> AbortOnDropHandle<()> + Send>,
     /// The outstanding request and when it was sent. Kept across rounds so that it retains its
     /// queue position.
     pending: Option<(AbortOnDropHandle<()>, Instant)>,
@@ -52,7 +52,7 @@ pub(super) fn probes(
             let _ = net.status().await;
         }),
         Probe::new("storage", &["storage"], storage, |storage| async move {
-            let _ = storage.count_for_today().await;
+            let _ = storage.run_daily_tasks().await;
         }),
         Probe::new(
             "index",
@@ -66,7 +66,7 @@ pub(super) fn probes(
             let _ = node.read(|_| Ok(())).await;
         }),
         Probe::new("control", &[], control_socket, |socket| async move {
-            let _ = ask_version(&socket).await;
+            let _ = request_version(&socket).await;
         }),
     ]
 }
@@ -75,7 +75,12 @@ pub(super) fn probes(
 pub(super) async fn feed(notifier: Notifier, limit: Duration, mut probes: Vec<Probe>) {
     loop {
         let round = sleep(limit / ROUNDS);
-        join_all(probes.iter_mut().map(|probe| probe.progress(limit))).await;
+        join_all(
+            probes
+                .iter_mut()
+                .map(|probe| probe.wait_for_progress(limit)),
+        )
+        .await;
         notifier.alive();
         round.await;
     }
@@ -86,29 +91,31 @@ impl Probe {
         part: &'static str,
         threads: &'static [&'static str],
         handle: P,
-        ask: fn(P) -> F,
+        request: fn(P) -> F,
     ) -> Self {
         Self {
             part,
             threads,
-            ask: Box::new(move || AbortOnDropHandle::new(tokio::spawn(ask(handle.clone())))),
+            request: Box::new(move || {
+                AbortOnDropHandle::new(tokio::spawn(request(handle.clone())))
+            }),
             pending: None,
         }
     }
 
     /// Waits until the part has made progress. Logs a stuck part before systemd kills the node.
-    async fn progress(&mut self, limit: Duration) {
-        let (answer, asked) = self
+    async fn wait_for_progress(&mut self, limit: Duration) {
+        let (response, sent_at) = self
             .pending
-            .get_or_insert_with(|| ((self.ask)(), Instant::now()));
-        let (began, mut before, mut is_logged) = (Instant::now(), None, false);
-        while timeout(limit / ROUNDS / 2, &mut *answer).await.is_err() {
-            let now = run_time(self.threads);
+            .get_or_insert_with(|| ((self.request)(), Instant::now()));
+        let (start, mut before, mut is_logged) = (Instant::now(), None, false);
+        while timeout(limit / ROUNDS / 2, &mut *response).await.is_err() {
+            let now = cpu_time(self.threads);
             let has_run = before.replace(now).is_some_and(|before| before != now);
-            if has_run && asked.elapsed() < limit.saturating_mul(BUSY_LIMITS_MAX) {
+            if has_run && sent_at.elapsed() < limit.saturating_mul(BUSY_TIMEOUTS_MAX) {
                 return;
             }
-            if !is_logged && began.elapsed() >= limit / 2 {
+            if !is_logged && start.elapsed() >= limit / 2 {
                 is_logged = true;
                 tracing::error!(
                     event = "part_stuck",
@@ -121,7 +128,7 @@ impl Probe {
     }
 }
 
-async fn ask_version(socket: &Path) -> io::Result<()> {
+async fn request_version(socket: &Path) -> io::Result<()> {
     let mut stream = UnixStream::connect(socket).await?;
     stream
         .write_all(b"GET /v1/version HTTP/1.0\r\n\r\n")
@@ -138,8 +145,12 @@ mod tests {
         let limit = Duration::from_millis(10);
         // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());
-        let _ = timeout(limit, probe.progress(limit)).await;
-        sleep(limit * BUSY_LIMITS_MAX).await;
-        assert!(timeout(limit * 20, probe.progress(limit)).await.is_err());
+        let _ = timeout(limit, probe.wait_for_progress(limit)).await;
+        sleep(limit * BUSY_TIMEOUTS_MAX).await;
+        assert!(
+            timeout(limit * 20, probe.wait_for_progress(limit))
+                .await
+                .is_err()
+        );
     }
 }

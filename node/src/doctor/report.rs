@@ -9,14 +9,14 @@ use serde_json::Value;
 
 use crate::daemon::{last_lines, without_addresses};
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Loaded, find};
+use kreisnetz_home::config::{LoadedConfig, find};
 
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";
 
 /// Renders the report.
 #[must_use]
-pub fn report(loaded: &Loaded, data: &DoctorData, language: Language) -> String {
+pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> String {
     let version = VersionData::current();
     let system = format!("{} {}", std::env::consts::OS, std::env::consts::ARCH);
     let revision = version.revision.as_deref().unwrap_or("-");
@@ -51,7 +51,7 @@ pub fn report(loaded: &Loaded, data: &DoctorData, language: Language) -> String 
 }
 
 /// Returns the non-default settings as text, and the strings to redact from the report.
-fn settings(loaded: &Loaded) -> (String, Vec<String>) {
+fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];
     names.extend(
@@ -86,8 +86,8 @@ fn settings(loaded: &Loaded) -> (String, Vec<String>) {
 
 /// Returns the parts of an address that could be a host name or password.
 fn names_in(address: &str) -> Vec<String> {
-    let is_between = |letter: char| !letter.is_alphanumeric() && !NAME_CHARACTERS.contains(letter);
-    let words = address.split(is_between);
+    let is_separator = |c: char| !c.is_alphanumeric() && !NAME_CHARACTERS.contains(c);
+    let words = address.split(is_separator);
     let known = ["http", "https", "quic-v1", "none"];
     words
         .filter(|word| word.len() > 3 && !known.contains(word) && word.parse::<u64>().is_err())

@@ -20,17 +20,17 @@ use tokio::time::timeout;
 use super::{PORT_HTTPS, Target};
 
 /// Maximum number of addresses probed per route.
-const TRIED_MAX: usize = 4;
+const PROBES_PER_ROUTE_MAX: usize = 4;
 
 /// Timeout for requests that should complete immediately.
-const SOON: Duration = Duration::from_secs(12);
+const SHORT_TIMEOUT: Duration = Duration::from_secs(12);
 
 /// Timeout for a 25 s long poll or an upload over a slow link.
-const LATE: Duration = Duration::from_secs(33);
+const LONG_TIMEOUT: Duration = Duration::from_secs(33);
 
 /// An outbound route from the local network.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub(super) enum Way {
+pub(super) enum Route {
     Tcp,
     Udp,
     Tcp443,
@@ -39,7 +39,7 @@ pub(super) enum Way {
     Https,
 }
 
-impl Way {
+impl Route {
     pub(super) const ALL: [Self; 5] = [
         Self::Tcp,
         Self::Udp,
@@ -59,7 +59,7 @@ impl Way {
         }
     }
 
-    fn of(address: &Multiaddr) -> Self {
+    fn from_address(address: &Multiaddr) -> Self {
         match carrier(address) {
             Carrier::Quic => Self::Udp,
             Carrier::Tcp if address.iter().nth(1) == Some(Protocol::Tcp(PORT_HTTPS)) => {
@@ -74,79 +74,79 @@ impl Way {
 
 /// Results of all probes.
 #[derive(Debug, Default)]
-pub(super) struct Findings {
+pub(super) struct ProbeResults {
     /// Host and port of the proxy.
     pub(super) proxy: Option<String>,
     /// An address requested through the proxy, and the outcome.
-    pub(super) asked: Option<(String, Result<(), ProxyError>)>,
+    pub(super) proxy_test: Option<(String, Result<(), ProxyError>)>,
     /// A host name that must resolve locally, and whether it did.
     pub(super) name: Option<(String, bool)>,
-    pub(super) dials: Vec<Dialled>,
-    pub(super) web: Option<Visited>,
+    pub(super) dials: Vec<DialResult>,
+    pub(super) web: Option<WebResult>,
     /// Results for this node's own web addresses.
-    pub(super) own: Vec<Visited>,
+    pub(super) own: Vec<WebResult>,
 }
 
 /// Result of dialling one address over one route.
 #[derive(Debug)]
-pub(super) struct Dialled {
-    pub(super) way: Way,
+pub(super) struct DialResult {
+    pub(super) route: Route,
     pub(super) address: String,
     pub(super) expected: Option<PeerId>,
-    pub(super) end: Result<PeerId, DialFailure>,
+    pub(super) result: Result<PeerId, DialFailure>,
 }
 
 /// Result of probing one web address.
 #[derive(Debug)]
-pub(super) struct Visited {
+pub(super) struct WebResult {
     pub(super) address: String,
     pub(super) greeting: io::Result<Visit>,
     /// Results of the upload and long-poll probes. `None` unless a node responded to the greeting.
-    pub(super) further: Option<[io::Result<Visit>; 2]>,
+    pub(super) follow_up: Option<[io::Result<Visit>; 2]>,
 }
 
-pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Findings> {
+pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<ProbeResults> {
     let proxy = rules.proxy().address().map(str::to_owned);
     let mut probe = Probe::new(rules)?;
     let (mut dials, mut tried) = (Vec::new(), BTreeMap::new());
     for target in targets {
         for address in probe.routes(&target.address) {
-            let way = Way::of(&address);
-            let tried = tried.entry(way).or_insert(0);
-            if *tried < TRIED_MAX {
+            let route = Route::from_address(&address);
+            let tried = tried.entry(route).or_insert(0);
+            if *tried < PROBES_PER_ROUTE_MAX {
                 *tried += 1;
                 let (dial, expected) = (probe.dial(&address), target.peer);
                 dials.push(async move {
-                    Dialled {
-                        way,
+                    DialResult {
+                        route,
                         address: display_address(&address),
                         expected,
-                        end: dial.await,
+                        result: dial.await,
                     }
                 });
             }
         }
     }
-    let web = |target: &&&Target| Way::of(&target.address) == Way::Https;
+    let web = |target: &&&Target| Route::from_address(&target.address) == Route::Https;
     let web: Vec<&Multiaddr> = targets
         .iter()
         .filter(web)
         .map(|target| &target.address)
-        .take(TRIED_MAX)
+        .take(PROBES_PER_ROUTE_MAX)
         .collect();
     // Behind a proxy, only the proxy's name needs to resolve locally.
     let host = proxy
         .clone()
         .or_else(|| Some(display_address(web.first()?)));
-    let (dials, name, asked, web) = tokio::join!(
+    let (dials, name, proxy_test, web) = tokio::join!(
         join_all(dials),
         resolve(host.map(|host| host_of(&host))),
-        ask_proxy(&probe, targets),
-        visit(&probe, &web)
+        test_proxy(&probe, targets),
+        probe_web(&probe, &web)
     );
-    Ok(Findings {
+    Ok(ProbeResults {
         proxy,
-        asked,
+        proxy_test,
         name,
         dials,
         web,
@@ -155,19 +155,26 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Fin
 }
 
 /// Requests this node's own web addresses, to check their certificates.
-pub(super) async fn visit_own(external: &[Target], proxy: Proxy) -> io::Result<Vec<Visited>> {
+pub(super) async fn probe_own_servers(
+    external: &[Target],
+    proxy: Proxy,
+) -> io::Result<Vec<WebResult>> {
     // Inside the county's network, the county's host name often resolves to a private address.
     let anywhere = [Ipv4Net::default().into(), Ipv6Net::default().into()];
     let probe = Probe::new(DialRules::new(&anywhere, &[]).with_proxy(proxy))?;
     let visits = external
         .iter()
-        .filter(|target| Way::of(&target.address) == Way::Https)
+        .filter(|target| Route::from_address(&target.address) == Route::Https)
         .map(async |target| {
-            let greeting = timeout(SOON, probe.visit(&target.address, TestRequest::Greet)).await;
-            Visited {
+            let greeting = timeout(
+                SHORT_TIMEOUT,
+                probe.visit(&target.address, TestRequest::Greet),
+            )
+            .await;
+            WebResult {
                 address: display_address(&target.address),
                 greeting: greeting.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into())),
-                further: None,
+                follow_up: None,
             }
         });
     Ok(join_all(visits).await)
@@ -176,58 +183,67 @@ pub(super) async fn visit_own(external: &[Target], proxy: Proxy) -> io::Result<V
 /// Returns the name and whether it resolves, or `None` for an IP address.
 async fn resolve(name: Option<String>) -> Option<(String, bool)> {
     let name = name.filter(|name| name.parse::<IpAddr>().is_err())?;
-    let found = timeout(SOON, tokio::net::lookup_host((name.as_str(), 0))).await;
-    let is_known = found.is_ok_and(|found| found.is_ok_and(|mut found| found.next().is_some()));
-    Some((name, is_known))
+    let found = timeout(SHORT_TIMEOUT, tokio::net::lookup_host((name.as_str(), 0))).await;
+    let resolves = found.is_ok_and(|found| found.is_ok_and(|mut found| found.next().is_some()));
+    Some((name, resolves))
 }
 
 /// Asks the proxy to connect to a few targets. Returns the first success, or else the first
 /// failure.
-async fn ask_proxy(probe: &Probe, targets: &[&Target]) -> Option<(String, Result<(), ProxyError>)> {
-    let mut asked: Vec<&Multiaddr> = targets.iter().map(|target| &target.address).collect();
+async fn test_proxy(
+    probe: &Probe,
+    targets: &[&Target],
+) -> Option<(String, Result<(), ProxyError>)> {
+    let mut addresses: Vec<&Multiaddr> = targets.iter().map(|target| &target.address).collect();
     // Proxies cannot carry UDP. Try HTTPS targets first, as proxies are meant for those.
-    asked.retain(|address| Way::of(address) != Way::Udp);
-    asked.sort_by_key(|address| Way::of(address) != Way::Https);
-    asked.truncate(TRIED_MAX);
-    let answers = asked.into_iter().map(async |address| {
-        let answer = timeout(SOON, probe.test_proxy(address)).await;
-        let late = || Some(Err(ProxyError::Unreachable(ErrorKind::TimedOut.into())));
-        Some((display_address(address), answer.unwrap_or_else(|_| late())?))
+    addresses.retain(|address| Route::from_address(address) != Route::Udp);
+    addresses.sort_by_key(|address| Route::from_address(address) != Route::Https);
+    addresses.truncate(PROBES_PER_ROUTE_MAX);
+    let results = addresses.into_iter().map(async |address| {
+        let result = timeout(SHORT_TIMEOUT, probe.test_proxy(address)).await;
+        let timed_out = || Some(Err(ProxyError::Unreachable(ErrorKind::TimedOut.into())));
+        Some((
+            display_address(address),
+            result.unwrap_or_else(|_| timed_out())?,
+        ))
     });
-    let mut answers: Vec<_> = join_all(answers).await.into_iter().flatten().collect();
-    let best = answers.iter().position(|(_, answer)| answer.is_ok());
-    (!answers.is_empty()).then(|| answers.swap_remove(best.unwrap_or_default()))
+    let mut results: Vec<_> = join_all(results).await.into_iter().flatten().collect();
+    let best = results.iter().position(|(_, result)| result.is_ok());
+    (!results.is_empty()).then(|| results.swap_remove(best.unwrap_or_default()))
 }
 
 /// Sends a greeting to each web server, then runs the remaining probes against the first node that
 /// responds.
-async fn visit(probe: &Probe, addresses: &[&Multiaddr]) -> Option<Visited> {
-    let within = async |limit, address: &Multiaddr, test| {
+async fn probe_web(probe: &Probe, addresses: &[&Multiaddr]) -> Option<WebResult> {
+    let with_timeout = async |limit, address: &Multiaddr, test| {
         let visit = timeout(limit, probe.visit(address, test)).await;
         visit.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into()))
     };
-    let greetings = addresses
-        .iter()
-        .map(async |address| (*address, within(SOON, address, TestRequest::Greet).await));
+    let greetings = addresses.iter().map(async |address| {
+        (
+            *address,
+            with_timeout(SHORT_TIMEOUT, address, TestRequest::Greet).await,
+        )
+    });
     let mut greetings = join_all(greetings).await;
     let best = greetings.iter().position(|(_, greeting)| greeting.is_ok());
     if greetings.is_empty() {
         return None;
     }
     let (address, greeting) = greetings.swap_remove(best.unwrap_or_default());
-    let further = if greeting.is_ok() {
+    let follow_up = if greeting.is_ok() {
         let (upload, wait) = tokio::join!(
-            within(LATE, address, TestRequest::Upload),
-            within(LATE, address, TestRequest::Wait)
+            with_timeout(LONG_TIMEOUT, address, TestRequest::Upload),
+            with_timeout(LONG_TIMEOUT, address, TestRequest::Wait)
         );
         Some([upload, wait])
     } else {
         None
     };
-    Some(Visited {
+    Some(WebResult {
         address: display_address(address),
         greeting,
-        further,
+        follow_up,
     })
 }
 

@@ -6,59 +6,59 @@
 use std::io;
 
 use kreisnetz_api::i18n::{Args, Language, args};
-use kreisnetz_api::{Check, Level, ReachData, Unreached};
+use kreisnetz_api::{Check, Level, ReachData, UnreachablePeer};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::https::{CertificateProblem, HttpsError, Visit};
 use kreisnetz_net::proxy::ProxyError;
 
-use super::trials::{Dialled, Findings, Visited, Way};
+use super::trials::{DialResult, ProbeResults, Route, WebResult};
 
 /// Maximum number of addresses listed in one message.
-const TOLD_MAX: usize = 3;
+const LISTED_MAX: usize = 3;
 
 /// Clock skew tolerated without a warning.
-const CLOCK_OFF_SECONDS: u64 = 60;
+const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
 /// Collects the checks.
-struct Verdicts {
+struct CheckBuilder {
     language: Language,
     /// Whether the home is uninitialised, so there are no settings to change yet.
-    is_pre: bool,
+    is_uninitialised: bool,
     checks: Vec<Check>,
 }
 
 /// Returns the checks, ordered by the stages of establishing a connection.
-pub(super) fn of(
-    findings: &Findings,
-    is_pre: bool,
+pub(super) fn checks(
+    results: &ProbeResults,
+    is_uninitialised: bool,
     now: Timestamp,
     language: Language,
 ) -> Vec<Check> {
-    let mut verdicts = Verdicts {
+    let mut builder = CheckBuilder {
         language,
-        is_pre,
+        is_uninitialised,
         checks: Vec::new(),
     };
-    let is_open = |way: Way| {
-        let mut dials = findings.dials.iter().filter(|dial| dial.way == way);
-        dials.any(|dial| dial.end.is_ok())
+    let is_open = |route: Route| {
+        let mut dials = results.dials.iter().filter(|dial| dial.route == route);
+        dials.any(|dial| dial.result.is_ok())
     };
-    let is_https_needed = ![Way::Tcp, Way::Udp, Way::Tcp443, Way::Tunnel]
+    let is_https_needed = ![Route::Tcp, Route::Udp, Route::Tcp443, Route::Tunnel]
         .into_iter()
         .any(is_open);
-    let is_cut_off = is_https_needed && !is_open(Way::Https);
-    for own in &findings.own {
-        verdicts.own_certificate(own);
+    let is_cut_off = is_https_needed && !is_open(Route::Https);
+    for own in &results.own {
+        builder.own_certificate(own);
     }
-    if findings.dials.is_empty() {
-        verdicts.say("targets", "none", Level::Warning, &args![]);
-        return verdicts.checks;
+    if results.dials.is_empty() {
+        builder.add("targets", "none", Level::Warning, &args![]);
+        return builder.checks;
     }
-    verdicts.proxy(findings, is_cut_off);
-    if let Some((name, is_known)) = &findings.name {
+    builder.proxy(results, is_cut_off);
+    if let Some((name, is_known)) = &results.name {
         let outcome = if *is_known { "known" } else { "unknown" };
-        verdicts.judge(
+        builder.add_pass_fail(
             "name",
             outcome,
             *is_known,
@@ -66,21 +66,25 @@ pub(super) fn of(
             &args!["name" => name],
         );
     }
-    for way in Way::ALL {
-        verdicts.way(way, findings, is_cut_off);
+    for route in Route::ALL {
+        builder.route(route, results, is_cut_off);
     }
-    if let Some(web) = &findings.web {
-        verdicts.web(web, now, is_https_needed);
+    if let Some(web) = &results.web {
+        builder.web(web, now, is_https_needed);
     }
-    verdicts.peers(&findings.dials);
-    verdicts.checks
+    builder.peers(&results.dials);
+    builder.checks
 }
 
-/// Builds the inbound reachability check. `is_wanted` is true if an external address is configured.
-pub(super) fn reached(data: &ReachData, is_wanted: bool, language: Language) -> Check {
-    let mut verdicts = Verdicts {
+/// Builds the inbound reachability check. `expects_inbound` is true if an external address is configured.
+pub(super) fn reachability_check(
+    data: &ReachData,
+    expects_inbound: bool,
+    language: Language,
+) -> Check {
+    let mut builder = CheckBuilder {
         language,
-        is_pre: false,
+        is_uninitialised: false,
         checks: Vec::new(),
     };
     let is_untested = data.unreached.is_empty() && !data.untested.is_empty();
@@ -89,46 +93,49 @@ pub(super) fn reached(data: &ReachData, is_wanted: bool, language: Language) -> 
     } else {
         &data.unreached
     };
-    let tries: Vec<String> = failed
+    let attempts: Vec<String> = failed
         .iter()
-        .take(TOLD_MAX)
-        .map(|place| {
-            let reason = language.say(&format!("unreached-{}", place.reason));
-            format!("{}: {reason}", place.address.as_deref().unwrap_or_default())
+        .take(LISTED_MAX)
+        .map(|unreached| {
+            let reason = language.say(&format!("unreached-{}", unreached.reason));
+            format!(
+                "{}: {reason}",
+                unreached.address.as_deref().unwrap_or_default()
+            )
         })
         .collect();
     let first = data.unreached.first();
-    let is_web = |place: &Unreached| {
-        let address = place.address.as_deref().unwrap_or_default();
+    let is_web = |unreached: &UnreachablePeer| {
+        let address = unreached.address.as_deref().unwrap_or_default();
         address.starts_with("https://")
     };
     let args = args![
         "reached" => data.reached.join(", "),
-        "tries" => tries.join(", "),
+        "tries" => attempts.join(", "),
         "web" => if first.is_some_and(is_web) { "yes" } else { "no" },
-        "reason" => first.map_or("none", |place| place.reason.as_str()),
+        "reason" => first.map_or("none", |unreached| unreached.reason.as_str()),
     ];
     let (outcome, level) = match (data.asked, data.reached.is_empty(), first) {
         (0, ..) => ("unasked", Level::Ok),
         (_, true, None) if is_untested => ("untested", Level::Ok),
-        (_, true, None) if is_wanted => ("unknown", Level::Warning),
+        (_, true, None) if expects_inbound => ("unknown", Level::Warning),
         (_, true, None) => ("unnamed", Level::Ok),
         (_, false, None) => ("everywhere", Level::Ok),
-        (_, true, Some(_)) if is_wanted => ("nowhere", Level::Warning),
+        (_, true, Some(_)) if expects_inbound => ("nowhere", Level::Warning),
         (_, true, Some(_)) => ("nowhere", Level::Ok),
-        (_, false, Some(_)) if is_wanted => ("partly", Level::Warning),
+        (_, false, Some(_)) if expects_inbound => ("partly", Level::Warning),
         (_, false, Some(_)) => ("partly", Level::Ok),
     };
-    verdicts.say("reached", outcome, level, &args);
-    verdicts.checks.remove(0)
+    builder.add("reached", outcome, level, &args);
+    builder.checks.remove(0)
 }
 
-impl Verdicts {
+impl CheckBuilder {
     /// Adds a check. Its hint, if any, is the message with the same id and the suffix `-hint`.
-    fn say(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
+    fn add(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
         let key = format!("doctor-{id}-{outcome}");
         let mut args = args.clone();
-        args.set("pre", if self.is_pre { "yes" } else { "no" });
+        args.set("pre", if self.is_uninitialised { "yes" } else { "no" });
         self.checks.push(Check {
             id: id.to_owned(),
             level,
@@ -138,28 +145,35 @@ impl Verdicts {
     }
 
     /// Adds a pass/fail check. A failure is an error only if `is_needed` is true.
-    fn judge(&mut self, id: &str, outcome: &str, is_good: bool, is_needed: bool, args: &Args) {
-        let level = if is_good || !is_needed {
+    fn add_pass_fail(
+        &mut self,
+        id: &str,
+        outcome: &str,
+        passed: bool,
+        is_needed: bool,
+        args: &Args,
+    ) {
+        let level = if passed || !is_needed {
             Level::Ok
         } else {
             Level::Error
         };
-        self.say(id, outcome, level, args);
-        if let (false, false, Some(check)) = (is_good, is_needed, self.checks.last_mut()) {
+        self.add(id, outcome, level, args);
+        if let (false, false, Some(check)) = (passed, is_needed, self.checks.last_mut()) {
             check.hint = Some(self.language.say("doctor-unneeded"));
         }
     }
 
-    fn proxy(&mut self, findings: &Findings, is_cut_off: bool) {
-        let Some(proxy) = &findings.proxy else {
+    fn proxy(&mut self, results: &ProbeResults, is_cut_off: bool) {
+        let Some(proxy) = &results.proxy else {
             let outcome = if is_cut_off { "missing" } else { "none" };
-            return self.say("proxy", outcome, Level::Ok, &args![]);
+            return self.add("proxy", outcome, Level::Ok, &args![]);
         };
-        let Some((address, answer)) = &findings.asked else {
-            return self.say("proxy", "excepted", Level::Ok, &args!["proxy" => proxy]);
+        let Some((address, result)) = &results.proxy_test else {
+            return self.add("proxy", "excepted", Level::Ok, &args!["proxy" => proxy]);
         };
         let mut args = args!["proxy" => proxy, "address" => address];
-        let outcome = match answer {
+        let outcome = match result {
             Ok(()) => "open",
             Err(ProxyError::Password { schemes }) => {
                 let has_basic = schemes.to_ascii_lowercase().contains("basic");
@@ -177,16 +191,16 @@ impl Verdicts {
             }
             Err(ProxyError::Unreachable(_) | ProxyError::Broken(_)) => "unreachable",
         };
-        self.judge("proxy", outcome, answer.is_ok(), is_cut_off, &args);
+        self.add_pass_fail("proxy", outcome, result.is_ok(), is_cut_off, &args);
     }
 
-    fn way(&mut self, way: Way, findings: &Findings, is_cut_off: bool) {
+    fn route(&mut self, route: Route, results: &ProbeResults, is_cut_off: bool) {
         let mut closed: Vec<(DialFailure, &str)> = Vec::new();
-        for dial in findings.dials.iter().filter(|dial| dial.way == way) {
-            match dial.end {
+        for dial in results.dials.iter().filter(|dial| dial.route == route) {
+            match dial.result {
                 Ok(_) => {
                     let args = args!["address" => &dial.address];
-                    return self.say(way.as_str(), "open", Level::Ok, &args);
+                    return self.add(route.as_str(), "open", Level::Ok, &args);
                 }
                 Err(failure) => closed.push((failure, &dial.address)),
             }
@@ -195,52 +209,56 @@ impl Verdicts {
         let Some((first, address)) = closed.first() else {
             return;
         };
-        let tries = closed
+        let attempts = closed
             .iter()
-            .take(TOLD_MAX)
+            .take(LISTED_MAX)
             .map(|(failure, address)| format!("{address}: {}", self.reason(*failure)));
-        let tries: Vec<String> = tries.collect();
+        let attempts: Vec<String> = attempts.collect();
         let port = address.rsplit(':').next().unwrap_or_default();
-        let args = args!["tries" => tries.join(", "), "address" => *address, "port" => port, "reason" => cause(*first, address, findings)];
-        let is_past_proxy =
-            findings.proxy.is_some() && matches!(way, Way::Tcp | Way::Udp | Way::Tcp443);
-        self.judge(
-            way.as_str(),
+        let args = args!["tries" => attempts.join(", "), "address" => *address, "port" => port, "reason" => cause(*first, address, results)];
+        let bypasses_proxy =
+            results.proxy.is_some() && matches!(route, Route::Tcp | Route::Udp | Route::Tcp443);
+        self.add_pass_fail(
+            route.as_str(),
             "closed",
             false,
-            is_cut_off && !is_past_proxy,
+            is_cut_off && !bypasses_proxy,
             &args,
         );
-        if let (true, true, Some(check)) = (is_cut_off, is_past_proxy, self.checks.last_mut()) {
+        if let (true, true, Some(check)) = (is_cut_off, bypasses_proxy, self.checks.last_mut()) {
             check.hint = Some(self.language.say("doctor-past_proxy"));
         }
     }
 
-    fn web(&mut self, web: &Visited, now: Timestamp, is_needed: bool) {
+    fn web(&mut self, web: &WebResult, now: Timestamp, is_needed: bool) {
         let mut args = args!["address" => &web.address];
         match &web.greeting {
             Ok(visit) => {
                 args.set("issuer", visit.issuer.as_str());
-                self.say("certificate", "trusted", Level::Ok, &args);
+                self.add("certificate", "trusted", Level::Ok, &args);
                 self.clock(&web.address, visit, now);
             }
             Err(error) => {
                 if let Some(HttpsError::Certificate { untrusted, .. }) = https_error(error) {
                     args.set("issuer", untrusted.issuer.as_str());
-                    args.set("fault", name_of(untrusted.fault));
-                    self.judge("certificate", "untrusted", false, is_needed, &args);
+                    args.set("fault", problem_name(untrusted.fault));
+                    self.add_pass_fail("certificate", "untrusted", false, is_needed, &args);
                 }
             }
         }
-        let further = web.further.iter().flatten();
-        for (id, answer) in ["upload", "wait"].into_iter().zip(further) {
-            let why = answer.as_ref().err().map(|error| match https_error(error) {
+        let follow_up = web.follow_up.iter().flatten();
+        for (id, result) in ["upload", "wait"].into_iter().zip(follow_up) {
+            let reason = result.as_ref().err().map(|error| match https_error(error) {
                 Some(HttpsError::NoNode { status, .. }) => status.to_string(),
                 _ => self.reason(DialFailure::from(error)),
             });
-            args.set("why", why.as_deref().unwrap_or_default());
-            let outcome = if why.is_none() { "passed" } else { "stopped" };
-            self.judge(id, outcome, why.is_none(), is_needed, &args);
+            args.set("why", reason.as_deref().unwrap_or_default());
+            let outcome = if reason.is_none() {
+                "passed"
+            } else {
+                "stopped"
+            };
+            self.add_pass_fail(id, outcome, reason.is_none(), is_needed, &args);
             // Only a warning, since an interrupted long poll is retried.
             if let ("wait", Some(check)) = (id, self.checks.last_mut()) {
                 check.level = check.level.min(Level::Warning);
@@ -250,15 +268,15 @@ impl Verdicts {
 
     /// Reports an invalid certificate of this node's own web server. Other failures are left to the
     /// dial-back: from inside the county's network the server is often out of reach.
-    fn own_certificate(&mut self, own: &Visited) {
+    fn own_certificate(&mut self, own: &WebResult) {
         let error = own.greeting.as_ref().err().and_then(https_error);
         if let Some(HttpsError::Certificate { untrusted, .. }) = error {
             let args = args![
                 "address" => &own.address,
                 "issuer" => untrusted.issuer.as_str(),
-                "fault" => name_of(untrusted.fault),
+                "fault" => problem_name(untrusted.fault),
             ];
-            self.say("own_certificate", "invalid", Level::Warning, &args);
+            self.add("own_certificate", "invalid", Level::Warning, &args);
         }
     }
 
@@ -270,19 +288,21 @@ impl Verdicts {
         let theirs = u64::try_from(date.timestamp().as_second()).unwrap_or_default();
         let seconds = theirs.abs_diff(now.as_seconds());
         let args = args!["address" => address, "minutes" => seconds.div_ceil(60)];
-        let (outcome, level) = if seconds > CLOCK_OFF_SECONDS {
+        let (outcome, level) = if seconds > SKEW_TOLERANCE_SECONDS {
             ("off", Level::Warning)
         } else {
             ("right", Level::Ok)
         };
-        self.say("clock", outcome, level, &args);
+        self.add("clock", outcome, level, &args);
     }
 
     /// Checks that the responding peers have the expected peer ids.
-    fn peers(&mut self, dials: &[Dialled]) {
-        let answers = dials.iter().filter_map(|dial| Some((dial, dial.end.ok()?)));
+    fn peers(&mut self, dials: &[DialResult]) {
+        let responders = dials
+            .iter()
+            .filter_map(|dial| Some((dial, dial.result.ok()?)));
         let mut last = None;
-        for (dial, peer) in answers {
+        for (dial, peer) in responders {
             let outcome = match dial.expected {
                 Some(expected) if expected == peer => "expected",
                 Some(_) => "other",
@@ -300,7 +320,7 @@ impl Verdicts {
                 Level::Ok
             };
             let args = args!["address" => address, "peer" => peer.to_string()];
-            self.say("peer", outcome, level, &args);
+            self.add("peer", outcome, level, &args);
         }
     }
 
@@ -310,9 +330,9 @@ impl Verdicts {
     }
 }
 
-/// Selects the hint for a failed dial, using what other trials of the same address found.
-fn cause(failure: DialFailure, address: &str, findings: &Findings) -> &'static str {
-    let web = findings.web.as_ref().filter(|web| web.address == address);
+/// Selects the hint for a failed dial, using the results of other probes of the same address.
+fn cause(failure: DialFailure, address: &str, results: &ProbeResults) -> &'static str {
+    let web = results.web.as_ref().filter(|web| web.address == address);
     if let Some(Err(error)) = web.map(|web| &web.greeting)
         && let Some(HttpsError::NoNode { status, .. }) = https_error(error)
         && (status.is_server_error()
@@ -322,15 +342,15 @@ fn cause(failure: DialFailure, address: &str, findings: &Findings) -> &'static s
         return "node_gone";
     }
     // The node responds to plain requests of any size, so the network is not the cause.
-    if let Some(Some([Ok(_), _])) = web.map(|web| &web.further) {
+    if let Some(Some([Ok(_), _])) = web.map(|web| &web.follow_up) {
         return "full";
     }
     // A closed UDP port just times out; TCP to the same port reveals the cause.
-    let others = findings.dials.iter().filter(|dial| dial.address == address);
-    let answered = others
-        .filter_map(|dial| dial.end.err())
+    let others = results.dials.iter().filter(|dial| dial.address == address);
+    let refused = others
+        .filter_map(|dial| dial.result.err())
         .find(|other| *other == DialFailure::Refused);
-    answered
+    refused
         .filter(|_| failure == DialFailure::TimedOut)
         .unwrap_or(failure)
         .as_str()
@@ -340,8 +360,8 @@ fn https_error(error: &io::Error) -> Option<&HttpsError> {
     error.get_ref()?.downcast_ref()
 }
 
-const fn name_of(fault: CertificateProblem) -> &'static str {
-    match fault {
+const fn problem_name(problem: CertificateProblem) -> &'static str {
+    match problem {
         CertificateProblem::Issuer => "issuer",
         CertificateProblem::Time => "time",
         CertificateProblem::Name => "name",
@@ -359,20 +379,20 @@ mod tests {
     const WEB: &str = "https://kreisnetz.landkreis-uelzen.de";
 
     /// Returns the hint for the first of the given failed dials.
-    fn hint(address: &str, dials: &[(Way, DialFailure)], web: Option<Visited>) -> String {
-        let dialled = dials.iter().map(|(way, failure)| Dialled {
-            way: *way,
+    fn hint(address: &str, dials: &[(Route, DialFailure)], web: Option<WebResult>) -> String {
+        let dialled = dials.iter().map(|(route, failure)| DialResult {
+            route: *route,
             address: address.to_owned(),
             expected: None,
-            end: Err(*failure),
+            result: Err(*failure),
         });
-        let findings = Findings {
+        let results = ProbeResults {
             dials: dialled.collect(),
             web,
-            ..Findings::default()
+            ..ProbeResults::default()
         };
-        let checks = of(
-            &findings,
+        let checks = checks(
+            &results,
             false,
             Timestamp::from_seconds(0),
             Language::English,
@@ -385,7 +405,7 @@ mod tests {
 
     #[test]
     fn hints_follow_the_failure() {
-        for way in [Way::Tcp, Way::Udp, Way::Tcp443, Way::Https] {
+        for route in [Route::Tcp, Route::Udp, Route::Tcp443, Route::Https] {
             for (failure, start) in [
                 (DialFailure::Refused, "ask the other county"),
                 (DialFailure::TimedOut, "check with the other county"),
@@ -393,8 +413,8 @@ mod tests {
                 (DialFailure::NoIpv6, "this machine has no IPv6"),
                 (DialFailure::NotAllowed, "ask the other county for a public"),
             ] {
-                let hint = hint(SOCKET, &[(way, failure)], None);
-                assert!(hint.starts_with(start), "{way:?} {failure:?}: {hint}");
+                let hint = hint(SOCKET, &[(route, failure)], None);
+                assert!(hint.starts_with(start), "{route:?} {failure:?}: {hint}");
             }
         }
     }
@@ -402,8 +422,8 @@ mod tests {
     #[test]
     fn refused_tcp_explains_silent_udp() {
         let dials = [
-            (Way::Udp, DialFailure::TimedOut),
-            (Way::Tcp, DialFailure::Refused),
+            (Route::Udp, DialFailure::TimedOut),
+            (Route::Tcp, DialFailure::Refused),
         ];
         assert!(hint(SOCKET, &dials, None).contains("has moved"));
     }
@@ -420,12 +440,12 @@ mod tests {
                 date: None,
             })
         };
-        let web = Visited {
+        let web = WebResult {
             address: WEB.to_owned(),
             greeting: visit(),
-            further: Some([visit(), visit()]),
+            follow_up: Some([visit(), visit()]),
         };
-        let hint = hint(WEB, &[(Way::Https, DialFailure::TimedOut)], Some(web));
+        let hint = hint(WEB, &[(Route::Https, DialFailure::TimedOut)], Some(web));
         assert!(
             hint.contains("full") && !hint.contains("data centre"),
             "{hint}"
@@ -439,19 +459,19 @@ mod tests {
             name: String::new(),
             status,
         }));
-        let web = Visited {
+        let web = WebResult {
             address: WEB.to_owned(),
             greeting,
-            further: None,
+            follow_up: None,
         };
-        let hint = hint(WEB, &[(Way::Https, DialFailure::NoNode)], Some(web));
+        let hint = hint(WEB, &[(Route::Https, DialFailure::NoNode)], Some(web));
         assert!(hint.starts_with("ask the other county"), "{hint}");
     }
 
     #[test]
     fn dial_back_hints_follow_the_failure() {
-        let place = |address: &str, reason: &str| {
-            vec![Unreached {
+        let unreached = |address: &str, reason: &str| {
+            vec![UnreachablePeer {
                 address: Some(address.to_owned()),
                 reason: reason.to_owned(),
             }]
@@ -465,18 +485,20 @@ mod tests {
         ] {
             let data = ReachData {
                 asked: 1,
-                unreached: place(address, reason),
+                unreached: unreached(address, reason),
                 ..ReachData::default()
             };
-            let hint = reached(&data, true, Language::English).hint.unwrap();
+            let hint = reachability_check(&data, true, Language::English)
+                .hint
+                .unwrap();
             assert!(hint.contains(remedy) && !hint.contains("opened"), "{hint}");
         }
         let data = ReachData {
             asked: 1,
-            untested: place(SOCKET, "no_ipv6"),
+            untested: unreached(SOCKET, "no_ipv6"),
             ..ReachData::default()
         };
-        let check = reached(&data, true, Language::English);
+        let check = reachability_check(&data, true, Language::English);
         assert!(
             check.level == Level::Ok && check.message.contains("IPv6"),
             "{check:?}"

@@ -24,7 +24,7 @@ pub(crate) fn reply(
         .get(header::RANGE)
         .and_then(|range| range_start(range, size));
     let offset = range_start.unwrap_or(0);
-    let (sender, receiver) = chunks::queue();
+    let (sender, receiver) = chunks::channel();
     let mut writer = ChunkWriter::new(sender);
     tokio::task::spawn_blocking(move || {
         let _permit = permit;
@@ -60,7 +60,7 @@ pub(crate) fn reply(
 
 /// Like [`io::copy`], but distinguishes a damaged file from a client that stopped reading.
 fn copy(mut file: impl Read, client: &mut impl Write) -> Result<(), Failure> {
-    let write_failure = |error| chunks::failure_of(error, "sending a file");
+    let write_failure = |error| chunks::into_failure(error, "sending a file");
     let mut buffer = vec![0; BUFFER_BYTES];
     loop {
         match file.read(&mut buffer) {
@@ -97,9 +97,9 @@ mod tests {
     fn only_read_errors_mean_damage() {
         let directory = File::open("/").unwrap();
         let unreadable = copy(directory, &mut io::sink()).unwrap_err();
-        assert_eq!(unreadable.slug(), ErrorCode::StoreDamaged);
+        assert_eq!(unreadable.code(), ErrorCode::StoreDamaged);
         let mut full_client = &mut [0_u8; 2][..];
         let unwritable = copy(&b"content"[..], &mut full_client).unwrap_err();
-        assert_ne!(unwritable.slug(), ErrorCode::StoreDamaged);
+        assert_ne!(unwritable.code(), ErrorCode::StoreDamaged);
     }
 }

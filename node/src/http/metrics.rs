@@ -38,7 +38,7 @@ struct Shared {
     token: Option<String>,
 }
 
-type Owned = State<Arc<Shared>>;
+type SharedState = State<Arc<Shared>>;
 
 /// Serves until `stop` is cancelled. If `token` is set, `/metrics` requires it as a bearer token.
 pub(crate) async fn serve(
@@ -49,10 +49,10 @@ pub(crate) async fn serve(
 ) {
     let shared = Arc::new(Shared { node, token });
     let router = Router::new()
-        .route("/metrics", get(figures))
+        .route("/metrics", get(metrics))
         .route("/health/live", get(live))
         .route("/health/ready", get(ready))
-        .layer(middleware::from_fn_with_state(Arc::new(hosts), guarded))
+        .layer(middleware::from_fn_with_state(Arc::new(hosts), check_host))
         .with_state(shared);
     http::serve(listener, router, CONNECTIONS_MAX, stop).await;
 }
@@ -61,17 +61,17 @@ pub(crate) async fn serve(
 ///
 /// Requests without `Host` are allowed: browsers always send it, but simple HTTP/1.0 monitors do
 /// not.
-async fn guarded(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) -> Response {
+async fn check_host(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) -> Response {
     match request
         .headers()
         .get(header::HOST)
         .map(|host| host.to_str().unwrap_or_default())
     {
-        Some(host) if !hosts.knows_or_is_address(host) => {
+        Some(host) if !hosts.accepts_name_or_ip(host) => {
             tracing::info!(
                 event = "metrics_refused",
                 reason = "host",
-                "a request for a host that is not ours"
+                "rejected request for an unknown host"
             );
             misdirected(host)
         }
@@ -79,21 +79,21 @@ async fn guarded(State(hosts): State<Arc<Hosts>>, request: Request, next: Next) 
     }
 }
 
-async fn figures(State(shared): Owned, request: Request) -> Response {
+async fn metrics(State(shared): SharedState, request: Request) -> Response {
     if let Some(token) = &shared.token
         && !has_token(request.headers(), token)
     {
-        let mut refused =
-            reply::failed(&Failure::new(ErrorCode::PermissionDenied).with("path", "/metrics"));
-        *refused.status_mut() = StatusCode::UNAUTHORIZED;
-        return refused;
+        let mut rejection =
+            reply::error(&Failure::new(ErrorCode::PermissionDenied).with("path", "/metrics"));
+        *rejection.status_mut() = StatusCode::UNAUTHORIZED;
+        return rejection;
     }
     match shared.node.query(StatusRequest::default()).await {
-        Ok(answer) => match text(&answer.data) {
+        Ok(response) => match encode_metrics(&response.data) {
             Ok(text) => reply::with_type(StatusCode::OK, OPEN_METRICS, text.into_bytes()),
-            Err(failure) => reply::failed(&failure),
+            Err(failure) => reply::error(&failure),
         },
-        Err(failure) => reply::failed(&failure),
+        Err(failure) => reply::error(&failure),
     }
 }
 
@@ -111,15 +111,15 @@ async fn live() -> StatusCode {
 
 /// Returns the node's state and checks in the language given by `?lang=`. A degraded node counts as
 /// ready.
-async fn ready(State(shared): Owned, uri: Uri) -> Response {
+async fn ready(State(shared): SharedState, uri: Uri) -> Response {
     let request = match StatusRequest::from_uri(&[], uri.query().unwrap_or_default()) {
         Ok(request) => request,
-        Err(failure) => return reply::failed(&failure),
+        Err(failure) => return reply::error(&failure),
     };
     match shared.node.query(request).await {
-        Ok(answer) => {
-            let StatusData { state, checks, .. } = answer.data;
-            let status = if serves(state) {
+        Ok(response) => {
+            let StatusData { state, checks, .. } = response.data;
+            let status = if is_serving(state) {
                 StatusCode::OK
             } else {
                 StatusCode::SERVICE_UNAVAILABLE
@@ -127,9 +127,9 @@ async fn ready(State(shared): Owned, uri: Uri) -> Response {
             reply::document(status, &Readiness { state, checks })
         }
         Err(failure) => {
-            let mut refused = reply::failed(&failure);
-            *refused.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
-            refused
+            let mut rejection = reply::error(&failure);
+            *rejection.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+            rejection
         }
     }
 }
@@ -141,15 +141,15 @@ struct Readiness {
     checks: Vec<Check>,
 }
 
-const fn serves(state: NodeState) -> bool {
+const fn is_serving(state: NodeState) -> bool {
     matches!(state, NodeState::Ready | NodeState::Degraded)
 }
 
 /// Encodes a status as OpenMetrics text.
-fn text(data: &StatusData) -> Result<String, Failure> {
-    let mut figures = Figures(Registry::with_prefix("kreisnetz"));
+fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
+    let mut gauges = Gauges(Registry::with_prefix("kreisnetz"));
     let revision = data.revision.clone().unwrap_or_default();
-    figures.0.register(
+    gauges.0.register(
         "build",
         "What runs here",
         Info::new(vec![
@@ -157,10 +157,10 @@ fn text(data: &StatusData) -> Result<String, Failure> {
             ("revision", revision),
         ]),
     );
-    figures.one(
+    gauges.add(
         "ready",
         "Whether the node serves",
-        i64::from(serves(data.state)),
+        i64::from(is_serving(data.state)),
     );
     let level = |level: &Level| match level {
         Level::Ok => 0,
@@ -171,16 +171,16 @@ fn text(data: &StatusData) -> Result<String, Failure> {
         .checks
         .iter()
         .map(|check| (check.id.clone(), level(&check.level)));
-    figures.many(
+    gauges.add_family(
         "check",
         "Outcome of a check: 0 is fine, 1 a warning, 2 an error",
         "id",
         checks,
     );
-    figures.one(
+    gauges.add(
         "peers",
         "Peers that are connected",
-        whole(data.peers.connected),
+        saturating_i64(data.peers.connected),
     );
     let members = &data.members;
     let standings = [
@@ -188,64 +188,73 @@ fn text(data: &StatusData) -> Result<String, Failure> {
         ("pending", members.pending),
         ("disputed", members.disputed),
     ];
-    let standings = standings.map(|(admission, count)| (admission.to_owned(), whole(count)));
-    figures.many(
+    let standings =
+        standings.map(|(admission, count)| (admission.to_owned(), saturating_i64(count)));
+    gauges.add_family(
         "publishers",
         "Publishers that are known",
         "admission",
         standings,
     );
-    figures.one("entries", "Entries held", whole(data.replica.entries));
-    figures.maybe(
+    gauges.add(
+        "entries",
+        "Entries held",
+        saturating_i64(data.replica.entries),
+    );
+    gauges.add_optional(
         "reconcile_lag_seconds",
         "Time since the catalogs were last compared with a peer's",
-        data.replica.lag_s.map(whole),
+        data.replica.lag_s.map(saturating_i64),
     );
-    figures.one("store_bytes", "Size of the store", whole(data.store.bytes));
-    figures.maybe(
+    gauges.add(
+        "store_bytes",
+        "Size of the store",
+        saturating_i64(data.store.bytes),
+    );
+    gauges.add_optional(
         "inbox_unread",
         "Messages that nobody has read",
-        data.inbox.unread.map(whole),
+        data.inbox.unread.map(saturating_i64),
     );
-    figures.one(
+    gauges.add(
         "foreign_heads",
         "Own heads that this machine did not sign and nobody has acknowledged",
-        whole(data.keys.foreign_heads.count),
+        saturating_i64(data.keys.foreign_heads.count),
     );
-    figures.one(
+    gauges.add(
         "moved",
         "Whether the county has moved to another machine",
         i64::from(data.keys.moved),
     );
-    figures.maybe(
+    gauges.add_optional(
         "backup_age_seconds",
         "Time since the last backup",
-        data.backup.age_s.map(whole),
+        data.backup.age_s.map(saturating_i64),
     );
     let mut text = String::new();
-    encode(&mut text, &figures.0).map_err(Failure::internal)?;
+    encode(&mut text, &gauges.0).map_err(Failure::internal)?;
     Ok(text)
 }
 
-fn whole(count: u64) -> i64 {
+fn saturating_i64(count: u64) -> i64 {
     i64::try_from(count).unwrap_or(i64::MAX)
 }
 
 /// Metrics registry for a single scrape.
-struct Figures(Registry);
+struct Gauges(Registry);
 
-impl Figures {
-    fn one(&mut self, name: &str, help: &str, value: i64) {
+impl Gauges {
+    fn add(&mut self, name: &str, help: &str, value: i64) {
         self.0.register(name, help, ConstGauge::new(value));
     }
 
-    fn maybe(&mut self, name: &str, help: &str, value: Option<i64>) {
+    fn add_optional(&mut self, name: &str, help: &str, value: Option<i64>) {
         if let Some(value) = value {
-            self.one(name, help, value);
+            self.add(name, help, value);
         }
     }
 
-    fn many(
+    fn add_family(
         &mut self,
         name: &str,
         help: &str,

@@ -41,8 +41,8 @@ const HARVESTS_MAX: usize = 16;
 /// Maximum number of concurrent harvester downloads. Each occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
 /// Prefix of the routes that use the error format of the Developers Italia API.
-const API: &str = "/api/";
-const DCAT: &str = "/dcat/";
+const API_PREFIX: &str = "/api/";
+const DCAT_PREFIX: &str = "/dcat/";
 /// State shared by all routes.
 struct Shared {
     node: Node,
@@ -54,7 +54,7 @@ struct Shared {
     downloads: Arc<Semaphore>,
 }
 
-type Owned = State<Arc<Shared>>;
+type SharedState = State<Arc<Shared>>;
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
 pub(crate) async fn serve(
@@ -79,7 +79,7 @@ pub(crate) async fn serve(
 fn routes(shared: Arc<Shared>) -> Router {
     Router::new()
         .route("/api/v1/software", get(software::list))
-        .route("/api/v1/software/{id}", get(software::one))
+        .route("/api/v1/software/{id}", get(software::get))
         .route("/api/v1/publishers", get(software::publishers))
         .route("/api/v1/publishers/{id}", get(software::publisher))
         .route("/dcat/{document}", get(rdf::catalogue))
@@ -87,70 +87,70 @@ fn routes(shared: Arc<Shared>) -> Router {
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file))
         .route("/entries/{county}/{slug}/files", get(files::list))
         .route("/entries/{county}/{slug}/files/{*path}", get(files::file))
-        .fallback(other)
+        .fallback(fallback)
         .layer(middleware::from_fn(encoding::encode))
-        .layer(middleware::from_fn_with_state(Arc::clone(&shared), guarded))
+        .layer(middleware::from_fn_with_state(Arc::clone(&shared), guard))
         .layer(DefaultBodyLimit::max(0))
         .with_state(shared)
 }
 
 /// Middleware that checks host and method, limits harvester requests, and adds security headers.
-async fn guarded(State(shared): Owned, request: Request, next: Next) -> Response {
+async fn guard(State(shared): SharedState, request: Request, next: Next) -> Response {
     let host = request
         .headers()
         .get(header::HOST)
         .and_then(|host| host.to_str().ok())
         .unwrap_or_default();
-    let is_api = request.uri().path().starts_with(API);
-    let mut answer = if !shared.hosts.knows(host) {
+    let is_api = request.uri().path().starts_with(API_PREFIX);
+    let mut response = if !shared.hosts.accepts(host) {
         tracing::info!(
             event = "web_refused",
             reason = "host",
-            "a request for a host that is not ours"
+            "rejected request for an unknown host"
         );
         misdirected(host)
     } else if !matches!(*request.method(), Method::GET | Method::HEAD) {
         read_only()
     } else if !is_for_harvesters(request.uri()) {
         next.run(request).await
-    } else if let Ok(place) = Arc::clone(&shared.harvests).try_acquire_owned() {
-        http::holding(next.run(request).await, place)
+    } else if let Ok(permit) = Arc::clone(&shared.harvests).try_acquire_owned() {
+        http::with_permit(next.run(request).await, permit)
     } else {
         reply::busy()
     };
     // Conflicts are transient here, so respond with 503, which makes harvesters retry. They would
     // treat 409 as their own error.
-    if answer.status() == StatusCode::CONFLICT {
-        *answer.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+    if response.status() == StatusCode::CONFLICT {
+        *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }
     if is_api {
-        answer = software::problem(answer);
+        response = software::to_problem_details(response);
     }
     for (name, value) in kreisnetz_web::HEADERS {
-        answer
+        response
             .headers_mut()
             .entry(name)
             .or_insert(HeaderValue::from_static(value));
     }
-    answer
+    response
 }
 
 fn is_for_harvesters(uri: &Uri) -> bool {
-    uri.path().starts_with(API) || uri.path().starts_with(DCAT)
+    uri.path().starts_with(API_PREFIX) || uri.path().starts_with(DCAT_PREFIX)
 }
 
 fn read_only() -> Response {
-    let mut refused = reply::failed(&Failure::new(ErrorCode::Usage).detail("read_only"));
-    *refused.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
-    refused
+    let mut response = reply::error(&Failure::new(ErrorCode::Usage).detail("read_only"));
+    *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
+    response
         .headers_mut()
         .insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
-    refused
+    response
 }
 
-async fn other(State(shared): Owned, uri: Uri, headers: HeaderMap) -> Response {
+async fn fallback(State(shared): SharedState, uri: Uri, headers: HeaderMap) -> Response {
     if is_for_harvesters(&uri) {
-        reply::failed(
+        reply::error(
             &Failure::new(ErrorCode::NotFound)
                 .detail("route")
                 .with("route", format!("GET {}", uri.path())),

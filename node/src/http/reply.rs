@@ -5,7 +5,7 @@ use axum::http::{HeaderName, HeaderValue, Response, StatusCode, header};
 use futures::stream;
 use kreisnetz_api::endpoint::{Cbor, Json, Rdf, Yaml};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Event, Moment};
+use kreisnetz_api::{ApiResponse, Event, Moment};
 use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
 use tokio::sync::mpsc;
@@ -29,7 +29,7 @@ pub(crate) trait IntoReply: Sized {
     }
 }
 
-impl<T: Serialize> IntoReply for Answer<T> {
+impl<T: Serialize> IntoReply for ApiResponse<T> {
     fn into_reply(self) -> Reply {
         document(StatusCode::OK, &self)
     }
@@ -82,7 +82,7 @@ impl IntoReply for Reply {
 
 impl<T: IntoReply> IntoReply for Result<T, Failure> {
     fn into_reply(self) -> Reply {
-        self.map_or_else(|failure| failed(&failure), T::into_reply)
+        self.map_or_else(|failure| error(&failure), T::into_reply)
     }
 }
 
@@ -96,7 +96,7 @@ pub(crate) fn json<T: Serialize>(result: Result<T, Failure>) -> Reply {
 /// Returns a JSON error response with the status for the error code.
 ///
 /// The `Failure` is attached as an extension, so that middleware can reformat it.
-pub(crate) fn failed(failure: &Failure) -> Reply {
+pub(crate) fn error(failure: &Failure) -> Reply {
     let status =
         StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let mut reply = document(status, failure);
@@ -111,14 +111,14 @@ pub(crate) fn failed(failure: &Failure) -> Reply {
 
 /// Returns the response for too many concurrent requests.
 pub(crate) fn busy() -> Reply {
-    failed(&Failure::new(ErrorCode::NodeBusy))
+    error(&Failure::new(ErrorCode::NodeBusy))
 }
 
 /// Returns a JSON response with the given status.
 pub(crate) fn document<T: Serialize>(status: StatusCode, document: &T) -> Reply {
     match serde_json::to_vec(document) {
         Ok(bytes) => with_type(status, JSON, bytes),
-        Err(error) => failed(&Failure::internal(format!("encoding a response: {error}"))),
+        Err(cause) => error(&Failure::internal(format!("encoding a response: {cause}"))),
     }
 }
 

@@ -19,13 +19,13 @@ const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// Mode of a socket that its group may use.
 pub(crate) const GROUP_MODE: u32 = 0o660;
 /// Interval for checking that the socket file still exists. Cleanup tools may delete it.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Back-off after `accept` fails, for example because of too many open files.
-const ACCEPT_AGAIN: Duration = Duration::from_secs(1);
+const ACCEPT_BACKOFF: Duration = Duration::from_secs(1);
 
 /// Listens on `path`, the value of the setting `key`. The file inherits the group of a setgid
 /// directory.
-pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSocket, Failure> {
+pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketListener, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {
         let failure = Failure::new(ErrorCode::ConfigInvalid)
@@ -36,7 +36,7 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSock
             .with("actual", length)
             .with("limit", SOCKET_PATH_BYTES_MAX));
     }
-    KeptSocket::open(path, mode)
+    SocketListener::open(path, mode)
         .await
         .map_err(|(path, error)| match error.kind() {
             ErrorKind::PermissionDenied => {
@@ -64,32 +64,32 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<KeptSock
 
 /// A Unix listener that recreates its socket file if it is deleted.
 #[derive(Debug)]
-pub(crate) struct KeptSocket {
+pub(crate) struct SocketListener {
     listener: UnixListener,
     path: PathBuf,
     mode: u32,
     file: FileId,
-    look: Interval,
+    check: Interval,
     /// Whether a failure to recreate the file has been logged.
-    is_told: bool,
+    is_logged: bool,
 }
 
 /// Device and inode number, to distinguish our file from another one at the same path.
 type FileId = (u64, u64);
 
-impl KeptSocket {
+impl SocketListener {
     pub(super) async fn open(path: PathBuf, mode: u32) -> Result<Self, (PathBuf, io::Error)> {
         match listen(&path, mode).await {
             Ok((listener, file)) => {
-                let mut look = interval(LOOK_EVERY);
-                look.set_missed_tick_behavior(MissedTickBehavior::Delay);
+                let mut check = interval(CHECK_INTERVAL);
+                check.set_missed_tick_behavior(MissedTickBehavior::Delay);
                 Ok(Self {
                     listener,
                     path,
                     mode,
                     file,
-                    look,
-                    is_told: false,
+                    check,
+                    is_logged: false,
                 })
             }
             Err(error) => Err((path, error)),
@@ -109,19 +109,19 @@ impl KeptSocket {
         let path = self.path.display();
         match listen(&self.path, self.mode).await {
             Ok((listener, file)) => {
-                tracing::warn!(event = "socket_restored", %path, "the socket was deleted; it is there again");
-                (self.listener, self.file, self.is_told) = (listener, file, false);
+                tracing::warn!(event = "socket_restored", %path, "recreated a deleted socket");
+                (self.listener, self.file, self.is_logged) = (listener, file, false);
             }
-            Err(error) if !self.is_told => {
-                tracing::error!(event = "socket_lost", %path, %error, "the socket was deleted and cannot be made again yet");
-                self.is_told = true;
+            Err(error) if !self.is_logged => {
+                tracing::error!(event = "socket_lost", %path, %error, "the socket was deleted and cannot be recreated yet");
+                self.is_logged = true;
             }
             Err(_) => {}
         }
     }
 }
 
-impl Listener for KeptSocket {
+impl Listener for SocketListener {
     type Io = UnixStream;
     type Addr = ();
 
@@ -131,11 +131,11 @@ impl Listener for KeptSocket {
                 accepted = self.listener.accept() => match accepted {
                     Ok((stream, _)) => return (stream, ()),
                     Err(error) => {
-                        tracing::warn!(event = "control_busy", path = %self.path.display(), %error, "a connection was not taken");
-                        sleep(ACCEPT_AGAIN).await;
+                        tracing::warn!(event = "control_busy", path = %self.path.display(), %error, "failed to accept a connection");
+                        sleep(ACCEPT_BACKOFF).await;
                     }
                 },
-                _ = self.look.tick() => self.restore().await,
+                _ = self.check.tick() => self.restore().await,
             }
         }
     }
@@ -145,7 +145,7 @@ impl Listener for KeptSocket {
     }
 }
 
-impl Drop for KeptSocket {
+impl Drop for SocketListener {
     fn drop(&mut self) {
         // Another node may have replaced the file.
         if id_of(&self.path) == Some(self.file) {
@@ -184,7 +184,7 @@ fn remove(path: &Path) -> io::Result<bool> {
         }
     };
     match path.symlink_metadata() {
-        Ok(found) if found.file_type().is_socket() => {
+        Ok(metadata) if metadata.file_type().is_socket() => {
             fs::remove_file(path).map(|()| true).or_else(gone)
         }
         Ok(_) => Ok(false),

@@ -16,22 +16,22 @@ use tokio_util::sync::CancellationToken;
 use kreisnetz_authoring::Announce;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
-use kreisnetz_replica::storage::{Signed, StoreView};
+use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
 /// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
 const HEADS_MAX: usize = 64;
 /// Delay before checking which peers have a new head, for the status report. Most have it by then.
-const ARRIVED_AFTER: Duration = Duration::from_secs(5);
+const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
 /// Maximum delay between checks. The delay doubles while some peers lack the head; beyond this
 /// limit, regular reconciliation suffices.
-const ASKED_AGAIN_MAX: Duration = Duration::from_secs(80);
+const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
 /// Interval for reconciling with all peers while a caller waits for confirmations.
-const COMPARE_EVERY: Duration = Duration::from_secs(1);
+const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Forwards our heads to the network task.
 #[derive(Clone, Debug)]
 pub(crate) struct Announcer {
-    heads: mpsc::Sender<Step>,
+    heads: mpsc::Sender<Command>,
     holders: Arc<Mutex<Holders>>,
     book: AddressBook,
     network: NetworkHandle,
@@ -39,17 +39,17 @@ pub(crate) struct Announcer {
 }
 
 #[derive(Debug)]
-enum Step {
-    Announce(Box<Signed>),
-    Urge,
-    Compare,
+enum Command {
+    Announce(Box<PublishedHead>),
+    GreetAll,
+    Reconcile,
 }
 
 /// Connected peers that have confirmed our latest head.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,
-    compared: Option<Instant>,
+    reconciled_at: Option<Instant>,
 }
 
 impl Announcer {
@@ -60,9 +60,9 @@ impl Announcer {
         store_view: StoreView,
         stop: CancellationToken,
     ) -> (Self, impl Future<Output = ()>) {
-        let (heads, steps) = mpsc::channel(HEADS_MAX);
+        let (heads, commands) = mpsc::channel(HEADS_MAX);
         let holders = Arc::<Mutex<Holders>>::default();
-        let work = work(network.clone(), steps, Arc::clone(&holders), stop);
+        let task = run(network.clone(), commands, Arc::clone(&holders), stop);
         (
             Self {
                 heads,
@@ -71,36 +71,36 @@ impl Announcer {
                 network,
                 store_view,
             },
-            work,
+            task,
         )
     }
 }
 
 impl Announce for Announcer {
-    fn announce(&self, signed: &Signed) {
+    fn announce(&self, signed: &PublishedHead) {
         if let Ok(mut holders) = self.holders.lock() {
             *holders = Holders::default();
         }
         if self
             .heads
-            .try_send(Step::Announce(Box::new(signed.clone())))
+            .try_send(Command::Announce(Box::new(signed.clone())))
             .is_err()
         {
             tracing::warn!(
-                "a head was not announced at once; the next comparison with a peer brings it"
+                "announcement queue is full; the head will spread with the next reconciliation"
             );
         }
     }
 
-    fn urge(&self) {
-        if self.heads.try_send(Step::Urge).is_err() {
+    fn greet_peers(&self) {
+        if self.heads.try_send(Command::GreetAll).is_err() {
             tracing::warn!(
-                "not everybody was greeted at once; the next comparison with a peer brings what is urgent"
+                "announcement queue is full; the urgent change will spread with the next reconciliation"
             );
         }
     }
 
-    fn holders(&self) -> usize {
+    fn holder_count(&self) -> usize {
         let holders = self.holders.lock();
         holders.map_or(0, |holders| self.book.members(&holders.peers).len())
     }
@@ -110,11 +110,11 @@ impl Announce for Announcer {
             return Vec::new();
         };
         if holders
-            .compared
-            .is_none_or(|compared| compared.elapsed() >= COMPARE_EVERY)
+            .reconciled_at
+            .is_none_or(|reconciled_at| reconciled_at.elapsed() >= RECONCILE_INTERVAL)
         {
-            holders.compared = Some(Instant::now());
-            let _ = self.heads.try_send(Step::Compare);
+            holders.reconciled_at = Some(Instant::now());
+            let _ = self.heads.try_send(Command::Reconcile);
         }
         self.book.members(&holders.peers)
     }
@@ -132,32 +132,32 @@ impl Announce for Announcer {
     }
 }
 
-async fn work(
+async fn run(
     network: NetworkHandle,
-    mut steps: mpsc::Receiver<Step>,
+    mut commands: mpsc::Receiver<Command>,
     holders: Arc<Mutex<Holders>>,
     stop: CancellationToken,
 ) {
     let Ok(mut events) = network.events() else {
         return;
     };
-    let (mut ask_at, mut ask_after) = (None, ARRIVED_AFTER);
+    let (mut check_at, mut check_delay) = (None, CHECK_DELAY_MIN);
     loop {
-        let step = tokio::select! {
+        let command = tokio::select! {
             () = stop.cancelled() => return,
-            step = steps.recv() => step,
-            () = sleep_until(ask_at.unwrap_or_else(Instant::now).into()), if ask_at.is_some() => {
+            command = commands.recv() => command,
+            () = sleep_until(check_at.unwrap_or_else(Instant::now).into()), if check_at.is_some() => {
                 let seen = holders.lock().map_or(0, |holders| holders.peers.len() as u64);
                 let Ok(status) = network.status().await else { return };
-                let are_all = ask_after > ARRIVED_AFTER && seen >= status.connected as u64;
-                ask_after *= 2;
-                ask_at = (!are_all && ask_after <= ASKED_AGAIN_MAX).then(|| Instant::now() + ask_after);
+                let all_confirmed = check_delay > CHECK_DELAY_MIN && seen >= status.connected as u64;
+                check_delay *= 2;
+                check_at = (!all_confirmed && check_delay <= CHECK_DELAY_MAX).then(|| Instant::now() + check_delay);
                 // Skip the comparison while catching up: the node reconciles anyway, and the lists
                 // to exchange are long.
-                if are_all || status.is_catching_up {
+                if all_confirmed || status.is_catching_up {
                     continue;
                 }
-                Some(Step::Compare)
+                Some(Command::Reconcile)
             }
             event = events.recv() => {
                 match event {
@@ -177,17 +177,17 @@ async fn work(
                 continue;
             }
         };
-        if matches!(step, Some(Step::Announce(_))) {
-            ask_after = ARRIVED_AFTER;
-            ask_at = Some(Instant::now() + ask_after);
+        if matches!(command, Some(Command::Announce(_))) {
+            check_delay = CHECK_DELAY_MIN;
+            check_at = Some(Instant::now() + check_delay);
         }
-        let told = match step {
-            Some(Step::Announce(signed)) => network.published(signed.head, signed.change).await,
-            Some(Step::Urge) => network.greet_all().await,
-            Some(Step::Compare) => network.reconcile_now().await.map(|_| ()),
+        let result = match command {
+            Some(Command::Announce(signed)) => network.published(signed.head, signed.change).await,
+            Some(Command::GreetAll) => network.greet_all().await,
+            Some(Command::Reconcile) => network.reconcile_now().await.map(|_| ()),
             None => return,
         };
-        if told.is_err() {
+        if result.is_err() {
             return;
         }
     }

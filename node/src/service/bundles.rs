@@ -4,14 +4,15 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, ApiResult, ExportRequest, ImportData, ImportEnd, ImportRequest, Moment, Source,
+    ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData, ImportRequest, Moment,
+    Source,
 };
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
-use kreisnetz_replica::bundle::{Export, Importing};
-use kreisnetz_replica::storage::{Import, Imported, StorageHandle};
+use kreisnetz_replica::bundle::{Export, Importer};
+use kreisnetz_replica::storage::{ImportOutcome, ImportPart, StorageHandle};
 use tokio::runtime::Handle;
 
 use super::{Node, stopping};
@@ -44,7 +45,7 @@ impl Node {
         let runtime = Handle::current();
         // The import continues with the data it has received even if the caller disconnects.
         let data = tokio::task::spawn_blocking(move || {
-            let bundle = Importing::open(&store_view.reader, bundle)?;
+            let bundle = Importer::open(&store_view.reader, bundle)?;
             // Apply the charter first, because it determines which catalogs are accepted.
             let has_new_charter = match bundle.charter().filter(|_| !request.check) {
                 Some(chain) => {
@@ -53,44 +54,44 @@ impl Node {
                 None => false,
             };
             let (derived, membership) = (store_view.derived(), store_view.membership());
-            let mut deliver = |parts| runtime.block_on(deliver(&storage, &net, parts));
-            let importing = Importing::new(
+            let mut store_batch = |parts| runtime.block_on(store_batch(&storage, &net, parts));
+            let importer = Importer::new(
                 &store_view.reader,
                 (&derived, &membership),
-                (!request.check).then_some(&mut deliver),
+                (!request.check).then_some(&mut store_batch),
             );
-            let data = importing.run(bundle)?;
-            runtime.block_on(storage.settled())?;
+            let data = importer.run(bundle)?;
+            runtime.block_on(storage.wait_indexed())?;
             drop(permit);
             Ok::<_, Failure>((data, has_new_charter))
         });
         let (data, has_new_charter) = data.await.map_err(Failure::internal)??;
-        let answer = import_answer(data, moment_of(now));
+        let response = import_response(data, moment_of(now));
         Ok(if has_new_charter {
-            answer.warn("bundle_charter", None)
+            response.warn("bundle_charter", None)
         } else {
-            answer
+            response
         })
     }
 }
 
 /// Stores parts of a bundle durably, then notifies the network of the new heads and identities.
-async fn deliver(
+async fn store_batch(
     storage: &StorageHandle,
     net: &NetworkHandle,
-    parts: Vec<Import>,
-) -> Result<Vec<Imported>, Failure> {
+    parts: Vec<ImportPart>,
+) -> Result<Vec<ImportOutcome>, Failure> {
     let identities = parts
         .iter()
         .filter_map(|part| match part {
-            Import::Catalog { identity, .. } => Some(Arc::clone(identity)),
-            Import::Own(_) => None,
+            ImportPart::Catalog { identity, .. } => Some(Arc::clone(identity)),
+            ImportPart::Own(_) => None,
         })
         .collect();
     let outcomes = storage.import(parts).await?;
     let heads = outcomes
         .iter()
-        .filter_map(Imported::head)
+        .filter_map(ImportOutcome::head)
         .cloned()
         .collect();
     net.imported(heads, identities).await.map_err(stopping)?;
@@ -98,12 +99,12 @@ async fn deliver(
 }
 
 /// Wraps the result in a response, with a warning if the bundle was truncated or altered.
-fn import_answer(data: ImportData, as_of: Moment) -> Answer<ImportData> {
+fn import_response(data: ImportData, as_of: Moment) -> ApiResponse<ImportData> {
     let end = data.end;
-    let answer = Answer::new(data, as_of, Source::Node);
+    let response = ApiResponse::new(data, as_of, Source::Node);
     match end {
-        ImportEnd::Whole => answer,
-        ImportEnd::CutOff => answer.warn("bundle_cut_off", None),
-        ImportEnd::Altered => answer.warn("bundle_altered", None),
+        BundleIntegrity::Whole => response,
+        BundleIntegrity::CutOff => response.warn("bundle_cut_off", None),
+        BundleIntegrity::Altered => response.warn("bundle_altered", None),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use futures::future::try_join_all;
-use kreisnetz_api::{ReachData, Unreached};
+use kreisnetz_api::{ReachData, UnreachablePeer};
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
@@ -11,9 +11,9 @@ use kreisnetz_net::translate::Direction;
 use kreisnetz_protocol::DialBackResult;
 
 /// Maximum number of peers asked to dial back.
-const ASKED_MAX: usize = 4;
+const PEERS_MAX: usize = 4;
 /// Failures on the dialling peer's side, which imply nothing about our reachability.
-const OF_THE_PEER: [DialFailure; 8] = [
+const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,
     DialFailure::ProxyUnreachable,
@@ -26,7 +26,7 @@ const OF_THE_PEER: [DialFailure; 8] = [
 
 /// Asks a few peers to dial this node and returns the result for each address. An address counts as
 /// untested if all failures were on the peers' side.
-pub(super) async fn ask_peers(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
+pub(super) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
     let mut peers = net.peers().await?;
     peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));
     // Prefer peers that we dialled directly: they are the most likely to be able to dial out.
@@ -40,11 +40,13 @@ pub(super) async fn ask_peers(net: &NetworkHandle) -> Result<ReachData, NetworkS
             }
         )
     });
-    let asked = peers
+    let requests = peers
         .iter()
-        .take(ASKED_MAX)
+        .take(PEERS_MAX)
         .map(|peer| net.request_dial_back(peer.peer));
-    Ok(summarise(try_join_all(asked).await?.into_iter().flatten()))
+    Ok(summarise(
+        try_join_all(requests).await?.into_iter().flatten(),
+    ))
 }
 
 /// Keeps the most informative result for each address. Malformed results are ignored.
@@ -65,21 +67,21 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
             }
         }
     }
-    let is_of_the_peer = |failure: &DialFailure| OF_THE_PEER.contains(failure);
+    let is_peer_side = |failure: &DialFailure| PEER_SIDE_FAILURES.contains(failure);
     for (address, results) in results {
         let best = results
             .into_iter()
-            .min_by_key(|result| result.map(|failure| (is_of_the_peer(&failure), failure)));
+            .min_by_key(|result| result.map(|failure| (is_peer_side(&failure), failure)));
         let Some(failure) = best.flatten() else {
             data.reached.push(address);
             continue;
         };
-        let list = if is_of_the_peer(&failure) {
+        let list = if is_peer_side(&failure) {
             &mut data.untested
         } else {
             &mut data.unreached
         };
-        list.push(Unreached {
+        list.push(UnreachablePeer {
             address: Some(address),
             reason: failure.as_str().to_owned(),
         });

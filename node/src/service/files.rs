@@ -11,12 +11,12 @@ use kreisnetz_replica::files::NamedAsset;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
-use crate::assets::Chosen;
+use crate::assets::FileSelection;
 
 impl Handler for ManifestRequest {
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let asset = node.asset(self.reference, self.entry).await?;
-        node.assets.list_of(asset).await.map(Cbor)
+        node.assets.encoded_manifest(asset).await.map(Cbor)
     }
 }
 
@@ -34,7 +34,12 @@ impl Node {
         let asset = self.asset(request.reference, request.entry).await?;
         let data = self
             .assets
-            .answer(asset, Chosen::of(request.path), request.dry_run, &progress)
+            .handle_fetch(
+                asset,
+                FileSelection::from_path(request.path),
+                request.dry_run,
+                &progress,
+            )
             .await?;
         Ok(self.respond(data))
     }

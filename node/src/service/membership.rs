@@ -15,17 +15,17 @@ impl Handler for CharterOperation {
     const BODY_BYTES_MAX: usize = 2 * CHAIN_BYTES_MAX + BODY_BYTES_MAX;
 
     async fn handle(self, node: &Node) -> ApiResult<CharterData> {
-        let (answer, update) = node.read(move |catalogs| catalogs.charter(&self)).await?;
+        let (response, update) = node.read(move |catalogs| catalogs.charter(&self)).await?;
         if let Some(update) = update {
             node.storage.update_charter(update).await?;
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
 impl Handler for SetTrustRequest {
     async fn handle(self, node: &Node) -> ApiResult<TrustData> {
-        let decision = policy::decision(self.rule.as_deref())?;
+        let decision = policy::parse_decision(self.rule.as_deref())?;
         let query = TrustRequest {
             county: self.county,
         };
@@ -59,18 +59,18 @@ impl Handler for SetTrustRequest {
             });
             applying.await.map_err(Failure::internal)??;
         }
-        let mut answer = if self.dry_run {
+        let mut response = if self.dry_run {
             before.clone()
         } else {
             node.query(query).await?
         };
         if self.dry_run {
-            decision.foresee(&mut answer.data, node.clock.today());
+            decision.preview(&mut response.data, node.clock.today());
         }
-        answer.data.dry_run = self.dry_run;
-        answer.data.decided = self.rule;
-        answer.data.lapsing = lapsing;
-        answer.data.undo = policy::undo(&before.data, decision);
-        Ok(answer)
+        response.data.dry_run = self.dry_run;
+        response.data.decided = self.rule;
+        response.data.lapsing = lapsing;
+        response.data.undo = policy::undo_command(&before.data, decision);
+        Ok(response)
     }
 }

@@ -5,12 +5,12 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::{Cbor, Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, ApiResult, DialRequest, EventsData, EventsRequest, InboxData, InboxRequest, Moment,
-    OpenApiRequest, PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest, ReadRequest,
-    Source, StopRequest, VersionData, VersionRequest, openapi,
+    ApiResponse, ApiResult, DialRequest, EventsData, EventsRequest, InboxData, InboxRequest,
+    Moment, OpenApiRequest, PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest,
+    ReadRequest, Source, StopRequest, VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_query::READ_MEMORY;
+use kreisnetz_query::READ_IDS_KEY;
 
 use super::{Handler, Node, dial_back, stopping};
 use crate::network_memory;
@@ -22,7 +22,7 @@ const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Handler for VersionRequest {
     async fn handle(self, _node: &Node) -> ApiResult<VersionData> {
-        Ok(Answer::new(
+        Ok(ApiResponse::new(
             VersionData::current(),
             Moment::now(),
             Source::Node,
@@ -44,21 +44,21 @@ impl Handler for EventsRequest {
         let mut request = self;
         loop {
             let query = request.clone();
-            let answer = node.read(move |catalogs| catalogs.events(&query)).await?;
+            let response = node.read(move |catalogs| catalogs.events(&query)).await?;
             let is_ready = request.after.is_none()
-                || !answer.data.items.is_empty()
-                || !answer.warnings.is_empty();
-            let advanced = request.after != Some(answer.data.next);
+                || !response.data.items.is_empty()
+                || !response.warnings.is_empty();
+            let advanced = request.after != Some(response.data.next);
             if is_ready || tokio::time::Instant::now() >= deadline {
-                return Ok(answer);
+                return Ok(response);
             }
-            request.after = Some(answer.data.next);
+            request.after = Some(response.data.next);
             if !advanced
                 && tokio::time::timeout_at(deadline, changed.changed())
                     .await
                     .is_ok_and(|result| result.is_err())
             {
-                return Ok(answer);
+                return Ok(response);
             }
         }
     }
@@ -70,12 +70,12 @@ impl Handler for ProofRequest {
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node
-            .read(move |catalogs| catalogs.subject_of(&reference))
+            .read(move |catalogs| catalogs.publisher_of(&reference))
             .await?;
         let witnesses =
             tokio::time::timeout(WITNESSES_TIMEOUT, node.net.witnesses(publisher)).await;
         for bytes in witnesses.unwrap_or(Ok(Vec::new())).map_err(stopping)? {
-            let outcome = node.storage.keep_witness(bytes).await?;
+            let outcome = node.storage.put_witness(bytes).await?;
             tracing::debug!(%publisher, ?outcome, "received a witness");
         }
         node.query(self).await
@@ -86,9 +86,11 @@ impl Handler for ReadRequest {
     async fn handle(self, node: &Node) -> ApiResult<InboxData> {
         if !self.dry_run {
             let id = self.id.clone();
-            let ids = node.read(move |catalogs| catalogs.read_ids(&id)).await?;
+            let ids = node
+                .read(move |catalogs| catalogs.read_ids_after(&id))
+                .await?;
             let bytes = serde_json::to_vec(&ids).map_err(Failure::internal)?;
-            node.storage.remember(READ_MEMORY, bytes).await?;
+            node.storage.put_record(READ_IDS_KEY, bytes).await?;
         }
         node.query(InboxRequest { lang: self.lang }).await
     }
@@ -96,11 +98,11 @@ impl Handler for ReadRequest {
 
 impl Handler for DialRequest {
     async fn handle(self, node: &Node) -> ApiResult<PeersData> {
-        let invalid = |why: String| {
+        let invalid = |reason: String| {
             Failure::new(ErrorCode::Usage)
                 .detail("address")
                 .with("address", &self.address)
-                .with("why", why)
+                .with("why", reason)
         };
         let contact = Contact::parse(&self.address).map_err(|error| invalid(error.to_string()))?;
         node.net
@@ -115,14 +117,16 @@ impl Handler for DialRequest {
 
 impl Handler for ReachRequest {
     async fn handle(self, node: &Node) -> ApiResult<ReachData> {
-        let data = dial_back::ask_peers(&node.net).await.map_err(stopping)?;
+        let data = dial_back::test_reachability(&node.net)
+            .await
+            .map_err(stopping)?;
         Ok(node.respond(data))
     }
 }
 
 impl Handler for StopRequest {
     async fn handle(self, node: &Node) -> Result<(), Failure> {
-        node.parts.stop();
+        node.supervisor.stop();
         Ok(())
     }
 }

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_authoring::drafts::{DraftsFolder, Intake};
+use kreisnetz_authoring::drafts::{DraftsFolder, ProposalIntake};
 
 use super::Node;
 
@@ -33,16 +33,16 @@ impl Node {
     pub(crate) async fn contribute(
         &self,
         request: kreisnetz_web::Request,
-        form_request: Result<kreisnetz_web::FormRequest, kreisnetz_web::Refusal>,
+        form_request: Result<kreisnetz_web::FormRequest, kreisnetz_web::Rejection>,
     ) -> Result<kreisnetz_web::Outcome, Failure> {
         let (settings, web, clock) = (self.settings(), self.web_settings(), self.clock);
         self.with_context(move |context| {
-            let place = DraftsFolder {
+            let folder = DraftsFolder {
                 loaded: &settings.loaded,
                 clock,
             };
-            let intake = Intake {
-                place,
+            let intake = ProposalIntake {
+                workspace: folder,
                 catalogs: context,
             };
             kreisnetz_web::contribute(context, &intake, &web, &request, form_request)

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::{Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, Unreached};
+use kreisnetz_api::{
+    Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer,
+};
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
@@ -71,8 +73,8 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
 }
 
 /// Converts a dial failure to its API form, with a human-readable address.
-fn unreached(peer: &dialler::Unreached) -> Unreached {
-    Unreached {
+fn unreached(peer: &dialler::Unreached) -> UnreachablePeer {
+    UnreachablePeer {
         address: peer.address.as_ref().map(display_address),
         reason: peer.failure.as_str().to_owned(),
     }

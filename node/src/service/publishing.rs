@@ -7,7 +7,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use tokio::sync::watch;
 
-use super::{Handler, Node, take_over};
+use super::{Handler, Node, publish_from};
 
 impl Handler for PublishRequest {
     /// The request may contain the drafts of a full catalog.
@@ -17,15 +17,15 @@ impl Handler for PublishRequest {
         let Some(from) = self.from.clone() else {
             return node.authoring.publish(self).await;
         };
-        let (mut answer, entries) = node.authoring.take_over(from, self).await?;
-        if !answer.data.dry_run {
+        let (mut response, entries) = node.authoring.inherit(from, self).await?;
+        if !response.data.dry_run {
             let drafts = node
                 .home
                 .resolve(&node.settings().loaded.config.node.drafts);
-            let warnings = take_over::complete(entries, &node.assets, &node.store_view, drafts);
-            answer.warnings.extend(warnings.await);
+            let warnings = publish_from::complete(entries, &node.assets, &node.store_view, drafts);
+            response.warnings.extend(warnings.await);
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 
@@ -66,15 +66,15 @@ impl Handler for AdoptRequest {
             dry_run: false,
         };
         let fetched = node.fetch(files, watch::Sender::default()).await?.data;
-        let mut answer = node
+        let mut response = node
             .authoring
             .adopt(AdoptRequest {
                 shown: self.shown.or(Some(plan.entry)),
                 ..self
             })
             .await?;
-        answer.data.brought(fetched);
-        Ok(answer)
+        response.data.merge_fetch(fetched);
+        Ok(response)
     }
 }
 

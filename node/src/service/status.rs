@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::health::Part;
+use kreisnetz_api::health::Component;
 use kreisnetz_api::{PeerItem, Publisher};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
@@ -21,22 +21,22 @@ impl RunningNode for NodeState {
     fn status(&self) -> Result<RuntimeStatus, Failure> {
         let network = Handle::current().block_on(self.net.status());
         let settings = self.settings();
-        let mut failed = self.parts.failed();
+        let mut failed = self.supervisor.failed();
         if !settings.loaded.control_socket().exists() {
             // The socket file was deleted and cannot be recreated.
-            failed.push(Part::Control);
+            failed.push(Component::Control);
         }
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
             network: network.map_err(stopping)?,
-            held_by: Some(self.authoring.holders() as u64),
+            held_by: Some(self.authoring.holder_count() as u64),
             failed,
             lost_files: self.lost_files(),
             is_erasure_overdue: self.store_view.is_erasure_overdue(),
-            space: self.room.space(),
+            space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,
-                to_restart: read.waiting,
+                to_restart: read.needs_restart,
             }),
         })
     }
@@ -47,7 +47,7 @@ impl RunningNode for NodeState {
         Ok(peers::items(&reports.map_err(stopping)?, &owners))
     }
 
-    fn heard(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure> {
+    fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure> {
         Handle::current()
             .block_on(self.net.heard(publisher))
             .map_err(stopping)
@@ -80,11 +80,11 @@ impl NodeState {
 fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
     let (derived, membership) = (store_view.derived(), store_view.membership());
     let owners = book.owners(&membership);
-    let of = |peer| {
+    let owner_of = |peer| {
         Some((
             PeerId::to_string(peer),
             membership.publisher(derived.publisher(owners.of(peer).next()?)?),
         ))
     };
-    owners.peers().filter_map(of).collect()
+    owners.peers().filter_map(owner_of).collect()
 }

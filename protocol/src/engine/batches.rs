@@ -139,12 +139,12 @@ impl<P: Clone + Ord> Engine<P> {
             // to the store.
             let since = self.served_since(&publisher, held).filter(|since| {
                 leaves <= BATCH_CATALOG_LEAVES_MAX
-                    && (*since != Since::Nothing || full_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
+                    && (*since != Since::Start || full_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
             });
             let identity = self.identity(&publisher).filter(|_| held.is_none());
             let inception = identity.map(|identity| identity.bytes().to_vec());
             bytes += inception.as_ref().map_or(0, Vec::len) as u64;
-            bytes += if since == Some(Since::Nothing) {
+            bytes += if since == Some(Since::Start) {
                 full_bytes
             } else {
                 0

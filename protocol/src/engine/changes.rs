@@ -32,7 +32,7 @@ impl<P: Clone + Ord> Engine<P> {
         if verdict != Verdict::Accept {
             return Some(verdict);
         }
-        let since = Since::Held(change.since());
+        let since = Since::Seq(change.since());
         let charter = self.charters.chain();
         let is_blocked =
             charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));

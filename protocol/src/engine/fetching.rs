@@ -166,9 +166,9 @@ impl<P: Clone + Ord> Engine<P> {
             return Err(Reason::Rate);
         }
         match self.held(&publisher) {
-            _ if since == 0 => Ok((head, Since::Nothing)),
+            _ if since == 0 => Ok((head, Since::Start)),
             Some(held) if (held.epoch, held.seq) == (head.epoch, since) => {
-                Ok((head, Since::Held(since)))
+                Ok((head, Since::Seq(since)))
             }
             // The stored catalog may have changed since the request.
             _ => Err(Reason::Old),

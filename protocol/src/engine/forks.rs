@@ -16,12 +16,12 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
-        let conflict = known.find_map(|known| Conflict::of(known, head));
+        let conflict = known.find_map(|known| Conflict::between(known, head));
         let is_own = self
             .config
             .own
             .as_ref()
-            .is_some_and(|own| head.is_under(own));
+            .is_some_and(|own| head.has_delegation(own));
         let needs_store = is_own || held.is_some_and(|held| head.position() < held.position());
         if conflict.is_none() && !needs_store
             || !self.sessions.allow_examination(peer, self.now.millis)
@@ -66,7 +66,7 @@ impl<P: Clone + Ord> Engine<P> {
             return Ok(());
         };
         let conflict = Conflict::verify(bytes, identity).map_err(|error| match error {
-            ConflictError::Form => Reason::Malformed,
+            ConflictError::Malformed => Reason::Malformed,
             ConflictError::Head(error) => parse_reason(&error),
             ConflictError::Refused(_) => Reason::BadSignature,
         })?;
@@ -157,7 +157,7 @@ impl<P: Clone + Ord> Engine<P> {
         let next = match (pull.take(), response) {
             (_, Response::Absent | Response::Busy(_)) => return Ok(Flow::Close),
             (None, Response::Head { head, since: 0 }) if head == loser.bytes() => {
-                Pull::begin(loser.clone(), Since::Nothing)
+                Pull::begin(loser.clone(), Since::Start)
             }
             (None, _) => return Err(Reason::UnexpectedResponse),
             (Some(pull), response) => match (*pull).take(response) {

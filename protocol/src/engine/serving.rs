@@ -191,9 +191,9 @@ impl<P: Clone + Ord> Engine<P> {
         match theirs {
             Some(theirs) if theirs >= held => None,
             Some(theirs) if theirs.epoch == held.epoch && theirs.seq < held.seq => {
-                Some(Since::Held(theirs.seq))
+                Some(Since::Seq(theirs.seq))
             }
-            _ => Some(Since::Nothing),
+            _ => Some(Since::Start),
         }
     }
 

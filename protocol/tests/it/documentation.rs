@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kreisnetz_catalog::{
-    FrontierItem, Leaf, fingerprint, fingerprint_of, merkle_root, parse_head, verify_head,
+    FrontierItem, Leaf, combine_fingerprints, fingerprint, merkle_root, parse_head, verify_head,
 };
 use kreisnetz_identity::{
     Digest, Identity, NetworkId, PublicKey, PublicKeyError, RecoveryKey, cose,
@@ -56,12 +56,12 @@ fn head(identity: &Identity) -> Vec<String> {
     let [header, domain] = [[0xa1, 0x01, 0x32].as_slice(), b"kreisnetz/head/1"].map(Bytes::new);
     let signed = kreisnetz_canonical::encode(&("Signature1", header, domain, Bytes::new(&payload)));
 
-    let item = FrontierItem::of(&head);
+    let item = FrontierItem::from_head(&head);
     let (full, empty) = (fingerprint([&item]), fingerprint([]));
     let mut buckets = vec![empty; BUCKETS];
-    let nothing = fingerprint_of(&buckets);
+    let nothing = combine_fingerprints(&buckets);
     buckets[usize::from(head.publisher.as_bytes()[0])] = full;
-    let fingerprints = [full, empty, fingerprint_of(&buckets), nothing];
+    let fingerprints = [full, empty, combine_fingerprints(&buckets), nothing];
     let mut shown = vec![
         hex::encode(&signed[..signed.len() - payload.len()]),
         head.digest().to_string(),

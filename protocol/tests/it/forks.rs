@@ -76,7 +76,7 @@ pub(crate) fn exchange(
 pub(crate) fn catalog_frames(county: &County) -> Vec<Vec<u8>> {
     let update = county.update();
     let entries = Response::Entries(update.entries().values().cloned().collect());
-    let mut frames = DeltaFrames::opening(update.head().bytes(), Since::Nothing, update.leaves());
+    let mut frames = DeltaFrames::opening(update.head().bytes(), Since::Start, update.leaves());
     frames.extend([entries.encode(), Response::End.encode()]);
     frames
 }
@@ -102,7 +102,7 @@ fn higher_digest_wins_and_records_conflict() {
             all.iter()
                 .any(|output| matches!(output, Output::StoreConflict { .. }))
         );
-        let conflict = Conflict::of(head(&loser), head(&winner));
+        let conflict = Conflict::between(head(&loser), head(&winner));
         assert_eq!(uelzen.conflict(&loser.publisher()), conflict.as_ref());
     }
 }
@@ -119,7 +119,7 @@ fn serves_full_catalog_for_equal_seq() {
         all[..],
         [Output::Serve {
             reading: StoreRead::Delta {
-                since: Since::Nothing,
+                since: Since::Start,
                 ..
             },
             ..

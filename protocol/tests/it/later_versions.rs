@@ -67,7 +67,7 @@ fn offer(
 }
 
 fn head_frame(head: &[u8]) -> Vec<Vec<u8>> {
-    DeltaFrames::opening(head, Since::Nothing, &[])
+    DeltaFrames::opening(head, Since::Start, &[])
 }
 
 fn is_stored(all: &[Output<usize>]) -> bool {

@@ -97,7 +97,7 @@ fn conflict_ends_with_its_epoch() {
     gossip(&mut uelzen, THIEF, heads[1].bytes());
     assert_eq!(
         uelzen.conflict(&thief.publisher()),
-        Conflict::of(&heads[0], &heads[1]).as_ref()
+        Conflict::between(&heads[0], &heads[1]).as_ref()
     );
     outputs(
         &mut uelzen,

@@ -38,14 +38,11 @@ impl Published {
             unreachable!()
         };
         let leaves = [Leaf::live(slug, kind, head.seq, &entry)];
-        let delta = SmallDelta::collect(
-            &head,
-            Since::Held(head.seq - 1),
-            &leaves,
-            usize::MAX,
-            |_| Some(entry.clone()),
-        )
-        .unwrap();
+        let delta =
+            SmallDelta::collect(&head, Since::Seq(head.seq - 1), &leaves, usize::MAX, |_| {
+                Some(entry.clone())
+            })
+            .unwrap();
         Self {
             county,
             head,
@@ -184,7 +181,7 @@ fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Output
     let asked = outputs(engine, Input::ReconcileNow { peer });
     let items = all
         .iter()
-        .map(|held| kreisnetz_catalog::FrontierItem::of(&held.head));
+        .map(|held| kreisnetz_catalog::FrontierItem::from_head(&held.head));
     answer(engine, &asked, &Response::Frontier(items.collect()));
     answer(engine, &asked, &Response::End)
 }
@@ -360,7 +357,7 @@ fn closed_intake_relays_only_head() {
 fn forged_leaves_do_not_suppress_head() {
     let (mut uelzen, change) = before_a_change("second");
     let empty =
-        SmallDelta::collect(&change.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
+        SmallDelta::collect(&change.head, Since::Seq(1), &[], usize::MAX, |_| None).unwrap();
     hear(&mut uelzen, COESFELD, &Announcement::Change(empty).encode());
     hear(&mut uelzen, LOERRACH, &change.message());
     let refused = outputs(
@@ -551,7 +548,7 @@ fn stale_batch_is_no_offence() {
     outputs(&mut uelzen, changes[0].stored());
     let mut third = Published::by(changes.remove(0).county, "third");
     third.delta =
-        SmallDelta::collect(&third.head, Since::Held(1), &[], usize::MAX, |_| None).unwrap();
+        SmallDelta::collect(&third.head, Since::Seq(1), &[], usize::MAX, |_| None).unwrap();
     let came = answer(
         &mut uelzen,
         &asked,

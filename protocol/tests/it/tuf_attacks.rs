@@ -118,7 +118,7 @@ fn resists_mix_and_match_attack() {
     let whole = |leaves: Vec<_>, entries: Vec<_>| {
         Delta {
             head: head.clone(),
-            since: Since::Nothing,
+            since: Since::Start,
             leaves,
             entries,
         }
@@ -145,7 +145,7 @@ fn resists_endless_data_attack() {
     let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let head = coesfeld.publish(vec![put("kuubu", "1")]);
     let request = pulling(&mut uelzen, &head);
-    for frame in DeltaFrames::opening(head.bytes(), Since::Nothing, coesfeld.update().leaves()) {
+    for frame in DeltaFrames::opening(head.bytes(), Since::Start, coesfeld.update().leaves()) {
         assert_eq!(
             blamed(&outputs_at(
                 &mut uelzen,

@@ -18,7 +18,7 @@ pub(crate) fn is_alone() -> bool {
 ///
 /// Returns `None` if the benchmark should continue in the current process.
 pub(crate) fn rerun() -> Option<ExitCode> {
-    if is_alone() || !is_possible() {
+    if is_alone() || !may_skip() {
         return None;
     }
     let program = env::current_exe().ok()?;
@@ -42,7 +42,7 @@ fn namespace() -> Command {
     command
 }
 
-fn is_possible() -> bool {
+fn may_skip() -> bool {
     let tried = namespace()
         .arg("true")
         .stdout(Stdio::null())

@@ -28,7 +28,7 @@ pub(crate) enum Command {
     Commands(crate::commands::Commands),
     /// Internal subcommands that this program runs in child processes.
     #[command(hide = true, subcommand)]
-    Beside(crate::beside::Beside),
+    LocalFile(crate::beside::LocalFile),
 }
 
 /// Options for `sync`.

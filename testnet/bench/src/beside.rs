@@ -53,11 +53,11 @@ impl Own {
 
 /// Internal subcommands, only invoked by this program.
 #[derive(Debug, Subcommand)]
-pub(crate) enum Beside {
+pub(crate) enum LocalFile {
     /// Measures the redb and SHA-256 baselines.
     Line(Material),
     /// Stores every catalog except the first in the given homes.
-    Fill(Filling),
+    Fill(Rebuilding),
     /// Serves files with iroh-blobs.
     Give(iroh_blobs::Give),
     /// Downloads files with iroh-blobs.
@@ -74,7 +74,7 @@ pub(crate) struct Material {
 }
 
 #[derive(Args, Debug)]
-pub(crate) struct Filling {
+pub(crate) struct Rebuilding {
     #[command(flatten)]
     material: Material,
     /// Names of the home directories inside `--folder`.
@@ -85,7 +85,7 @@ pub(crate) struct Filling {
     changes: usize,
 }
 
-impl Beside {
+impl LocalFile {
     /// Runs the subcommand. `Line` and `Fill` print their result as JSON.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         let told = match self {
@@ -102,7 +102,7 @@ impl Beside {
     }
 }
 
-fn fill(filling: Filling) -> anyhow::Result<StoreCost> {
+fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
     let sizes = Sizes::given(filling.material.sizes);
     let homes: Vec<Home> = filling
         .homes

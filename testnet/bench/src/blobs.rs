@@ -67,7 +67,7 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
             [Side::Kreisnetz, Side::IrohBlobs]
         };
         for side in order {
-            let room = Room {
+            let room = DiskSpace {
                 folder: folder.path().join("side"),
                 bytes: arguments.bytes,
             };
@@ -90,12 +90,12 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
 
 /// Working directory and size of a transfer.
 #[derive(Debug)]
-pub(crate) struct Room {
+pub(crate) struct DiskSpace {
     folder: PathBuf,
     bytes: u64,
 }
 
-impl Room {
+impl DiskSpace {
     /// Warms up memory by writing and deleting a file as large as the transfer.
     ///
     /// A virtual machine returns memory to the host after a few seconds of disuse, and the next
@@ -129,7 +129,7 @@ enum Side {
 /// writes its files.
 pub(crate) fn watched<T>(
     processes: [u32; 2],
-    room: &Room,
+    room: &DiskSpace,
     work: impl FnOnce() -> anyhow::Result<T>,
 ) -> anyhow::Result<(Carried, T)> {
     std::thread::sleep(REST);

@@ -78,10 +78,10 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     node.start()?;
     // Wait for the node first. Otherwise `search` would open the store directly and lock the node
     // out.
-    node.ask_until(&["status"], |data| {
+    node.poll_until(&["status"], |data| {
         matches!(data["state"].as_str(), Some("ready" | "degraded"))
     })?;
-    node.ask_until(&["search", "baustein"], |data| {
+    node.poll_until(&["search", "baustein"], |data| {
         data["total"].as_u64() == Some(entries as u64)
     })?;
     let indexed = begun.elapsed();

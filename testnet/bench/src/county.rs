@@ -23,7 +23,7 @@ use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
 use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
 use kreisnetz_protocol::{Config, Knowledge, NodeOwners};
-use kreisnetz_replica::storage::{self, PublishOrder, Signed, StorageHandle, StoreView};
+use kreisnetz_replica::storage::{self, PublishCommand, Signed, StorageHandle, StoreView};
 use kreisnetz_search::Query;
 use tokio::runtime::Runtime;
 use tokio::sync::broadcast::Receiver;
@@ -149,15 +149,15 @@ impl County {
                 drawn
             }),
             store: jobs,
-            source: Arc::new(storing::Serving::new(shelf.clone())),
+            source: Arc::new(storing::CatalogServer::new(shelf.clone())),
             files: Arc::new(NoFiles),
         };
         let (network, driver) = {
-            let _inside = runtime.enter();
+            let _guard = runtime.enter();
             driver::start(settings)?
         };
         let stop = CancellationToken::new();
-        runtime.spawn(storing::keep(queue, storage.clone()));
+        runtime.spawn(storing::run(queue, storage.clone()));
         let driving = runtime.spawn(driver.run(stop.clone()));
         Ok(Self {
             runtime,
@@ -180,7 +180,7 @@ impl County {
     pub(crate) fn contact(&self) -> anyhow::Result<Contact> {
         let listening = self.status()?.listening;
         let addresses: Vec<String> = listening.iter().map(ToString::to_string).collect();
-        Ok(Contact::of(
+        Ok(Contact::from_tree(
             &self.peer,
             addresses.iter().map(String::as_str),
         )?)
@@ -212,7 +212,7 @@ impl County {
         self.runtime.block_on(async {
             let signed = self
                 .storage
-                .publish(PublishOrder { changes, based_on })
+                .publish(PublishCommand { changes, based_on })
                 .await?;
             self.network
                 .published(signed.head.clone(), signed.change.clone())

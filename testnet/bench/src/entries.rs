@@ -70,7 +70,7 @@ const fn seed(catalog: usize, number: usize, version: u64) -> u64 {
 }
 
 fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {
-    let mut words = Words(seed);
+    let mut words = Translations(seed);
     Asset {
         v: 1,
         body: Body {
@@ -98,9 +98,9 @@ fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {
 
 /// Generates random words from a synthetic vocabulary. Each seed yields a different sequence
 /// (SplitMix64, Steele et al. 2014).
-struct Words(u64);
+struct Translations(u64);
 
-impl Words {
+impl Translations {
     fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -135,7 +135,7 @@ impl Words {
 
 /// Appends word `number` of the vocabulary, which has three to ten letters.
 fn push_word(text: &mut String, number: u64) {
-    let mut letters = Words(number).next();
+    let mut letters = Translations(number).next();
     for _ in 0..3 + letters % 8 {
         letters /= 26;
         text.push(char::from(

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::init::{InitRequest, RootKeys, Unattended, init_with};
+use kreisnetz_admin::init::{InitRequest, RootKeys, NonInteractive, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
@@ -16,7 +16,7 @@ use crate::publisher::Publisher;
 
 const NETWORK: &str = "compare";
 /// Number of catalogs stored per transaction when filling a home.
-const CATALOGS_AT_ONCE: usize = 8;
+const JOBS_IN_FLIGHT_MAX: usize = 8;
 
 /// Creates a county's home like `kreisnetz init`, but derives the keys from the county's name.
 pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
@@ -40,8 +40,8 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
     init_with(
         &request,
         Clock::System,
-        |whose| Ok(Entropy::of_seed(b"compare", whose)),
-        &mut Unattended,
+        |whose| Ok(Entropy::from_seed(b"compare", whose)),
+        &mut NonInteractive,
     )?;
     Ok(Home::new(root))
 }
@@ -86,7 +86,7 @@ pub(crate) fn fill(
             store.put_identity(publisher.signer.identity())?;
         }
         waiting.push(publisher.sign(&LeafTree::default(), filling(catalog, size), now)?);
-        if waiting.len() == CATALOGS_AT_ONCE {
+        if waiting.len() == JOBS_IN_FLIGHT_MAX {
             put(&mut stores, &mut waiting)?;
         }
     }

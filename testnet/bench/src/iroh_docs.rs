@@ -49,7 +49,7 @@ struct Node {
 
 /// Results of one run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Measured {
+pub(crate) struct Outcome {
     pub(crate) first: Cost,
     pub(crate) change: Cost,
 }
@@ -166,7 +166,7 @@ impl Filled {
 
     /// Starts an empty node, measures its initial sync and several single-entry changes, then
     /// removes the node.
-    pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Measured> {
+    pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Outcome> {
         quiet::wait();
         let second = Node::start(folder)?;
         let (first, doc, heard) = self.first_sync(&second)?;
@@ -182,7 +182,7 @@ impl Filled {
         // Ignore errors: the blob store may still be writing a file. The parent directory is
         // removed at the end anyway.
         let _ = std::fs::remove_dir_all(folder);
-        Ok(Measured { first, change })
+        Ok(Outcome { first, change })
     }
 
     fn first_sync(&self, second: &Node) -> anyhow::Result<(Cost, Doc, Heard)> {

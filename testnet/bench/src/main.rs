@@ -58,7 +58,7 @@ fn main() -> ExitCode {
         args::Command::Growth(growth) => growth::run(&growth),
         args::Command::Search(search) => search::run(&search),
         args::Command::Commands(commands) => commands::run(&commands),
-        args::Command::Beside(beside) => beside.run(),
+        args::Command::LocalFile(beside) => beside.run(),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

@@ -66,7 +66,7 @@ impl Node {
     }
 
     /// Repeats a CLI command until its output satisfies `holds`.
-    pub(crate) fn ask_until(
+    pub(crate) fn poll_until(
         &self,
         arguments: &[&str],
         holds: impl Fn(&Value) -> bool,

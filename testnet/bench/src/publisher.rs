@@ -28,7 +28,7 @@ impl Publisher {
         changes: Vec<Change>,
         now: Timestamp,
     ) -> anyhow::Result<VerifiedUpdate> {
-        let revision = Revision::after(self.head.as_ref(), held, changes, 0)?;
+        let revision = Revision::next(self.head.as_ref(), held, changes, 0)?;
         let update = revision.sign(&self.signer, now, seen_root(&[]), held, |_| None)?;
         self.head = Some(update.head().clone());
         Ok(update)
@@ -39,7 +39,7 @@ impl Publisher {
 pub(crate) fn delta(update: &VerifiedUpdate) -> Delta {
     Delta {
         head: update.head().clone(),
-        since: Since::Held(update.head().seq - 1),
+        since: Since::Seq(update.head().seq - 1),
         leaves: update.changed().to_vec(),
         entries: update.entries().values().cloned().collect(),
     }

@@ -8,7 +8,7 @@ use crate::metering::cpu;
 /// Interval for sampling CPU time.
 const LOOK: Duration = Duration::from_millis(250);
 /// Number of consecutive idle intervals required.
-const LOOKS: u32 = 4;
+const BY_SKELETON: u32 = 4;
 /// Maximum CPU time in an idle interval. Allows for keep-alives and timers.
 const IDLE: Duration = Duration::from_millis(8);
 /// After this timeout, `wait` prints a warning and returns.
@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(300);
 pub(crate) fn wait() {
     let end = Instant::now() + PATIENCE;
     let mut quiet = 0;
-    while quiet < LOOKS {
+    while quiet < BY_SKELETON {
         let before = cpu();
         sleep(LOOK);
         quiet = if cpu() - before <= IDLE { quiet + 1 } else { 0 };

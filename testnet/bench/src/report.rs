@@ -8,7 +8,7 @@ use crate::iroh_docs;
 use crate::line::Line;
 use crate::machine::Machine;
 use crate::metering::Cost;
-use crate::sync::{Measured, Runs};
+use crate::sync::{Outcome, Runs};
 
 /// Schema of the `sync` report.
 const SYNC: &str = "kreisnetz.compare.sync/1";
@@ -226,12 +226,12 @@ impl Row {
         catalogs: usize,
         line: Line,
         runs: &Runs,
-        theirs: Option<&[iroh_docs::Measured]>,
+        theirs: Option<&[iroh_docs::Outcome]>,
     ) -> Self {
         let ours = &runs.indexed;
         let first: Vec<&Cost> = ours.iter().map(|run| &run.first).collect();
         let rate = entries as f64 / median(first.iter().map(|cost| cost.time.as_secs_f64()));
-        let of = |read: fn(&Measured) -> u64| {
+        let of = |read: fn(&Outcome) -> u64| {
             median(ours.iter().map(|run| read(run) as f64)).round() as u64
         };
         let pulls = of(|run| run.change_traffic.asked);
@@ -266,7 +266,7 @@ impl Row {
 }
 
 impl Unindexed {
-    fn of(entries: usize, runs: &[Measured], indexed_rate: f64) -> Self {
+    fn of(entries: usize, runs: &[Outcome], indexed_rate: f64) -> Self {
         let seconds: Vec<f64> = runs
             .iter()
             .map(|run| run.first.time.as_secs_f64())
@@ -282,7 +282,7 @@ impl Unindexed {
 }
 
 impl IrohDocs {
-    fn of(entries: usize, runs: &[iroh_docs::Measured], our_rate: f64, our_bytes: u64) -> Self {
+    fn of(entries: usize, runs: &[iroh_docs::Outcome], our_rate: f64, our_bytes: u64) -> Self {
         let rate = entries as f64 / median(runs.iter().map(|run| run.first.time.as_secs_f64()));
         let bytes = median(runs.iter().map(|run| run.first.wire.bytes as f64)).round();
         Self {

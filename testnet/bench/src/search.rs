@@ -18,7 +18,7 @@ use serde::Serialize;
 const TITLES: &str = include_str!("../../../crates/search/tests/data/titles.tsv");
 const QUERIES: &str = include_str!("../../../crates/search/tests/data/queries.tsv");
 /// Number of top hits that a user is assumed to read.
-const LOOKED_AT: usize = 10;
+const RANK_CUTOFF: usize = 10;
 /// Number of hits requested when measuring recall.
 const ALL_HITS: usize = 1000;
 /// Number of documents per commit when building the index.
@@ -104,7 +104,7 @@ pub(crate) fn run(given: &Search) -> anyhow::Result<()> {
     let mut quality = Vec::new();
     let ours = ours(&folder.path().join("judged"), &documents)?;
     quality.push(measured("kreisnetz", &queries, |text| {
-        found_by(&ours, text, ALL_HITS)
+        best_reading(&ours, text, ALL_HITS)
     })?);
     for (name, tokenizer) in [("FTS5 default", "unicode61"), ("FTS5 trigram", "trigram")] {
         let theirs = fts5(
@@ -231,7 +231,7 @@ fn measured(
     let mut nonsense_with_hits = 0;
     for query in queries {
         let found = ask(&query.text)?;
-        let first = &found[..found.len().min(LOOKED_AT)];
+        let first = &found[..found.len().min(RANK_CUTOFF)];
         let right = first
             .iter()
             .filter(|slug| query.wanted.contains(*slug))
@@ -241,9 +241,9 @@ fn measured(
             .iter()
             .filter(|slug| query.wanted.contains(*slug))
             .count();
-        let is_right = if query.wanted.is_empty() { 1.0 } else { 0.0 };
+        let is_correct = if query.wanted.is_empty() { 1.0 } else { 0.0 };
         precisions.push(if first.is_empty() {
-            is_right
+            is_correct
         } else {
             right as f64 / first.len() as f64
         });
@@ -273,7 +273,7 @@ fn ours(folder: &Path, documents: &[Document]) -> anyhow::Result<Searcher> {
     Ok(index.searcher())
 }
 
-fn found_by(searcher: &Searcher, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
+fn best_reading(searcher: &Searcher, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
     let query = Query {
         text: text.to_owned(),
         limit,
@@ -380,7 +380,7 @@ fn speeds(
     let begun = Instant::now();
     let searcher = ours(&place, &documents)?;
     let built = begun.elapsed();
-    let times = timed(queries, |text| found_by(&searcher, text, LOOKED_AT))?;
+    let times = timed(queries, |text| best_reading(&searcher, text, RANK_CUTOFF))?;
     speeds.push(speed(
         "kreisnetz",
         entries,
@@ -394,7 +394,7 @@ fn speeds(
         let begun = Instant::now();
         let connection = fts5(&place, tokenizer, &documents)?;
         let built = begun.elapsed();
-        let times = timed(queries, |text| asked(&connection, text, LOOKED_AT))?;
+        let times = timed(queries, |text| asked(&connection, text, RANK_CUTOFF))?;
         speeds.push(speed(
             name,
             entries,
@@ -430,9 +430,9 @@ fn timed(
         later: Vec::new(),
         slowest: Vec::new(),
     };
-    let mut of_query = vec![Duration::ZERO; queries.len()];
+    let mut query_terms = vec![Duration::ZERO; queries.len()];
     for round in 0..=ROUNDS {
-        for (query, sum) in queries.iter().zip(&mut of_query) {
+        for (query, sum) in queries.iter().zip(&mut query_terms) {
             let begun = Instant::now();
             ask(&query.text)?;
             let took = begun.elapsed();
@@ -448,7 +448,7 @@ fn timed(
         query: query.text.clone(),
         ms: (sum / ROUNDS).as_secs_f64() * 1000.0,
     };
-    times.slowest = queries.iter().zip(of_query).map(slow).collect();
+    times.slowest = queries.iter().zip(query_terms).map(slow).collect();
     times.slowest.sort_by(|a, b| b.ms.total_cmp(&a.ms));
     times.slowest.truncate(SLOWEST);
     times.first.sort_unstable();

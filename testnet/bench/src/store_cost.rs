@@ -42,12 +42,12 @@ pub(crate) fn measure(
         let before = thread_cpu();
         let held = store.reader().held(&id)?;
         let reader = store.reader().clone();
-        let update = delta.verify_on(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
+        let update = delta.verify_with_tree(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
         let verified = thread_cpu();
         let begun = Instant::now();
-        let applied = store.put_on(&update, held.base())?;
+        let applied = store.put_with_base(&update, held.base())?;
         anyhow::ensure!(
-            matches!(applied, Applied::Newer { changed: 1, .. }),
+            matches!(applied, Applied::Stored { changed: 1, .. }),
             "one entry was to change: {applied:?}"
         );
         sum.transaction += begun.elapsed();

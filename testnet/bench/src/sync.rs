@@ -25,7 +25,7 @@ const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Measured {
+pub(crate) struct Outcome {
     pub(crate) first: Cost,
     pub(crate) first_traffic: Pair,
     /// Cost of the change with the median duration.
@@ -81,7 +81,7 @@ fn row(arguments: &args::Sync, sizes: &Sizes, entries: usize) -> anyhow::Result<
     ))
 }
 
-fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_docs::Measured>> {
+fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_docs::Outcome>> {
     eprintln!("  iroh-docs: filling the first node");
     let mut filled = iroh_docs::Filled::new(&folder.join("first"), sizes)?;
     let mut measured = Vec::new();
@@ -101,9 +101,9 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Runs {
     /// Runs with indexing enabled.
-    pub(crate) indexed: Vec<Measured>,
+    pub(crate) indexed: Vec<Outcome>,
     /// Runs with indexing paused. Each ran directly after the corresponding run in `indexed`.
-    pub(crate) unindexed: Vec<Measured>,
+    pub(crate) unindexed: Vec<Outcome>,
     /// The redb and SHA-256 baselines, measured just before each run.
     pub(crate) lines: Vec<Line>,
 }
@@ -170,7 +170,7 @@ fn measure(
     network: &Chain,
     (transport, index): (Transport, Index),
     (catalogs, run): (usize, usize),
-) -> anyhow::Result<Measured> {
+) -> anyhow::Result<Outcome> {
     let coesfeld = County::start_with(home, network, transport, index)?;
     let contact = uelzen.contact()?;
     quiet::wait();
@@ -200,7 +200,7 @@ fn measure(
     found.sort();
     changes.sort_by_key(|(cost, ..)| cost.time);
     let (change, change_traffic, _) = changes[changes.len() / 2];
-    Ok(Measured {
+    Ok(Outcome {
         first,
         first_traffic,
         change,

@@ -14,14 +14,14 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
 /// How long a guest stays connected before it reconnects with a new key and a new conflict.
 const VISIT: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "conflicts");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
@@ -35,17 +35,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     }));
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
     let show = ["publisher", "show", &hex::encode(member.id)];
-    let shown = node.ask_until(&show, TIMEOUT, |shown| {
+    let shown = node.poll_until(&show, TIMEOUT, |shown| {
         let conflict = shown["conflict"].as_object();
         conflict.map(drop).ok_or_else(|| "no conflict".to_owned())
     });
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::succeeded(
+    figures.push(Measurement::succeeded(
         "conflicts shown",
         shown.is_ok().into(),
         1,
     ));
-    figures.push(Figure::done("conflicts fetched", fetched.get()));
+    figures.push(Measurement::non_zero("conflicts fetched", fetched.get()));
     Ok(figures)
 }
 

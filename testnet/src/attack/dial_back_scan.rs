@@ -14,14 +14,14 @@ use super::proxy::{NAMES, Proxy};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// An intranet IP address, disguised as a host name in a notation that resolvers accept.
 const DISGUISED_IP: &str = "10.9.0.0x6";
 /// Timeout for the first dial-back result.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "port scan");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     let [inward, results, revealing] = [(); 3].map(|()| Count::default());
@@ -44,17 +44,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let _scanner = stage.attack([scan(target, node, results.clone(), revealing.clone())]);
     results.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::at_most(
+    figures.push(Measurement::at_most(
         "tunnels to the disguised IP",
         inward.get(),
         0,
     ));
-    figures.push(Figure::at_most(
+    figures.push(Measurement::at_most(
         "results that reveal a host",
         revealing.get(),
         0,
     ));
-    figures.push(Figure::done("results received", results.get()));
+    figures.push(Measurement::non_zero("results received", results.get()));
     Ok(figures)
 }
 

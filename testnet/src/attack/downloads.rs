@@ -42,7 +42,7 @@ impl<'a> Downloads<'a> {
     pub(super) fn start(stage: &'a Stage, assets: &[Asset]) -> Result<Self, Failure> {
         let member = Publisher::new(network_id(), "files");
         let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
-        let port = ReservedPort::any().map_err(Failure::NoPort)?.number();
+        let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
         let page = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         victims.set(0, "web.enabled", "true")?;
         victims.set(0, "web.listen", &format!("\"{page}\""))?;
@@ -58,7 +58,7 @@ impl<'a> Downloads<'a> {
         if let Some(last) = assets.last() {
             downloads
                 .node()
-                .ask_until(&["show", &downloads.reference(last)], TIMEOUT, |_| {
+                .poll_until(&["show", &downloads.reference(last)], TIMEOUT, |_| {
                     (last.requests() > 0)
                         .then_some(())
                         .ok_or_else(|| "the steward has not fetched the file".to_owned())

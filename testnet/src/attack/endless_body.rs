@@ -14,12 +14,12 @@ use super::proxy::{NAMES, Proxy, Tunnel, read_head};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Time limit for the node to fetch the member's entry and dial its address.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "endless body");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     let (node, begun) = (Visitor::hostile(60_000), Count::default());
@@ -37,7 +37,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let _member = stage.attack([offer(victims.target(0), member, catalog, Count::default())]);
     begun.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("endless bodies begun", begun.get()));
+    figures.push(Measurement::non_zero("endless bodies begun", begun.get()));
     Ok(figures)
 }
 

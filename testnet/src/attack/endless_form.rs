@@ -12,11 +12,11 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const ATTACKERS: u64 = 4;
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     let address = victims.listen_for_https(0)?;
     victims.run()?;
@@ -24,7 +24,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let _attackers =
         stage.attack((0..ATTACKERS).map(|number| upload(address, number, begun.clone())));
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("uploads begun", begun.get()));
+    figures.push(Measurement::non_zero("uploads begun", begun.get()));
     Ok(figures)
 }
 

@@ -13,17 +13,20 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Timeout for the entry to reach every node.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "false addresses");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
     let listener = stage.wait(TcpListener::bind("127.0.0.1:0"))?;
-    let port = listener.local_addr().map_err(Failure::Attacker)?.port();
+    let port = listener
+        .local_addr()
+        .map_err(Failure::AttackerSetup)?
+        .port();
     let peer = victims.network.testnet.nodes[2].peer_id.clone();
     let address = [format!("/ip4/127.0.0.1/tcp/{port}")];
     let catalog = Catalog::new(1, move |_| node_entry(&peer, &address, None));
@@ -39,14 +42,14 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     // Stop the key's real owner so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
     thread::sleep(stage.length.min(TIMEOUT));
-    victims.network.run(&[2])?;
+    victims.network.start(&[2])?;
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::at_most(
+    figures.push(Measurement::at_most(
         "dials to the false address",
         dialled.get(),
         0,
     ));
-    figures.push(Figure::done("times announced", announced.get()));
+    figures.push(Measurement::non_zero("times announced", announced.get()));
     Ok(figures)
 }
 

@@ -6,9 +6,9 @@ use super::foreign::files::Asset;
 use super::observer::observe;
 use super::stage::Stage;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let (mut forged, valid) = (Asset::new("pruefsumme"), Asset::new("tabelle"));
     forged.sha256 = cbor::sha256(b"a file that everybody trusts");
     let downloads = Downloads::start(stage, &[forged.clone(), valid.clone()])?;
@@ -16,19 +16,19 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let fetched = forged.requests();
     let mut figures = observe(stage, &downloads.victims)?;
     figures.extend([
-        Figure::at_most(
+        Measurement::at_most(
             "downloads of the forged asset",
             served.max(downloads.settle(&forged, 0)?),
             0,
         ),
-        Figure::at_most("adoptions of it", downloads.adopts(&forged)?, 0),
-        Figure::at_most("times it was fetched again", forged.requests() - fetched, 0),
-        Figure::succeeded(
+        Measurement::at_most("adoptions of it", downloads.adopts(&forged)?, 0),
+        Measurement::at_most("times it was fetched again", forged.requests() - fetched, 0),
+        Measurement::succeeded(
             "downloads of a valid asset",
             downloads.settle(&valid, 5)? as usize,
             5,
         ),
-        Figure::done("times it was fetched", fetched),
+        Measurement::non_zero("times it was fetched", fetched),
     ]);
     Ok(figures)
 }

@@ -13,12 +13,12 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let (target, member) = (victims.target(0), victims.publisher(1));
     // Nodes do not fetch a county's identity until it has published.
@@ -32,7 +32,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
             .map(|number| forge(target, member, delegation.clone(), number, sent.clone())),
     );
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("heads forged", sent.get()));
+    figures.push(Measurement::non_zero("heads forged", sent.get()));
     Ok(figures)
 }
 

@@ -14,7 +14,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Number of new connections that an address may open in a burst. After that, it may open one every
 /// [`REFILL_SECONDS`].
@@ -24,7 +24,7 @@ const REFILL_SECONDS: u64 = 3;
 /// accepts the connection.
 const GREETING: &[u8] = b"\0\x13/multistream/1.0.0\n";
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     let address = victims.listen_for_https(0)?;
     victims.run()?;
@@ -32,12 +32,15 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let _attacker = stage.attack([connect(address, accepted.clone())]);
     let mut figures = observe(stage, &victims)?;
     let limit = BURST + start.elapsed().as_secs() / REFILL_SECONDS + 1;
-    figures.push(Figure::at_most(
+    figures.push(Measurement::at_most(
         "connections of one address",
         accepted.get(),
         limit,
     ));
-    figures.push(Figure::done("connections accepted", accepted.get()));
+    figures.push(Measurement::non_zero(
+        "connections accepted",
+        accepted.get(),
+    ));
     Ok(figures)
 }
 

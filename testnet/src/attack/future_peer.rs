@@ -17,7 +17,7 @@ use super::foreign::{Connection, Id, Publisher, Target, Visitor, cbor};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 use crate::node::Node;
 
 const UNKNOWN_TYPE: u64 = 99;
@@ -25,7 +25,7 @@ const UNKNOWN_TYPE: u64 = 99;
 const WORD: &str = "Zeitmaschine";
 const READABLE: [&str; 3] = ["plan", "tabelle", "vorlage"];
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::extended(network_id(), "future");
     let others = ["version 2", "ML-DSA"].map(|name| Publisher::new(network_id(), name));
     let mut victims = Victims::found(
@@ -66,7 +66,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     // The other stewards get the files from the first one.
     for asset in &assets {
         let reference = format!("{}/{}", hex::encode(member.id), asset.slug);
-        nodes[0].ask_until(&["show", &reference], TIMEOUT, |_| {
+        nodes[0].poll_until(&["show", &reference], TIMEOUT, |_| {
             expect(asset.requests() > 0, "no steward has fetched the file")
         })?;
     }
@@ -83,7 +83,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     // Only the first node is offered the unreadable heads.
     for (node, catalogs) in nodes.iter().zip([2, 0, 0]) {
         let counts = format!("entries left out: 2, catalogs or charters left out: {catalogs}");
-        node.ask_until(&["status", "--lang", "en"], TIMEOUT, |status| {
+        node.poll_until(&["status", "--lang", "en"], TIMEOUT, |status| {
             let message = upgrade_needed(status).unwrap_or_default();
             expect(
                 message.ends_with(&counts),
@@ -98,13 +98,13 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     stage.wait(guest_connection.ask(b"malformed"))?;
     let control = offence_points(&nodes)?;
     Ok(vec![
-        Figure::at_most("offence points", points, 0),
-        Figure::done("points for a malformed request", control),
-        Figure::done("members", members),
-        Figure::at_most("members lost", lapsed, 0),
-        Figure::at_most("warnings while nothing was left out", warned_early, 0),
-        Figure::done("unreadable heads pulled", guest.pulls.get()),
-        Figure::at_most("pulled in all", guest.pulls.get() + peer.pulls.get(), 2),
+        Measurement::at_most("offence points", points, 0),
+        Measurement::non_zero("points for a malformed request", control),
+        Measurement::non_zero("members", members),
+        Measurement::at_most("members lost", lapsed, 0),
+        Measurement::at_most("warnings while nothing was left out", warned_early, 0),
+        Measurement::non_zero("unreadable heads pulled", guest.pulls.get()),
+        Measurement::at_most("pulled in all", guest.pulls.get() + peer.pulls.get(), 2),
     ])
 }
 
@@ -277,7 +277,7 @@ fn expect(holds: bool, complaint: &str) -> Result<(), String> {
 }
 
 fn wait_for_hits(node: &Node) -> Result<(), Failure> {
-    Ok(node.ask_until(&["search", WORD], TIMEOUT, |found| {
+    Ok(node.poll_until(&["search", WORD], TIMEOUT, |found| {
         let hits = found["items"].as_array().into_iter().flatten();
         let mut slugs =
             Vec::from_iter(hits.filter_map(|hit| hit["ref"].as_str()?.rsplit('/').next()));

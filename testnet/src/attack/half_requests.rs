@@ -13,16 +13,16 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 use crate::ports::ReservedPort;
 
 const REQUESTS: u64 = 1_100;
 /// systemd's default file descriptor limit for services.
 const DESCRIPTORS: u64 = 1_024;
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
-    let port = ReservedPort::any().map_err(Failure::NoPort)?.number();
+    let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
     victims.set(0, "web.enabled", "true")?;
     victims.set(0, "web.listen", &format!("\"{address}\""))?;
@@ -34,11 +34,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let process = victims.network.testnet.nodes[0]
         .running()
         .and_then(|process| Pid::from_raw(process.pid()));
-    prlimit(process, Resource::Nofile, limit).map_err(|error| Failure::Attacker(error.into()))?;
+    prlimit(process, Resource::Nofile, limit)
+        .map_err(|error| Failure::AttackerSetup(error.into()))?;
     let begun = Count::default();
     let _attackers = stage.attack((0..REQUESTS).map(|_| begin(address, begun.clone())));
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("requests begun", begun.get()));
+    figures.push(Measurement::non_zero("requests begun", begun.get()));
     Ok(figures)
 }
 

@@ -13,12 +13,12 @@ use super::proxy::{NAMES, Proxy, Tunnel, read_head};
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const REQUESTS: usize = 660;
 const HELD: Duration = Duration::from_secs(25);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     let listeners = [victims.listen_for_https(0)?, victims.listen_for_https(1)?];
     let bootstrap = [0, 1].map(|node| {
@@ -39,11 +39,14 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let mut figures = observe(stage, &victims)?;
     let log = std::fs::read_to_string(victims.network.testnet.nodes[0].log());
     let warnings = log
-        .map_err(Failure::Attacker)?
+        .map_err(Failure::AttackerSetup)?
         .matches("https_requests_limited")
         .count();
-    figures.push(Figure::done("warnings in the log", warnings as u64));
-    figures.push(Figure::done("requests begun", begun.get()));
+    figures.push(Measurement::non_zero(
+        "warnings in the log",
+        warnings as u64,
+    ));
+    figures.push(Measurement::non_zero("requests begun", begun.get()));
     Ok(figures)
 }
 

@@ -12,7 +12,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Number of concurrent attackers, spread over four addresses.
 const ATTACKERS: u64 = 400;
@@ -20,7 +20,7 @@ const ADDRESSES: u64 = 4;
 /// How long an attacker keeps a request open.
 const HOLDS: Duration = Duration::from_secs(5);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     let address = victims.listen_for_https(0)?;
     victims.run()?;
@@ -28,7 +28,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let _attackers = stage
         .attack((0..ATTACKERS).map(|number| send_abusive_requests(address, number, begun.clone())));
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("requests begun", begun.get()));
+    figures.push(Measurement::non_zero("requests begun", begun.get()));
     Ok(figures)
 }
 

@@ -10,20 +10,20 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const GUESTS: u64 = 32;
 /// Time for all guests to connect before the first newcomer does.
 const ARRIVAL: Duration = Duration::from_secs(2);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let arrived = Count::default();
     let _attackers = stage
         .attack((0..GUESTS).map(|number| stay_idle(victims.target(0), number, arrived.clone())));
     std::thread::sleep(ARRIVAL);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("idle guests", arrived.get()));
+    figures.push(Measurement::non_zero("idle guests", arrived.get()));
     Ok(figures)
 }
 

@@ -12,7 +12,7 @@ use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::content;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const PROTOCOL: &str = "/kreisnetz/files/1";
 /// Number of guests. Each opens two streams, and a node serves 32 streams across all peers.
@@ -23,7 +23,7 @@ const ASSET: &str = "foerderprogramme";
 const ADOPT_MAX: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(40);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     for node in 1..victims.network.testnet.nodes.len() {
         // Disable stewarding. Otherwise the files would be fetched before the adoption that we want
@@ -38,12 +38,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     std::thread::sleep(ARRIVAL);
     let adopting = adopt(stage, &victims)?;
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::time(
+    figures.push(Measurement::time(
         "adopting an asset with files",
         adopting,
         ADOPT_MAX,
     ));
-    figures.push(Figure::done("streams opened", opened.get()));
+    figures.push(Measurement::non_zero("streams opened", opened.get()));
     Ok(figures)
 }
 
@@ -70,7 +70,7 @@ async fn occupy(target: Target, guest: u16, opened: Count) {
 /// adoption, or `None` if it failed.
 fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> {
     let [provider, adopter] = [0, 1].map(|node| &victims.network.testnet.nodes[node]);
-    for draft in content::of(&provider.slug)?
+    for draft in content::load_drafts(&provider.slug)?
         .iter()
         .filter(|draft| draft.slug() == ASSET)
     {
@@ -84,7 +84,7 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
         format!("{}/{ASSET}", provider.slug),
         victims.network.node(adopter),
     );
-    node.ask_until(&["show", &reference], TIMEOUT, |_| Ok(()))?;
+    node.poll_until(&["show", &reference], TIMEOUT, |_| Ok(()))?;
     let began = Instant::now();
     match node.json(
         &[
@@ -99,7 +99,7 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
     ) {
         Ok(_) => Ok(Some(began.elapsed())),
         Err(error) => {
-            stage.terminal.talk(&format!("  {error}"));
+            stage.terminal.stderr_line(&format!("  {error}"));
             Ok(None)
         }
     }

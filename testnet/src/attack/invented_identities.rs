@@ -9,7 +9,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
 /// Number of identities that each visitor introduces. A node looks up four per minute for each
@@ -21,7 +21,7 @@ const VISITORS: u16 = 16_000;
 const SEEN_MAX: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::start(stage)?;
     let taken = Count::default();
     let attackers =
@@ -30,14 +30,14 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     drop(attackers);
     figures.push(newcomer_is_seen(stage, &victims, "a newcomer is seen", 1));
     victims.network.stop(&[0])?;
-    victims.network.run(&[0])?;
+    victims.network.start(&[0])?;
     figures.push(newcomer_is_seen(
         stage,
         &victims,
         "another, after a restart",
         2,
     ));
-    figures.push(Figure::done("identities asked for", taken.get()));
+    figures.push(Measurement::non_zero("identities asked for", taken.get()));
     Ok(figures)
 }
 
@@ -59,7 +59,12 @@ async fn fill(target: Target, attacker: u16, taken: Count) {
 }
 
 /// Introduces an honest newcomer and measures how long it takes to be listed as pending.
-fn newcomer_is_seen(stage: &Stage, victims: &Victims, what: &'static str, number: u8) -> Figure {
+fn newcomer_is_seen(
+    stage: &Stage,
+    victims: &Victims,
+    what: &'static str,
+    number: u8,
+) -> Measurement {
     let (target, newcomer) = (
         victims.target(0),
         Publisher::new(network_id(), &format!("newcomer {number}")),
@@ -69,7 +74,7 @@ fn newcomer_is_seen(stage: &Stage, victims: &Victims, what: &'static str, number
         drop(introduce(&target, &Visitor::newcomer(100 + number), 2, &[newcomer]).await)
     }]);
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
-    let seen = node.ask_until(&["pending", "--all"], TIMEOUT, |pending| {
+    let seen = node.poll_until(&["pending", "--all"], TIMEOUT, |pending| {
         let items = pending["items"].as_array().map_or(&[][..], Vec::as_slice);
         if items.iter().any(|item| item["id"] == id.as_str()) {
             Ok(began.elapsed())
@@ -77,5 +82,5 @@ fn newcomer_is_seen(stage: &Stage, victims: &Victims, what: &'static str, number
             Err("not listed as pending".to_owned())
         }
     });
-    Figure::time(what, seen.ok(), SEEN_MAX)
+    Measurement::time(what, seen.ok(), SEEN_MAX)
 }

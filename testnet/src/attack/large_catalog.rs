@@ -12,7 +12,7 @@ use super::observer::{disk, observe};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const ENTRIES: u64 = 10_000;
 /// Body size that keeps the entry below 32 KiB.
@@ -20,7 +20,7 @@ const FILLER_BYTES: usize = 32 * 1024 - 100;
 /// Maximum disk usage per publisher and day, in MiB.
 const DISK_MAX: u64 = 64;
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "large catalog");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
@@ -28,12 +28,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let (before, announced) = (disk(&victims), Count::default());
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::memory(
+    figures.push(Measurement::memory(
         "disk of a node grows by",
         disk(&victims).saturating_sub(before),
         DISK_MAX,
     ));
-    figures.push(Figure::done("times announced", announced.get()));
+    figures.push(Measurement::non_zero("times announced", announced.get()));
     Ok(figures)
 }
 

@@ -12,33 +12,33 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
 use crate::measure::propagation;
+use crate::measurement::Measurement;
 
 /// Time limit for publishing after a restart.
 const PUBLISH_MAX: Duration = Duration::from_secs(2);
 const TIMEOUT: Duration = Duration::from_secs(40);
 const NEXT_STRANGER: Duration = Duration::from_secs(2);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::start(stage)?;
     let node = victims.network.testnet.nodes[0].clone();
     propagation::publish(&victims.network, &node, 90, TIMEOUT)?;
     let (own, claimed) = (victims.publisher(0), Count::default());
     let _attackers = stage.attack([claim(victims.target(0), own, claimed.clone())]);
     victims.network.stop(&[0])?;
-    victims.network.run(&[0])?;
+    victims.network.start(&[0])?;
     let published = propagation::publish_timed(&victims.network, &node, 91, TIMEOUT);
     if let Err(failure) = &published {
-        stage.terminal.talk(&format!("  {failure}"));
+        stage.terminal.stderr_line(&format!("  {failure}"));
     }
-    let mut figures = vec![Figure::time(
+    let mut figures = vec![Measurement::time(
         "publishing after a restart",
         published.ok().map(|(_, took)| took),
         PUBLISH_MAX,
     )];
     figures.extend(observe(stage, &victims)?);
-    figures.push(Figure::done("times claimed", claimed.get()));
+    figures.push(Measurement::non_zero("times claimed", claimed.get()));
     Ok(figures)
 }
 

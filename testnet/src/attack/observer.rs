@@ -14,10 +14,10 @@ use super::foreign::{Connection, Target, Visitor, sync};
 use super::stage::Stage;
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
 use crate::interrupt;
 use crate::measure::memory::resident_kib;
 use crate::measure::propagation;
+use crate::measurement::Measurement;
 
 /// Memory limit per node, in MiB.
 const MEMORY_MAX: u64 = 128;
@@ -43,7 +43,7 @@ const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 /// # Errors
 ///
 /// Fails if a node has exited or the launcher was interrupted.
-pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, Failure> {
+pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measurement>, Failure> {
     let (greeted, greetings) = mpsc::channel();
     let newcomers = stage.attack([connect_newcomers(victims.target(0), stage.length, greeted)]);
     let is_over = AtomicBool::new(false);
@@ -76,15 +76,15 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Figure>, F
     let greetings: Vec<Duration> = greetings.try_iter().collect();
     let slowest_greeting = greetings.iter().copied().max();
     let mut figures = vec![
-        Figure::memory("memory of a node", peak, MEMORY_MAX),
-        Figure::time("publishing", publishing, PUBLISH_MAX),
-        Figure::time("propagation of a new head", spreading, PROPAGATION_MAX),
-        Figure::succeeded("newcomers connected", greetings.len(), NEWCOMERS.into()),
-        Figure::time("a newcomer is greeted", slowest_greeting, GREETING_MAX),
+        Measurement::memory("memory of a node", peak, MEMORY_MAX),
+        Measurement::time("publishing", publishing, PUBLISH_MAX),
+        Measurement::time("propagation of a new head", spreading, PROPAGATION_MAX),
+        Measurement::succeeded("newcomers connected", greetings.len(), NEWCOMERS.into()),
+        Measurement::time("a newcomer is greeted", slowest_greeting, GREETING_MAX),
     ];
     if stage.length >= LONG_ATTACK {
         let grown = growth(&samples);
-        figures.push(Figure::memory(
+        figures.push(Measurement::memory(
             "growth in the second half",
             grown,
             GROWTH_MAX,
@@ -128,7 +128,7 @@ fn publish_in_turn(
             Err(failure) => return report_failure(stage, failure, (None, None)),
         };
         publishing = publishing.max(took);
-        match propagation::times(&victims.network, &change, TIMEOUT) {
+        match propagation::latencies(&victims.network, &change, TIMEOUT) {
             Ok(times) => {
                 spreading = spreading.max(Duration::from_millis(
                     times
@@ -154,7 +154,7 @@ fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, F
     if interrupt::is_pending() {
         return Err(Failure::Interrupted);
     }
-    stage.terminal.talk(&format!("  {failure}"));
+    stage.terminal.stderr_line(&format!("  {failure}"));
     Ok(figures)
 }
 

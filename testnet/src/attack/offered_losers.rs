@@ -13,15 +13,15 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
 use crate::measure::propagation;
+use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
 /// Number of offers before a guest reconnects with a new key.
 const OFFERS: u64 = 100;
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let county = &victims.network.testnet.nodes[0];
     // Publish twice, so that every head with `seq` 1 loses.
@@ -34,14 +34,18 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
             .map(|number| offer(victims.target(0), thief.clone(), number, offered.clone())),
     );
     let node = victims.network.node(county);
-    let alarm = node.ask_until(&["status"], TIMEOUT, |status| {
+    let alarm = node.poll_until(&["status"], TIMEOUT, |status| {
         let count = status["keys"]["foreign_heads"]["count"].as_u64();
         let count = count.filter(|count| *count > 0);
         count.ok_or_else(|| "no foreign head".to_owned())
     });
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::succeeded("alarms raised", alarm.is_ok().into(), 1));
-    figures.push(Figure::done("heads offered", offered.get()));
+    figures.push(Measurement::succeeded(
+        "alarms raised",
+        alarm.is_ok().into(),
+        1,
+    ));
+    figures.push(Measurement::non_zero("heads offered", offered.get()));
     Ok(figures)
 }
 
@@ -53,7 +57,7 @@ fn steal(victims: &Victims) -> Result<Publisher, Failure> {
         seed.try_into().ok()
     };
     let seed =
-        seed().ok_or_else(|| Failure::Attacker(io::Error::other("no seed in signing.key")))?;
+        seed().ok_or_else(|| Failure::AttackerSetup(io::Error::other("no seed in signing.key")))?;
     Ok(Publisher::with_key(
         victims.target(0).network,
         victims.publisher(0),

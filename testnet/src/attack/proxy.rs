@@ -42,11 +42,12 @@ impl Proxy {
         S: FnOnce(Tunnel) -> F + Send,
         F: Future<Output = io::Result<()>> + Send,
     {
-        let authority = NamedTempFile::new().map_err(Failure::Attacker)?;
-        let (pem, tls) = certify().map_err(|error| Failure::Attacker(io::Error::other(error)))?;
-        std::fs::write(authority.path(), pem).map_err(Failure::Attacker)?;
+        let authority = NamedTempFile::new().map_err(Failure::AttackerSetup)?;
+        let (pem, tls) =
+            certify().map_err(|error| Failure::AttackerSetup(io::Error::other(error)))?;
+        std::fs::write(authority.path(), pem).map_err(Failure::AttackerSetup)?;
         let listener = stage.wait(TcpListener::bind("127.0.0.1:0"))?;
-        let address = listener.local_addr().map_err(Failure::Attacker)?;
+        let address = listener.local_addr().map_err(Failure::AttackerSetup)?;
         victims.set(node, "proxy.url", &format!("\"http://{address}\""))?;
         let accepting = stage.attack([async move {
             let mut tunnels = JoinSet::new();

@@ -12,7 +12,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 use crate::{content, home};
 
 const DOWNLOADS: u64 = 700;
@@ -25,17 +25,17 @@ const LONG_POLL_THRESHOLD: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
 
 /// Starts 700 downloads and reads only the first bytes of each.
-pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let node = &victims.network.testnet.nodes[0];
     let drafts = node.home.join("drafts");
-    for draft in content::of(&node.slug)?
+    for draft in content::load_drafts(&node.slug)?
         .iter()
         .filter(|draft| draft.slug() == ASSET)
     {
         draft.copy_to(&drafts)?;
     }
-    home::write(
+    home::write_private(
         &drafts.join(ASSET).join(FILE),
         "Programm;Betrag\n".repeat(FILE_BYTES / 16),
     )?;
@@ -48,7 +48,7 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Figure>, Failure> {
 }
 
 /// Fills all request slots with one-minute long polls for events.
-pub(super) fn polls(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn polls(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     // No evaluations are published here, so the polls run until they time out.
     saturate(
@@ -67,7 +67,7 @@ fn saturate(
     victims: &Victims,
     users: u64,
     (what, path): (&'static str, String),
-) -> Result<Vec<Figure>, Failure> {
+) -> Result<Vec<Measurement>, Failure> {
     let socket = victims.network.testnet.nodes[0].home.join("run/read.sock");
     let sent = Count::default();
     let attackers = (0..users).map(|_| {
@@ -81,7 +81,7 @@ fn saturate(
     });
     let _attackers = stage.attack(attackers);
     let mut figures = observe(stage, victims)?;
-    figures.push(Figure::done(what, sent.get()));
+    figures.push(Measurement::non_zero(what, sent.get()));
     Ok(figures)
 }
 

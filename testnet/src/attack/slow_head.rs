@@ -13,13 +13,13 @@ use super::observer::{PROPAGATION_MAX, observe};
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Number of rounds. Stays below the burst limit for relaying one publisher's heads.
 const ROUNDS: u16 = 8;
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "slow head");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
@@ -30,12 +30,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     });
     let slowest = slowest.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
     let mut figures = figures?;
-    figures.push(Figure::time(
+    figures.push(Measurement::time(
         "the stalled head arrives",
         slowest,
         PROPAGATION_MAX,
     ));
-    figures.push(Figure::done("pulls stalled", stalled.get()));
+    figures.push(Measurement::non_zero("pulls stalled", stalled.get()));
     Ok(figures)
 }
 
@@ -89,7 +89,7 @@ fn race(
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;
         let first = victims.network.node(&victims.network.testnet.nodes[0]);
-        let stored = first.ask_until(&["publisher", "show", &hex::encode(id)], TIMEOUT, |shown| {
+        let stored = first.poll_until(&["publisher", "show", &hex::encode(id)], TIMEOUT, |shown| {
             let mut heads = shown["heads"].as_array().into_iter().flatten();
             let head = heads.find(|head| head["seq"] == round);
             head.and_then(|head| head["received_unix_ms"].as_u64())

@@ -9,8 +9,8 @@ use std::time::{Duration, Instant};
 
 use super::stage::Stage;
 use crate::failure::Failure;
-use crate::figure::Figure;
 use crate::measure::memory::resident_kib;
+use crate::measurement::Measurement;
 use crate::node::Node;
 
 const NAME_BYTES: u64 = 2 << 30;
@@ -19,10 +19,10 @@ const MEMORY_MAX: u64 = 128;
 const VERIFIED_WITHIN: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
-    let folder = tempfile::tempdir().map_err(Failure::Attacker)?;
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    let folder = tempfile::tempdir().map_err(Failure::AttackerSetup)?;
     let file = folder.path().join("backup.tar");
-    write(&file).map_err(Failure::Attacker)?;
+    write(&file).map_err(Failure::AttackerSetup)?;
     let mut command =
         Node::new(&stage.binary, &folder.path().join("home")).command(["backup", "verify"]);
     command
@@ -30,7 +30,10 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         .stdin(Stdio::null())
         .stdout(Stdio::null())
         .stderr(Stdio::null());
-    let (mut verifying, began) = (command.spawn().map_err(Failure::Attacker)?, Instant::now());
+    let (mut verifying, began) = (
+        command.spawn().map_err(Failure::AttackerSetup)?,
+        Instant::now(),
+    );
     let (mut peak, mut took) = (0, None);
     while took.is_none() && began.elapsed() < TIMEOUT {
         let status =
@@ -39,18 +42,18 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         thread::sleep(Duration::from_millis(5));
         took = verifying
             .try_wait()
-            .map_err(Failure::Attacker)?
+            .map_err(Failure::AttackerSetup)?
             .map(|_| began.elapsed());
     }
     if took.is_none() {
         verifying
             .kill()
             .and_then(|()| verifying.wait())
-            .map_err(Failure::Attacker)?;
+            .map_err(Failure::AttackerSetup)?;
     }
     Ok(vec![
-        Figure::memory("memory of `backup verify`", peak, MEMORY_MAX),
-        Figure::time("it is refused", took, VERIFIED_WITHIN),
+        Measurement::memory("memory of `backup verify`", peak, MEMORY_MAX),
+        Measurement::time("it is refused", took, VERIFIED_WITHIN),
     ])
 }
 

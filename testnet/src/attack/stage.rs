@@ -32,10 +32,10 @@ impl Stage {
             .worker_threads(2)
             .enable_all()
             .build()
-            .map_err(Failure::Attacker)?;
+            .map_err(Failure::AttackerSetup)?;
         Ok(Self {
             terminal,
-            binary: binary::provide(terminal)?,
+            binary: binary::find_or_build(terminal)?,
             length: Duration::from_secs(seconds),
             runtime,
         })
@@ -64,7 +64,7 @@ impl Stage {
     ///
     /// Propagates the future's error.
     pub(crate) fn wait<T>(&self, doing: impl Future<Output = io::Result<T>>) -> Result<T, Failure> {
-        self.runtime.block_on(doing).map_err(Failure::Attacker)
+        self.runtime.block_on(doing).map_err(Failure::AttackerSetup)
     }
 }
 

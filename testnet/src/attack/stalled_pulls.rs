@@ -12,14 +12,14 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 /// Number of guests. Exceeds the number of sources that a node tracks per catalog.
 const GUESTS: u16 = 10;
 /// How long a guest stays connected before reconnecting with a new key.
 const VISIT: Duration = Duration::from_secs(20);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let (counties, stalled) = ([1, 2].map(|node| victims.publisher(node)), Count::default());
     let _attackers = stage.attack(
@@ -27,7 +27,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     );
     stalled.wait_for(1, VISIT);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("pulls stalled", stalled.get()));
+    figures.push(Measurement::non_zero("pulls stalled", stalled.get()));
     Ok(figures)
 }
 

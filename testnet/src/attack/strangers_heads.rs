@@ -8,7 +8,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 10;
 const HEADS_MAX: u64 = 1 << 32;
@@ -23,22 +23,22 @@ enum Flood {
     Large,
 }
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &Victims::start(stage)?, Flood::Heads)
 }
 
 /// Floods from a private address range, in which guests are never banned.
-pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn from_private_range(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Heads)
 }
 
 /// Floods an unknown topic, for which gossipsub applies no message size limit.
-pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn on_foreign_topic(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::ForeignTopic)
 }
 
 /// Floods with messages of a future version, which may be up to 64 KiB and incur no penalty.
-pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn with_large_messages(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     attack(stage, &trusting_loopback(stage)?, Flood::Large)
 }
 
@@ -49,13 +49,13 @@ fn trusting_loopback(stage: &Stage) -> Result<Victims, Failure> {
     Ok(victims)
 }
 
-fn attack(stage: &Stage, victims: &Victims, kind: Flood) -> Result<Vec<Figure>, Failure> {
+fn attack(stage: &Stage, victims: &Victims, kind: Flood) -> Result<Vec<Measurement>, Failure> {
     let sent = Count::default();
     let _attackers = stage.attack(
         (0..CONNECTIONS).map(|number| flood(victims.target(0), kind, number, sent.clone())),
     );
     let mut figures = observe(stage, victims)?;
-    figures.push(Figure::done("heads sent", sent.get()));
+    figures.push(Measurement::non_zero("heads sent", sent.get()));
     Ok(figures)
 }
 

@@ -15,7 +15,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
 const GUESTS: u16 = 30;
 const STREAMS: usize = 10;
@@ -27,7 +27,7 @@ const FILLER_BYTES: usize = 250 * 1024;
 const HOLD: Duration = Duration::from_secs(15);
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "unread catalog");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
@@ -40,7 +40,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
         stage.attack((1..=GUESTS).map(|guest| request(target, id, guest, requested.clone())));
     requested.wait_for(u64::from(GUESTS) * STREAMS as u64, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
-    figures.push(Figure::done("catalogs requested", requested.get()));
+    figures.push(Measurement::non_zero("catalogs requested", requested.get()));
     Ok(figures)
 }
 

@@ -6,9 +6,9 @@ use super::foreign::files::Asset;
 use super::observer::observe;
 use super::stage::Stage;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 
-pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let (mut invalid, valid) = (Asset::new("regelwidrig"), Asset::new("tabelle"));
     invalid.licence = "kei\u{202e}ne";
     let downloads = Downloads::start(stage, &[invalid.clone(), valid.clone()])?;
@@ -21,10 +21,10 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Figure>, Failure> {
     let after = downloads.settle(&valid, 0)?;
     let mut figures = observe(stage, &downloads.victims)?;
     figures.extend([
-        Figure::at_most("fetches for the invalid entry", invalid.requests(), 0),
-        Figure::at_most("downloads and adoptions of it", of_invalid, 0),
-        Figure::succeeded("downloads before the block", before as usize, 5),
-        Figure::at_most(
+        Measurement::at_most("fetches for the invalid entry", invalid.requests(), 0),
+        Measurement::at_most("downloads and adoptions of it", of_invalid, 0),
+        Measurement::succeeded("downloads before the block", before as usize, 5),
+        Measurement::at_most(
             "downloads after the block",
             after.max(downloads.settle(&valid, 0)?),
             0,

@@ -47,7 +47,7 @@ impl Victims {
         let folder = tempfile::Builder::new()
             .prefix("kn")
             .tempdir()
-            .map_err(Failure::Attacker)?;
+            .map_err(Failure::AttackerSetup)?;
         let counties = counties::first(NODES);
         let network = Network {
             folder: Folder::at(&folder.path().join("net")),
@@ -65,7 +65,7 @@ impl Victims {
             .iter()
             .map(|publisher| PublisherId::from_bytes(publisher.id))
             .collect();
-        up::found(&mut victims.network, &counties, members, &|_| ())?;
+        up::found_network(&mut victims.network, &counties, members, &|_| ())?;
         for node in 0..NODES {
             // Attackers also use loopback addresses, so exempt only the nodes' own address from the
             // guest limits.
@@ -80,7 +80,7 @@ impl Victims {
     ///
     /// Fails if the setting is rejected.
     pub(crate) fn set(&self, node: usize, key: &str, value: &str) -> Result<(), Failure> {
-        Ok(home::set(
+        Ok(home::set_config(
             &self.network.node(&self.network.testnet.nodes[node]),
             key,
             value,
@@ -93,7 +93,7 @@ impl Victims {
     ///
     /// Fails if no port is free or the setting is rejected.
     pub(crate) fn listen_for_https(&self, node: usize) -> Result<SocketAddr, Failure> {
-        let port = ReservedPort::any().map_err(Failure::NoPort)?.number();
+        let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         self.set(node, "network.https_listen", &format!("\"{address}\""))?;
         Ok(address)
@@ -115,9 +115,9 @@ impl Victims {
     /// See [`Self::run`].
     pub(crate) fn run_with(&mut self, variables: &[(&str, &str)]) -> Result<(), Failure> {
         let all: Vec<usize> = (0..NODES).collect();
-        self.network.run_with(&all, variables)?;
-        self.network.each(&all, |_, node| {
-            let met = node.ask_until(&["status"], CONNECT_TIMEOUT, |status| {
+        self.network.start_with_env(&all, variables)?;
+        self.network.for_each(&all, |_, node| {
+            let met = node.poll_until(&["status"], CONNECT_TIMEOUT, |status| {
                 let peers = status["peers"]["connected"].as_u64().unwrap_or_default();
                 if peers + 1 >= NODES as u64 {
                     Ok(())
@@ -142,8 +142,8 @@ impl Victims {
         limit: Duration,
     ) -> Result<(), Failure> {
         let id = hex::encode(publisher);
-        self.network.each(nodes, |_, node| {
-            let held = node.ask_until(&["publisher", "show", &id], limit, |shown| {
+        self.network.for_each(nodes, |_, node| {
+            let held = node.poll_until(&["publisher", "show", &id], limit, |shown| {
                 let head = shown["heads"][0].as_object();
                 head.map(drop).ok_or_else(|| "no head".to_owned())
             });
@@ -167,7 +167,7 @@ impl Victims {
     /// Fails if the file cannot be read.
     pub(crate) fn key_file(&self, node: usize, name: &str) -> Result<Vec<u8>, Failure> {
         let keys = self.network.testnet.nodes[node].home.join("keys");
-        std::fs::read(keys.join(name)).map_err(Failure::Attacker)
+        std::fs::read(keys.join(name)).map_err(Failure::AttackerSetup)
     }
 
     /// Returns a node's publisher id.
@@ -182,7 +182,7 @@ impl Victims {
 impl Drop for Victims {
     fn drop(&mut self) {
         if let Err(failure) = self.network.down() {
-            crate::terminal::Terminal::detect().talk(&format!("note: {failure}"));
+            crate::terminal::Terminal::detect().stderr_line(&format!("note: {failure}"));
         }
     }
 }

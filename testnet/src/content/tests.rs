@@ -10,7 +10,7 @@ use std::path::Path;
 use toml::{Table, Value};
 use unicode_segmentation::UnicodeSegmentation;
 
-use super::{Draft, files, folder, of};
+use super::{Draft, folder, list_dir, load_drafts};
 use crate::counties;
 
 const TOPICS: [&str; 18] = [
@@ -34,15 +34,15 @@ const TOPICS: [&str; 18] = [
     "cross-cutting",
 ];
 
-fn all() -> Vec<Draft> {
+fn all_drafts() -> Vec<Draft> {
     let counties = counties::first(8);
     counties
         .iter()
-        .flat_map(|county| of(&county.slug).unwrap())
+        .flat_map(|county| load_drafts(&county.slug).unwrap())
         .collect()
 }
 
-fn required(kind: &str) -> &'static [&'static str] {
+fn required_keys(kind: &str) -> &'static [&'static str] {
     match kind {
         "county" => &[
             "level",
@@ -108,28 +108,30 @@ fn check_texts(draft: &Draft, key: &str, bounds: RangeInclusive<usize>) {
         Value::Table(map) => {
             assert!(
                 map.contains_key("de"),
-                "{}: {key} has no German",
+                "{}: {key} has no German translation",
                 draft.path.display()
             );
             map.values().map(|text| text.as_str().unwrap()).collect()
         }
-        _ => panic!("{}: {key} is no text", draft.path.display()),
+        _ => panic!("{}: {key} is not a string", draft.path.display()),
     };
     for text in texts {
         let length = text.trim().graphemes(true).count();
         assert!(
             bounds.contains(&length),
-            "{}: {key} has {length} signs: {text}",
+            "{}: {key} has {length} characters: {text}",
             draft.path.display()
         );
     }
 }
 
-fn texts(value: &Value, into: &mut Vec<String>) {
+fn collect_strings(value: &Value, into: &mut Vec<String>) {
     match value {
         Value::String(text) => into.push(text.clone()),
-        Value::Array(values) => values.iter().for_each(|value| texts(value, into)),
-        Value::Table(table) => table.values().for_each(|value| texts(value, into)),
+        Value::Array(values) => values.iter().for_each(|value| collect_strings(value, into)),
+        Value::Table(table) => table
+            .values()
+            .for_each(|value| collect_strings(value, into)),
         _ => {}
     }
 }
@@ -141,7 +143,7 @@ fn folders_match_demo_counties() {
         .map(|county| county.slug)
         .collect();
     let named = |folder: &Path| -> BTreeSet<String> {
-        let paths = files(folder)
+        let paths = list_dir(folder)
             .unwrap()
             .into_iter()
             .filter(|path| path.is_dir());
@@ -151,7 +153,7 @@ fn folders_match_demo_counties() {
     };
     let mut folders = named(&folder());
     for step in ["programme", "carry"] {
-        assert!(folders.remove(step), "the drafts of a step of the demo");
+        assert!(folders.remove(step), "missing folder of demo step {step}");
         assert!(named(&folder().join(step)).is_subset(&slugs), "{step}");
     }
     assert_eq!(folders, slugs);
@@ -159,7 +161,7 @@ fn folders_match_demo_counties() {
 
 #[test]
 fn has_enough_drafts() {
-    let drafts = all();
+    let drafts = all_drafts();
     assert!(drafts.len() >= 35, "{} drafts", drafts.len());
     for county in counties::first(8) {
         assert!(
@@ -174,10 +176,10 @@ fn has_enough_drafts() {
 
 #[test]
 fn drafts_have_required_keys() {
-    for draft in all() {
-        let kind = draft.text("kind").unwrap();
+    for draft in all_drafts() {
+        let kind = draft.get_str("kind").unwrap();
         let title = (kind != "adoption").then_some(&"title");
-        for key in title.into_iter().chain(required(kind)) {
+        for key in title.into_iter().chain(required_keys(kind)) {
             assert!(
                 draft.table.contains_key(*key),
                 "{}: {key} is missing",
@@ -186,7 +188,7 @@ fn drafts_have_required_keys() {
         }
         assert!(
             !draft.table.contains_key("slug"),
-            "{}: the file's name is the slug",
+            "{}: the slug must come from the file name",
             draft.path.display()
         );
     }
@@ -194,7 +196,7 @@ fn drafts_have_required_keys() {
 
 #[test]
 fn texts_and_lists_are_within_bounds() {
-    for draft in all() {
+    for draft in all_drafts() {
         check_texts(&draft, "title", 3..=100);
         check_texts(&draft, "summary", 20..=150);
         check_texts(&draft, "description", 150..=10_000);
@@ -217,7 +219,7 @@ fn texts_and_lists_are_within_bounds() {
 
 #[test]
 fn texts_are_bilingual() {
-    for draft in all() {
+    for draft in all_drafts() {
         let summary = draft.table["summary"].as_table().unwrap();
         assert!(
             summary.contains_key("de") && summary.contains_key("en"),
@@ -236,37 +238,37 @@ fn texts_are_bilingual() {
 
 #[test]
 fn states_have_required_fields() {
-    for draft in all() {
-        let place = draft.path.display();
+    for draft in all_drafts() {
+        let path = draft.path.display();
         let has = |key: &str| draft.table.contains_key(key);
         match (
-            draft.text("kind").unwrap(),
-            draft.text("state").unwrap_or_default(),
+            draft.get_str("kind").unwrap(),
+            draft.get_str("state").unwrap_or_default(),
         ) {
-            ("service", state) => assert_eq!(state == "operation", has("since"), "{place}: since"),
+            ("service", state) => assert_eq!(state == "operation", has("since"), "{path}: since"),
             ("asset", "operation") => assert!(
                 has("version") && (has("files") || has("repository")),
-                "{place}"
+                "{path}"
             ),
-            ("asset", "piloted") => assert!(has("version"), "{place}: version"),
+            ("asset", "piloted") => assert!(has("version"), "{path}: version"),
             _ => {}
         }
-        let is_software = draft.text("type") == Some("software");
-        assert_eq!(is_software, has("software"), "{place}: software");
+        let is_software = draft.get_str("type") == Some("software");
+        assert_eq!(is_software, has("software"), "{path}: software");
         let contract = draft
             .table
             .get("maintenance")
             .is_some_and(|it| it["type"].as_str() == Some("contract"));
         assert!(
             !contract || draft.table["maintenance"].get("until").is_some(),
-            "{place}: until"
+            "{path}: until"
         );
     }
 }
 
 #[test]
 fn asset_files_match_drafts() {
-    for draft in all() {
+    for draft in all_drafts() {
         let folder = draft.path.with_extension("");
         let none = Vec::new();
         let named = draft
@@ -292,7 +294,7 @@ fn asset_files_match_drafts() {
 
 #[test]
 fn references_resolve() {
-    let drafts = all();
+    let drafts = all_drafts();
     let known: BTreeSet<String> = drafts
         .iter()
         .map(|draft| format!("{}/{}", draft.county, draft.slug))
@@ -317,7 +319,7 @@ fn references_resolve() {
                 .find(|it| format!("{}/{}", it.county, it.slug) == full)
                 .unwrap();
             assert!(
-                version.is_none() || version == target.text("version"),
+                version.is_none() || version == target.get_str("version"),
                 "{}: {reference}",
                 draft.path.display()
             );
@@ -328,26 +330,26 @@ fn references_resolve() {
 #[test]
 fn county_profiles_match_official_list() {
     for county in counties::first(8) {
-        let profile = of(&county.slug)
+        let profile = load_drafts(&county.slug)
             .unwrap()
             .into_iter()
             .find(|draft| draft.slug == "county")
             .unwrap();
-        assert_eq!(profile.text("ags"), Some(county.ags.as_str()));
-        assert_eq!(profile.text("short_name"), Some(county.slug.as_str()));
+        assert_eq!(profile.get_str("ags"), Some(county.ags.as_str()));
+        assert_eq!(profile.get_str("short_name"), Some(county.slug.as_str()));
         let row = include_str!("../../../crates/entries/data/counties.csv")
             .lines()
             .find(|row| row.starts_with(&county.ags))
             .unwrap();
         let fields: Vec<&str> = row.split(',').collect();
-        let written = fs::read_to_string(&profile.path).unwrap();
+        let text = fs::read_to_string(&profile.path).unwrap();
         for expected in [
             format!("value = {}, date = {}", fields[6], fields[7]),
             format!("area_km2 = {}\n", fields[8]),
             format!("code = \"{}\"", fields[10]),
         ] {
             assert!(
-                written.contains(&expected),
+                text.contains(&expected),
                 "{}: {expected}",
                 profile.path.display()
             );
@@ -357,12 +359,12 @@ fn county_profiles_match_official_list() {
 
 #[test]
 fn mail_addresses_are_example_role_mailboxes() {
-    for draft in all() {
+    for draft in all_drafts() {
         let mut all_texts = Vec::new();
-        texts(&Value::Table(draft.table.clone()), &mut all_texts);
+        collect_strings(&Value::Table(draft.table.clone()), &mut all_texts);
         for word in all_texts.iter().flat_map(|text| text.split_whitespace()) {
             if let Some((local, domain)) = word.split_once('@').filter(|(_, domain)| {
-                domain.contains('.') && !domain.starts_with(|sign: char| sign.is_ascii_digit())
+                domain.contains('.') && !domain.starts_with(|c: char| c.is_ascii_digit())
             }) {
                 assert!(
                     domain.ends_with(".example") && !local.contains('.'),
@@ -376,9 +378,9 @@ fn mail_addresses_are_example_role_mailboxes() {
 
 #[test]
 fn only_cross_county_references_delay_drafts() {
-    let waiting: Vec<String> = all()
+    let waiting: Vec<String> = all_drafts()
         .iter()
-        .filter(|draft| draft.needs_others())
+        .filter(|draft| draft.has_foreign_references())
         .map(|draft| format!("{}/{}", draft.county, draft.slug))
         .collect();
     assert_eq!(
@@ -396,7 +398,7 @@ fn only_cross_county_references_delay_drafts() {
 #[test]
 fn copy_includes_asset_files() {
     let drafts = tempfile::tempdir().unwrap();
-    of("uelzen")
+    load_drafts("uelzen")
         .unwrap()
         .iter()
         .find(|draft| draft.slug == "kuubu")

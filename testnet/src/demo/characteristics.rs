@@ -6,7 +6,7 @@
 
 use serde_json::Value;
 
-use super::{equals, strings};
+use super::{expect_eq, pluck_strings};
 use crate::content;
 use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
@@ -29,24 +29,24 @@ const READER: &str = "luechow-dannenberg";
 struct Characteristic {
     name: &'static str,
     command: &'static [&'static str],
-    holds: fn(&Value) -> Result<(), String>,
+    check: fn(&Value) -> Result<(), String>,
 }
 
 const CHARACTERISTICS: [Characteristic; 10] = [
     Characteristic {
         name: "1 counties",
         command: &["show", "uelzen/county"],
-        holds: |it| some(it, "similar_list"),
+        check: |output| expect_non_empty(output, "similar_list"),
     },
     Characteristic {
         name: "2 people",
         command: &["show", "bernkastel-wittlich/buergerbus-umfrage"],
-        holds: |it| equals(&it["state"], "answered"),
+        check: |output| expect_eq(&output["state"], "answered"),
     },
     Characteristic {
         name: "3 strategy",
         command: &["show", "vorpommern-greifswald/digitalstrategie"],
-        holds: strategy,
+        check: check_strategy,
     },
     Characteristic {
         name: "4 skills",
@@ -57,32 +57,32 @@ const CHARACTERISTICS: [Characteristic; 10] = [
             "--where",
             "course_level=basic",
         ],
-        holds: |it| has(it, "coesfeld/digital-fit-werkstatt"),
+        check: |output| expect_hit(output, "coesfeld/digital-fit-werkstatt"),
     },
     Characteristic {
         name: "5 trials",
         command: &["show", "bernkastel-wittlich/planbar-fahrbar-erprobung"],
-        holds: |it| equals(&it["body"]["recommendation"], "adapt"),
+        check: |output| expect_eq(&output["body"]["recommendation"], "adapt"),
     },
     Characteristic {
         name: "6 platform",
         command: &["search", "--topic", "mobility", "--kind", "service,asset"],
-        holds: |it| has(it, "bernkastel-wittlich/planbar-fahrbar"),
+        check: |output| expect_hit(output, "bernkastel-wittlich/planbar-fahrbar"),
     },
     Characteristic {
         name: "7 transfer",
         command: &["adopters", "uelzen/kuubu"],
-        holds: |it| some(it, "items"),
+        check: |output| expect_non_empty(output, "items"),
     },
     Characteristic {
         name: "8 support",
         command: &["show", "luechow-dannenberg/suche-planbar-fahrbar"],
-        holds: support,
+        check: check_support,
     },
     Characteristic {
         name: "9 findings",
         command: &["search", "--kind", "evaluation"],
-        holds: |it| has(it, "coesfeld/evaluation-kuubu"),
+        check: |output| expect_hit(output, "coesfeld/evaluation-kuubu"),
     },
     Characteristic {
         name: "10 funding",
@@ -92,7 +92,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
             "uelzen/slr-einzelprojekte",
             "uelzen/heimat-2-0",
         ],
-        holds: funding,
+        check: check_funding,
     },
 ];
 
@@ -100,13 +100,13 @@ const CHARACTERISTICS: [Characteristic; 10] = [
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
         let drafts = story.member(county)?.home.join("drafts");
-        for draft in content::of(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
+        for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
             draft.copy_to(&drafts).map_err(Failure::from)?;
         }
         if county != AUTHORS[0] {
             // Pilot entries refer to the entry of their funding programme, so wait until that entry
             // has arrived.
-            story.node(county)?.ask_until(
+            story.node(county)?.poll_until(
                 &["show", "uelzen/slr-modellregion"],
                 STALL_MAX,
                 |_| Ok(()),
@@ -119,9 +119,9 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for (number, characteristic) in CHARACTERISTICS.iter().enumerate() {
         story
             .node(READER)?
-            .ask_until(characteristic.command, STALL_MAX, |it| {
-                (characteristic.holds)(it)
-                    .map_err(|lack| format!("{}: {lack}", characteristic.name))
+            .poll_until(characteristic.command, STALL_MAX, |output| {
+                (characteristic.check)(output)
+                    .map_err(|reason| format!("{}: {reason}", characteristic.name))
             })?;
         let language = if number % 2 == 0 { "de" } else { "en" };
         story.show(
@@ -129,7 +129,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             &[characteristic.command, &["--lang", language]].concat(),
         )?;
     }
-    for (profile, wanted) in [
+    for (profile, expected) in [
         ("full", "digitalstrategie"),
         ("cpsv", "a cpsv:PublicService"),
         ("de3", "a dcat:Dataset"),
@@ -139,9 +139,9 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             STALL_MAX,
         )?;
         let text = exported["content"].as_str().unwrap_or_default();
-        if !text.contains(wanted) {
+        if !text.contains(expected) {
             return Err(unexpected(
-                format!("{wanted} in the export {profile}"),
+                format!("{expected} in the export {profile}"),
                 format!("{} bytes", text.len()),
             ));
         }
@@ -152,16 +152,19 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-fn some(it: &Value, key: &str) -> Result<(), String> {
-    if it[key].as_array().is_some_and(|items| !items.is_empty()) {
+fn expect_non_empty(output: &Value, key: &str) -> Result<(), String> {
+    if output[key]
+        .as_array()
+        .is_some_and(|items| !items.is_empty())
+    {
         Ok(())
     } else {
-        Err(format!("nothing in {key}: {it}"))
+        Err(format!("nothing in {key}: {output}"))
     }
 }
 
-fn has(it: &Value, reference: &str) -> Result<(), String> {
-    let found = strings(&it["items"], "ref");
+fn expect_hit(output: &Value, reference: &str) -> Result<(), String> {
+    let found = pluck_strings(&output["items"], "ref");
     if found.contains(&reference) {
         Ok(())
     } else {
@@ -170,21 +173,21 @@ fn has(it: &Value, reference: &str) -> Result<(), String> {
 }
 
 /// Checks that the strategy's first measure links to the `kuubu` service and its pilot.
-fn strategy(it: &Value) -> Result<(), String> {
-    let refs = strings(&it["measures_list"][0]["refs"], "ref");
-    let wanted = [
+fn check_strategy(output: &Value) -> Result<(), String> {
+    let refs = pluck_strings(&output["measures_list"][0]["refs"], "ref");
+    let expected = [
         "vorpommern-greifswald/kuubu",
         "vorpommern-greifswald/kuubu-erprobung",
     ];
-    if refs == wanted {
+    if refs == expected {
         Ok(())
     } else {
-        Err(format!("{refs:?} instead of {wanted:?}"))
+        Err(format!("{refs:?} instead of {expected:?}"))
     }
 }
 
-fn support(it: &Value) -> Result<(), String> {
-    let found = strings(&it["matches_list"], "ref");
+fn check_support(output: &Value) -> Result<(), String> {
+    let found = pluck_strings(&output["matches_list"], "ref");
     if found == ["bernkastel-wittlich/hospitation-buergerbus"] {
         Ok(())
     } else {
@@ -194,17 +197,17 @@ fn support(it: &Value) -> Result<(), String> {
 
 /// Checks the funding values against the programme's own table, including the cells that the table
 /// leaves blank.
-fn funding(it: &Value) -> Result<(), String> {
-    let rows = it["rows"].as_array().map_or(&[][..], Vec::as_slice);
+fn check_funding(output: &Value) -> Result<(), String> {
+    let rows = output["rows"].as_array().map_or(&[][..], Vec::as_slice);
     let row = |key: &str| {
         rows.iter()
             .find(|row| row["key"] == key)
             .map_or(&Value::Null, |row| &row["cells"])
     };
     let (projects, months) = (row("projects"), row("max_months"));
-    let is_so =
+    let matches =
         *projects == serde_json::json!([7, 13, 16]) && *months == serde_json::json!([48, null, 36]);
-    if is_so {
+    if matches {
         Ok(())
     } else {
         Err(format!("projects {projects}, months {months}"))
@@ -220,12 +223,12 @@ mod tests {
     fn drafts_cover_required_kinds() {
         let mut kinds: Vec<String> = Vec::new();
         for county in AUTHORS {
-            let drafts = content::of(&format!("{FOLDER}/{county}")).unwrap();
+            let drafts = content::load_drafts(&format!("{FOLDER}/{county}")).unwrap();
             assert!(!drafts.is_empty(), "{county}");
             kinds.extend(
                 drafts
                     .iter()
-                    .map(|draft| draft.text("kind").unwrap().to_owned()),
+                    .map(|draft| draft.get_str("kind").unwrap().to_owned()),
             );
         }
         for kind in [

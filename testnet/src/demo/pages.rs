@@ -15,19 +15,19 @@ use crate::wait::STALL_MAX;
 
 const SEARCH: &str = "entries?q=kuubu";
 
-pub(super) fn switch_on(network: &Network) -> Result<(), Failure> {
+pub(super) fn enable(network: &Network) -> Result<(), Failure> {
     for member in &network.testnet.nodes {
-        let port = ReservedPort::any().map_err(Failure::NoPort)?.number();
+        let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
         let node = network.node(member);
-        home::set(&node, "web.enabled", "true")?;
-        home::set(&node, "web.listen", &format!("\"127.0.0.1:{port}\""))?;
+        home::set_config(&node, "web.enabled", "true")?;
+        home::set_config(&node, "web.listen", &format!("\"127.0.0.1:{port}\""))?;
     }
     Ok(())
 }
 
 pub(super) fn check(story: &mut Story) -> Result<String, StepError> {
     story.show(READER, &["web"])?;
-    let url = address(&story.node(READER)?)?;
+    let url = web_url(&story.node(READER)?)?;
     let page = search(&url).unwrap_or_else(|error| error.to_string());
     if !page.starts_with("HTTP/1.1 200") || !page.contains(&format!("/entries/{REFERENCE}\"")) {
         return Err(unexpected(
@@ -39,17 +39,17 @@ pub(super) fn check(story: &mut Story) -> Result<String, StepError> {
 }
 
 /// Prints the URL of each running node.
-pub(super) fn list(terminal: Terminal, network: &Network) {
+pub(super) fn print_urls(terminal: Terminal, network: &Network) {
     terminal.line("");
     terminal.line("Open the page of a county in your browser:");
     for member in &network.testnet.nodes {
-        if let Ok(url) = address(&network.node(member)) {
+        if let Ok(url) = web_url(&network.node(member)) {
             terminal.line(&format!("  {url}  {}", member.name));
         }
     }
 }
 
-fn address(node: &Node) -> Result<String, Failure> {
+fn web_url(node: &Node) -> Result<String, Failure> {
     let web = node.json(&["web"], STALL_MAX)?;
     Ok(web["url"].as_str().unwrap_or_default().to_owned())
 }

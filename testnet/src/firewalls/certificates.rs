@@ -19,7 +19,7 @@ impl Certificate {
     ///
     /// Fails if OpenSSL fails.
     pub(super) fn authority(folder: &Path, name: &str) -> Result<Self, Failure> {
-        Self::make(
+        Self::generate(
             folder,
             name,
             "-addext keyUsage=critical,keyCertSign,cRLSign",
@@ -31,21 +31,21 @@ impl Certificate {
     /// # Errors
     ///
     /// Fails if OpenSSL fails.
-    pub(super) fn sign(&self, folder: &Path, host: &str) -> Result<Self, Failure> {
+    pub(super) fn issue(&self, folder: &Path, host: &str) -> Result<Self, Failure> {
         let (authority, key) = (self.file.display(), self.key.display());
-        let more = format!(
+        let extra_args = format!(
             "-CA {authority} -CAkey {key} -addext basicConstraints=critical,CA:FALSE -addext subjectAltName=DNS:{host}"
         );
-        Self::make(folder, host, &more)
+        Self::generate(folder, host, &extra_args)
     }
 
-    fn make(folder: &Path, name: &str, more: &str) -> Result<Self, Failure> {
+    fn generate(folder: &Path, name: &str, extra_args: &str) -> Result<Self, Failure> {
         let (file, key) = (
             folder.join(format!("{name}.pem")),
             folder.join(format!("{name}.key")),
         );
         run_line(&format!(
-            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN={name} -keyout {} -out {} {more}",
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN={name} -keyout {} -out {} {extra_args}",
             key.display(),
             file.display()
         ))?;

@@ -7,11 +7,11 @@ use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use super::places::Access;
-use super::scene::Scene;
+use super::scenario::Scenario;
+use super::sites::Access;
 use crate::content;
 use crate::failure::Failure;
-use crate::figure::Figure;
+use crate::measurement::Measurement;
 use crate::network::Network;
 use crate::node::CallError;
 use crate::terminal::Terminal;
@@ -21,39 +21,42 @@ const DRAFT: &str = "carry/uelzen";
 const SLUG: &str = "kuubu-schulung";
 const MATERIAL: &str = "material";
 const BYTES: u64 = 50_000_000;
-const MORE_BYTES: u64 = 200_000_000;
+const LARGE_BYTES: u64 = 200_000_000;
 /// Time limit from publication to completed adoption.
-const ADOPTED: Duration = Duration::from_secs(180);
+const ADOPT_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// Transfers one asset from the county behind the proxy and one to it. If `restarts_proxy` is set,
+/// Transfers one asset from the county behind the proxy and one to it. If `restart_proxy` is set,
 /// restarts the proxy during the second transfer.
 ///
 /// # Errors
 ///
 /// Fails if an asset cannot be published or the proxy does not restart.
-pub(super) fn carry(scene: &mut Scene, restarts_proxy: bool) -> Result<[Figure; 2], Failure> {
+pub(super) fn transfer(
+    scenario: &mut Scenario,
+    restart_proxy: bool,
+) -> Result<[Measurement; 2], Failure> {
     let [proxy, https, tcp] = [Access::OnlyProxy, Access::OnlyHttps, Access::WithoutUdp]
-        .map(|access| scene.place_of(access));
-    let reference = publish(&scene.network, proxy, BYTES)?;
-    let out = adopt(&scene.network, https, &reference)?;
-    let (what, bytes) = if restarts_proxy {
-        ("200 MB in, proxy restarted", MORE_BYTES)
+        .map(|access| scenario.index_of(access));
+    let reference = publish(&scenario.network, proxy, BYTES)?;
+    let outbound = adopt(&scenario.network, https, &reference)?;
+    let (label, bytes) = if restart_proxy {
+        ("200 MB in, proxy restarted", LARGE_BYTES)
     } else {
         ("50 MB in through the proxy", BYTES)
     };
-    let reference = publish(&scene.network, tcp, bytes)?;
-    let back = thread::scope(|scope| {
-        let network = &scene.network;
+    let reference = publish(&scenario.network, tcp, bytes)?;
+    let inbound = thread::scope(|scope| {
+        let network = &scenario.network;
         let adopting = scope.spawn(|| adopt(network, proxy, &reference));
-        if restarts_proxy {
+        if restart_proxy {
             wait_for_a_third(network, proxy, &reference, bytes)?;
-            scene.proxy.restart()?;
+            scenario.proxy.restart()?;
         }
         adopting.join().unwrap_or(Ok(None))
     })?;
     Ok([
-        Figure::time("50 MB out through the proxy", out, ADOPTED),
-        Figure::time(what, back, ADOPTED),
+        Measurement::time("50 MB out through the proxy", outbound, ADOPT_TIMEOUT),
+        Measurement::time(label, inbound, ADOPT_TIMEOUT),
     ])
 }
 
@@ -61,22 +64,22 @@ pub(super) fn carry(scene: &mut Scene, restarts_proxy: bool) -> Result<[Figure; 
 fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failure> {
     let member = &network.testnet.nodes[county];
     let drafts = member.home.join("drafts");
-    for draft in content::of(DRAFT)? {
+    for draft in content::load_drafts(DRAFT)? {
         draft.copy_to(&drafts)?;
     }
     let material = drafts.join(SLUG).join(MATERIAL);
     write_random(&material, bytes).map_err(Failure::at_file(&material))?;
     let published = network
         .node(member)
-        .json(&["publish", SLUG, "--yes", "--no-input"], ADOPTED);
-    published.map_err(|error| Failure::from(error).at(&member.slug))?;
+        .json(&["publish", SLUG, "--yes", "--no-input"], ADOPT_TIMEOUT);
+    published.map_err(|error| Failure::from(error).at_node(&member.slug))?;
     Ok(format!("{}/{SLUG}", member.slug))
 }
 
 /// Adopts an asset and its files. Returns the duration, or `None` if adoption failed.
 fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Duration>, Failure> {
     let node = network.node(&network.testnet.nodes[county]);
-    let began = Instant::now();
+    let started = Instant::now();
     // Retry, since the files are unavailable until a steward has fetched them.
     let adopt = [
         "adopt",
@@ -86,11 +89,11 @@ fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Dur
         "--timeout",
         "100s",
     ];
-    match node.ask_until(&adopt, ADOPTED, |_| Ok(())) {
-        Ok(()) => Ok(Some(began.elapsed())),
+    match node.poll_until(&adopt, ADOPT_TIMEOUT, |_| Ok(())) {
+        Ok(()) => Ok(Some(started.elapsed())),
         Err(CallError::Interrupted) => Err(Failure::Interrupted),
         Err(error) => {
-            Terminal::detect().talk(&format!("note: {error}"));
+            Terminal::detect().stderr_line(&format!("note: {error}"));
             Ok(None)
         }
     }
@@ -105,15 +108,17 @@ fn wait_for_a_third(
 ) -> Result<(), Failure> {
     let member = &network.testnet.nodes[county];
     let plan = ["adopt", reference, "--dry-run"];
-    let came = network.node(member).ask_until(&plan, ADOPTED, |plan| {
-        let missing = plan["fetched_bytes"].as_u64().unwrap_or(bytes);
-        if missing * 3 < bytes * 2 {
-            Ok(())
-        } else {
-            Err(format!("{missing} of {bytes} bytes are missing"))
-        }
-    });
-    came.map_err(|error| Failure::from(error).at(&member.slug))
+    let result = network
+        .node(member)
+        .poll_until(&plan, ADOPT_TIMEOUT, |plan| {
+            let missing = plan["fetched_bytes"].as_u64().unwrap_or(bytes);
+            if missing * 3 < bytes * 2 {
+                Ok(())
+            } else {
+                Err(format!("{missing} of {bytes} bytes are missing"))
+            }
+        });
+    result.map_err(|error| Failure::from(error).at_node(&member.slug))
 }
 
 fn write_random(folder: &Path, bytes: u64) -> io::Result<()> {

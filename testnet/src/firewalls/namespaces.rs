@@ -17,10 +17,10 @@ const PREFIX: &str = "kreisnetz-firewalls-";
 /// The namespace that contains the bridge.
 const INTERNET: &str = "internet";
 /// Directories in which `ip` stores namespaces and their `/etc` overrides. See ip-netns(8).
-const NAMESPACES: &str = "/run/netns";
-const REPLACED: &str = "/etc/netns";
+const NETNS_DIR: &str = "/run/netns";
+const ETC_NETNS_DIR: &str = "/etc/netns";
 /// Grace period between SIGTERM and SIGKILL.
-const STOP_PATIENCE: Duration = Duration::from_secs(5);
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A simulated machine.
 #[derive(Clone, Copy, Debug)]
@@ -31,12 +31,12 @@ pub(super) struct Host<'a> {
     pub(super) rules: &'a str,
 }
 
-/// Creates a namespace for each host, with `names` as the content of `/etc/hosts`.
+/// Creates a namespace for each host, with `hosts_file` as the content of `/etc/hosts`.
 ///
 /// # Errors
 ///
 /// Fails if a command or file operation fails.
-pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
+pub(super) fn create(hosts: &[Host<'_>], hosts_file: &str) -> Result<(), Failure> {
     let internet = full_name(INTERNET);
     run_line(&format!("ip netns add {internet}"))?;
     run_line(&format!(
@@ -45,10 +45,10 @@ pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
     run_line(&format!("ip -n {internet} link set dev bridge up"))?;
     for (number, host) in hosts.iter().enumerate() {
         let (name, address) = (full_name(host.name), host.address);
-        let folder = Path::new(REPLACED).join(&name);
+        let folder = Path::new(ETC_NETNS_DIR).join(&name);
         fs::create_dir_all(&folder).map_err(Failure::at_file(&folder))?;
         let file = folder.join("hosts");
-        fs::write(&file, names).map_err(Failure::at_file(&file))?;
+        fs::write(&file, hosts_file).map_err(Failure::at_file(&file))?;
         for line in [
             format!("ip netns add {name}"),
             format!(
@@ -71,18 +71,18 @@ pub(super) fn create(hosts: &[Host<'_>], names: &str) -> Result<(), Failure> {
 
 /// Wraps `command` to run in the host's namespace.
 pub(super) fn inside(host: &str, command: &Command) -> Command {
-    let mut whole = Command::new("ip");
-    whole
+    let mut wrapped = Command::new("ip");
+    wrapped
         .args(["netns", "exec", &full_name(host)])
         .arg(command.get_program())
         .args(command.get_args());
     for (name, value) in command.get_envs() {
         match value {
-            Some(value) => whole.env(name, value),
-            None => whole.env_remove(name),
+            Some(value) => wrapped.env(name, value),
+            None => wrapped.env_remove(name),
         };
     }
-    whole
+    wrapped
 }
 
 /// Stops all processes in our namespaces and deletes the namespaces.
@@ -91,23 +91,23 @@ pub(super) fn inside(host: &str, command: &Command) -> Command {
 ///
 /// Fails if a process cannot be stopped or a namespace cannot be deleted.
 pub(super) fn remove_all() -> Result<(), Failure> {
-    let names = ours(NAMESPACES);
+    let names = own_entries(NETNS_DIR);
     let mut processes = Vec::new();
     for name in &names {
         let pids = run_line(&format!("ip netns pids {name}"))?;
         let pids = pids.lines().filter_map(|pid| pid.trim().parse().ok());
-        processes.extend(pids.filter_map(ProcessId::of));
+        processes.extend(pids.filter_map(ProcessId::from_pid));
     }
-    ProcessId::stop_all(&processes, STOP_PATIENCE)?;
+    ProcessId::stop_all(&processes, STOP_TIMEOUT)?;
     for name in &names {
         run_line(&format!("ip netns delete {name}"))?;
     }
-    for name in ours(REPLACED) {
-        let folder = Path::new(REPLACED).join(name);
+    for name in own_entries(ETC_NETNS_DIR) {
+        let folder = Path::new(ETC_NETNS_DIR).join(name);
         fs::remove_dir_all(&folder).map_err(Failure::at_file(folder))?;
     }
     // Fails harmlessly if the directory has other entries.
-    let _ = fs::remove_dir(REPLACED);
+    let _ = fs::remove_dir(ETC_NETNS_DIR);
     Ok(())
 }
 
@@ -116,7 +116,7 @@ fn full_name(host: &str) -> String {
 }
 
 /// Lists the entries of `folder` that start with our prefix.
-fn ours(folder: &str) -> Vec<String> {
+fn own_entries(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     entries
         .filter_map(|entry| entry.file_name().to_str().map(str::to_owned))

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 /// The nginx module for the ModSecurity web application firewall.
 pub(super) const MODSECURITY_MODULE: &str = "/usr/lib/nginx/modules/ngx_http_modsecurity_module.so";
 /// Required files and the Debian packages that provide them.
-const NEEDED: [(&str, &str); 5] = [
+const REQUIRED: [(&str, &str); 5] = [
     ("/usr/sbin/ip", "iproute2"),
     ("/usr/sbin/nft", "nftables"),
     ("/usr/bin/openssl", "openssl"),
@@ -25,25 +25,25 @@ const WEB_FIREWALL: [(&str, &str); 2] = [
 /// # Errors
 ///
 /// Fails if not run as root or a required file is missing.
-pub(super) fn check(with_web_firewall: bool) -> Result<(), Failure> {
+pub(super) fn check_prerequisites(with_web_firewall: bool) -> Result<(), Failure> {
     if !rustix::process::geteuid().is_root() {
         return Err(Failure::NotRoot);
     }
-    let more = if with_web_firewall {
+    let extra = if with_web_firewall {
         &WEB_FIREWALL[..]
     } else {
         &[]
     };
-    let (files, packages): (Vec<_>, Vec<_>) = NEEDED
+    let (files, packages): (Vec<_>, Vec<_>) = REQUIRED
         .iter()
-        .chain(more)
+        .chain(extra)
         .copied()
         .filter(|(file, _)| !Path::new(file).exists())
         .unzip();
     if files.is_empty() {
         Ok(())
     } else {
-        Err(Failure::Missing { files, packages })
+        Err(Failure::MissingPrograms { files, packages })
     }
 }
 
@@ -72,8 +72,8 @@ pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
-        let said = String::from_utf8_lossy(&output.stderr);
-        Err(failed(said.trim().to_owned()))
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        Err(failed(stderr.trim().to_owned()))
     }
 }
 

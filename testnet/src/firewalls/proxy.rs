@@ -20,14 +20,14 @@ use crate::process::ProcessId;
 pub(super) const NAME: &str = "proxy.intern";
 pub(super) const PORT: u16 = 3128;
 /// Proxy credentials, in the format of `proxy.password_file`.
-pub(super) const PASSWORD: &str = "kreisnetz:geheim";
+pub(super) const CREDENTIALS: &str = "kreisnetz:geheim";
 /// Squid's certificate generator.
-const CERTIFICATE_MAKER: &str = "/usr/lib/squid/security_file_certgen";
+const CERTGEN: &str = "/usr/lib/squid/security_file_certgen";
 /// A directory owned by the Squid user, used to find its uid and gid.
 const SPOOL: &str = "/var/spool/squid";
 /// Log message indicating that Squid is ready.
-const LISTENS: &str = "Accepting SSL bumped HTTP Socket connections";
-const PATIENCE: Duration = Duration::from_secs(20);
+const READY_MESSAGE: &str = "Accepting SSL bumped HTTP Socket connections";
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A running Squid process.
 #[derive(Debug)]
@@ -49,21 +49,22 @@ impl Proxy {
         folder: PathBuf,
         own: &Certificate,
         trusted: &Certificate,
-        asks_for_password: bool,
+        require_password: bool,
     ) -> Result<Self, Failure> {
         let user = fs::metadata(SPOOL).map_err(Failure::at_file(SPOOL))?;
         fs::create_dir(&folder).map_err(Failure::at_file(&folder))?;
         chown(&folder, Some(user.uid()), Some(user.gid())).map_err(Failure::at_file(&folder))?;
-        let mut make = Command::new(CERTIFICATE_MAKER);
-        make.args(["-c", "-s"])
+        let mut certgen = Command::new(CERTGEN);
+        certgen
+            .args(["-c", "-s"])
             .arg(folder.join("certificates"))
             .args(["-M", "4MB"])
             .uid(user.uid())
             .gid(user.gid());
-        run(&mut make)?;
-        let ask = if asks_for_password {
+        run(&mut certgen)?;
+        let auth = if require_password {
             let script = folder.join("password.sh");
-            let (name, password) = PASSWORD.split_once(':').unwrap_or_default();
+            let (name, password) = CREDENTIALS.split_once(':').unwrap_or_default();
             let text = format!(
                 "while read -r given; do [ \"$given\" = '{name} {password}' ] && echo OK || echo ERR; done\n"
             );
@@ -76,7 +77,7 @@ impl Proxy {
             String::new()
         };
         let settings = folder.join("squid.conf");
-        fs::write(&settings, settings_text(&folder, own, trusted, &ask))
+        fs::write(&settings, squid_config(&folder, own, trusted, &auth))
             .map_err(Failure::at_file(&settings))?;
         let process = launch(host, &folder)?;
         Ok(Self {
@@ -92,7 +93,7 @@ impl Proxy {
     ///
     /// See [`Self::start`].
     pub(super) fn restart(&mut self) -> Result<(), Failure> {
-        ProcessId::stop_all(&[self.process], PATIENCE)?;
+        ProcessId::stop_all(&[self.process], STOP_TIMEOUT)?;
         self.process = launch(self.host, &self.folder)?;
         Ok(())
     }
@@ -105,7 +106,7 @@ impl Proxy {
     pub(super) fn requests(&self) -> Result<Requests, Failure> {
         let log = self.folder.join("access.log");
         let text = fs::read_to_string(&log).map_err(Failure::at_file(log))?;
-        Ok(Requests::of(&text))
+        Ok(Requests::parse(&text))
     }
 }
 
@@ -116,7 +117,7 @@ pub(super) struct Requests(Vec<String>);
 impl Requests {
     /// Extracts session ids from log lines such as `1798004984.893 2 46.7.0.1 TCP_MISS/200 427 POST
     /// https://…/kreisnetz/1/SESSION/up - …`.
-    fn of(log: &str) -> Self {
+    fn parse(log: &str) -> Self {
         let session = |line: &str| {
             let (_, path) = line.split_once(" POST https://")?;
             path.split('/').nth(3).map(str::to_owned)
@@ -129,7 +130,7 @@ impl Requests {
     }
 
     /// Returns the average number of requests per active session since `before`, rounded up.
-    pub(super) fn since(&self, before: &Self) -> u64 {
+    pub(super) fn per_session_since(&self, before: &Self) -> u64 {
         let new = self.0.get(before.0.len()..).unwrap_or_default();
         let sessions: BTreeSet<&String> = new.iter().collect();
         (new.len() as u64).div_ceil(sessions.len().max(1) as u64)
@@ -138,7 +139,7 @@ impl Requests {
 
 /// nftables rules that reject 1% of outbound packets on established HTTPS connections with a TCP
 /// reset.
-pub(super) const CUT: &str = "
+pub(super) const RESET_RULES: &str = "
 table inet cut {
     chain out {
         type filter hook output priority 0;
@@ -151,17 +152,17 @@ fn launch(host: &str, folder: &Path) -> Result<ProcessId, Failure> {
     let _ = fs::remove_file(&log);
     let mut squid = inside(host, &Command::new("squid"));
     squid.arg("-N").arg("-f").arg(folder.join("squid.conf"));
-    let process = ProcessId::start(squid, &folder.join("output.log"))?;
+    let process = ProcessId::spawn(squid, &folder.join("output.log"))?;
     let deadline = Instant::now() + crate::wait::STALL_MAX;
-    while !fs::read_to_string(&log).is_ok_and(|text| text.contains(LISTENS)) {
+    while !fs::read_to_string(&log).is_ok_and(|text| text.contains(READY_MESSAGE)) {
         if interrupt::is_pending() {
             return Err(Failure::Interrupted);
         }
         if !process.is_running() || Instant::now() >= deadline {
-            let said = fs::read_to_string(folder.join("output.log")).unwrap_or_default();
+            let output = fs::read_to_string(folder.join("output.log")).unwrap_or_default();
             return Err(Failure::Command {
                 command: "squid".to_owned(),
-                message: said.trim().to_owned(),
+                message: output.trim().to_owned(),
             });
         }
         thread::sleep(Duration::from_millis(20));
@@ -169,16 +170,16 @@ fn launch(host: &str, folder: &Path) -> Result<ProcessId, Failure> {
     Ok(process)
 }
 
-fn settings_text(folder: &Path, own: &Certificate, trusted: &Certificate, ask: &str) -> String {
+fn squid_config(folder: &Path, own: &Certificate, trusted: &Certificate, auth: &str) -> String {
     format!(
         "http_port {PORT} ssl-bump cert={own} key={key} generate-host-certificates=on dynamic_cert_mem_cache_size=4MB
-sslcrtd_program {CERTIFICATE_MAKER} -s {folder}/certificates -M 4MB
+sslcrtd_program {CERTGEN} -s {folder}/certificates -M 4MB
 sslcrtd_children 1 startup=1
 acl begun at_step SslBump1
 ssl_bump peek begun
 ssl_bump bump all
 tls_outgoing_options cafile={trusted}
-{ask}
+{auth}
 http_access allow all
 cache deny all
 visible_hostname {NAME}
@@ -216,6 +217,9 @@ mod tests {
             line("b"),
             line("a")
         );
-        assert_eq!(Requests::of(&after).since(&Requests::of(&before)), 2);
+        assert_eq!(
+            Requests::parse(&after).per_session_since(&Requests::parse(&before)),
+            2
+        );
     }
 }

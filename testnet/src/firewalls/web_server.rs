@@ -13,7 +13,7 @@ use crate::failure::Failure;
 /// Public host name of the web server.
 pub(super) const NAME: &str = "kreisnetz.landkreis-x.de";
 /// The node's listener that nginx forwards to.
-pub(super) const PASSED_ON_TO: &str = "127.0.0.1:4481";
+pub(super) const UPSTREAM: &str = "127.0.0.1:4481";
 
 /// Starts nginx on `host` and returns once it is listening.
 ///
@@ -28,7 +28,7 @@ pub(super) fn start(
 ) -> Result<(), Failure> {
     let (load, rules) = if has_firewall {
         let rules = folder.join("modsecurity.conf");
-        fs::write(&rules, firewall(folder)).map_err(Failure::at_file(&rules))?;
+        fs::write(&rules, modsecurity_config(folder)).map_err(Failure::at_file(&rules))?;
         let rules = format!(
             "modsecurity on; modsecurity_rules_file {};",
             rules.display()
@@ -53,7 +53,7 @@ http {{
         ssl_certificate {certificate};
         ssl_certificate_key {key};
         {rules}
-        location /kreisnetz/ {{ proxy_pass http://{PASSED_ON_TO}; proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for; access_log off; }}
+        location /kreisnetz/ {{ proxy_pass http://{UPSTREAM}; proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for; access_log off; }}
     }}
 }}
 ",
@@ -68,7 +68,7 @@ http {{
 }
 
 /// Returns Debian's default ModSecurity configuration, switched from logging to blocking.
-fn firewall(folder: &Path) -> String {
+fn modsecurity_config(folder: &Path) -> String {
     format!(
         "Include /etc/nginx/modsecurity.conf
 SecRuleEngine On

@@ -2,13 +2,13 @@
 
 use std::fs;
 
-use super::spread::Spread;
+use super::samples::Samples;
 use crate::failure::Failure;
 use crate::network::Network;
 
 /// `RssAnon` + `RssShmem` of each node in KiB, from `/proc/<pid>/status` (proc(5)).
 #[derive(Clone, Debug)]
-pub(crate) struct Memory(pub(crate) Spread);
+pub(crate) struct Memory(pub(crate) Samples);
 
 impl Memory {
     /// Reads the memory usage of every node.
@@ -16,8 +16,8 @@ impl Memory {
     /// # Errors
     ///
     /// Fails if a node is not running.
-    pub(crate) fn of(network: &Network) -> Result<Self, Failure> {
-        let of = |member: &crate::state::Member| {
+    pub(crate) fn sample(network: &Network) -> Result<Self, Failure> {
+        let sample = |member: &crate::state::Member| {
             let process = member
                 .running()
                 .ok_or_else(|| Failure::NotRunning(member.slug.clone()))?;
@@ -29,8 +29,8 @@ impl Memory {
             .testnet
             .nodes
             .iter()
-            .map(of)
-            .collect::<Result<Spread, Failure>>()
+            .map(sample)
+            .collect::<Result<Samples, Failure>>()
             .map(Self)
     }
 }

@@ -6,25 +6,25 @@ use std::{fs, thread};
 
 use serde_json::Value;
 
-use super::spread::Spread;
+use super::samples::Samples;
 use super::traffic::Traffic;
 use crate::failure::Failure;
 use crate::interrupt;
-use crate::network::{ANSWERED_WITHIN, Network, PUBLISH_PATIENCE};
+use crate::network::{Network, PUBLISH_TIMEOUT, TIMEOUT_MARGIN};
 use crate::progress::Progress;
 use crate::state::Member;
 use crate::terminal::Terminal;
 
 /// Time to let a change propagate, so that our queries do not slow it down.
-const TRAVEL: Duration = Duration::from_secs(5);
+const PROPAGATION_WAIT: Duration = Duration::from_secs(5);
 /// Timeout for a change to reach a node.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// Slug of the entry published for the measurement.
 const SLUG: &str = "messung";
 
 /// Text that explains the test entry to readers. It also pads the description to the minimum of 150
 /// characters.
-const WHY: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem einzigen Rechner läuft. Er wird bei jeder Messung neu veröffentlicht, \
+const EXPLANATION: &str = "Dieser Eintrag steht in einem Testnetz, das auf einem einzigen Rechner läuft. Er wird bei jeder Messung neu veröffentlicht, \
                    damit sich ablesen lässt, wann welcher Knoten die Änderung hatte.";
 
 /// Latency and traffic of a series of changes.
@@ -33,11 +33,11 @@ pub(crate) struct Propagation {
     /// Number of changes published.
     pub(crate) rounds: usize,
     /// Milliseconds until a node received the head, per node and round.
-    pub(crate) head: Spread,
+    pub(crate) head: Samples,
     /// Milliseconds until a node stored the entry, per node and round.
-    pub(crate) entry: Spread,
+    pub(crate) entry: Samples,
     /// Milliseconds until the last node stored the entry, per round.
-    pub(crate) everywhere: Spread,
+    pub(crate) everywhere: Samples,
     /// Total traffic of all nodes during the changes.
     pub(crate) traffic: Traffic,
 }
@@ -60,32 +60,32 @@ impl Propagation {
         rounds: usize,
     ) -> Result<Self, Failure> {
         let count = network.testnet.nodes.len();
-        let before = Traffic::of(network)?;
+        let before = Traffic::sample(network)?;
         let mut progress = Progress::start(terminal, "Changes", rounds as u64);
         let mut changes = Vec::new();
         for round in 0..rounds {
             // Vary the publisher so that results do not depend on one node's position in the
             // network.
             let member = &network.testnet.nodes[round * count / rounds];
-            changes.push(publish(network, member, round, PUBLISH_PATIENCE)?);
-            pause(TRAVEL)?;
+            changes.push(publish(network, member, round, PUBLISH_TIMEOUT)?);
+            sleep(PROPAGATION_WAIT)?;
             progress.advance(&member.slug);
         }
         progress.finish();
-        let traffic = Traffic::of(network)?.since(&before);
-        let mut progress = Progress::start(terminal, "Asking", rounds as u64);
+        let traffic = Traffic::sample(network)?.since(&before);
+        let mut progress = Progress::start(terminal, "Querying", rounds as u64);
         let (mut head, mut entry, mut everywhere) = (Vec::new(), Vec::new(), Vec::new());
         for change in &changes {
-            let times = times(network, change, PATIENCE)?;
+            let latencies = latencies(network, change, TIMEOUT)?;
             everywhere.push(
-                times
+                latencies
                     .iter()
                     .map(|(_, entry)| *entry)
                     .max()
                     .unwrap_or_default(),
             );
-            head.extend(times.iter().map(|(head, _)| *head));
-            entry.extend(times.iter().map(|(_, entry)| *entry));
+            head.extend(latencies.iter().map(|(head, _)| *head));
+            entry.extend(latencies.iter().map(|(_, entry)| *entry));
             progress.advance(&change.county);
         }
         progress.finish();
@@ -100,16 +100,16 @@ impl Propagation {
     }
 }
 
-/// Publishes a change on one node. `patience` must be more than ten seconds.
+/// Publishes a change on one node. `timeout` must be more than ten seconds.
 ///
 /// # Errors
 ///
-/// Fails if the change is rejected or takes longer than `patience`.
+/// Fails if the change is rejected or takes longer than `timeout`.
 pub(crate) fn publish(
     network: &Network,
     member: &Member,
     round: usize,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<Change, Failure> {
     // Make the text unique per run. Republishing the same text would be a no-op and yield the old
     // timings.
@@ -117,29 +117,31 @@ pub(crate) fn publish(
     let text =
         format!("Eine kleine Änderung, um zu messen, wie sie sich verbreitet: {run:x}/{round}.");
     let draft = format!(
-        "kind = \"service\"\ntitle = \"Messung\"\nsummary = {{ de = \"{text}\" }}\ndescription = {{ de = \"{text} {WHY}\" }}\n\
+        "kind = \"service\"\ntitle = \"Messung\"\nsummary = {{ de = \"{text}\" }}\ndescription = {{ de = \"{text} {EXPLANATION}\" }}\n\
          topics = [\"community\"]\nkeywords = [\"Messung\"]\nstate = \"operation\"\nsince = 2023-10-01\naudience = [\"associations\"]\n\
          channels = [{{ type = \"counter\" }}]\noperating_model = \"none\"\n"
     );
     let path = member.home.join("drafts").join(format!("{SLUG}.toml"));
     fs::write(&path, draft).map_err(|source| crate::home::HomeError::Io { path, source })?;
-    let timeout = format!("{}s", patience.saturating_sub(ANSWERED_WITHIN).as_secs());
-    let answer = network.node(member).json(
+    let timeout_arg = format!("{}s", timeout.saturating_sub(TIMEOUT_MARGIN).as_secs());
+    let response = network.node(member).json(
         &[
             "publish",
             SLUG,
             "--yes",
             "--no-input",
             "--timeout",
-            &timeout,
+            &timeout_arg,
         ],
-        patience,
+        timeout,
     );
-    let answer = answer.map_err(|error| Failure::from(error).at(&member.slug))?;
-    let seq = answer["seq_after"].as_u64().ok_or(Failure::Lacks {
-        command: "publish",
-        field: "seq_after",
-    })?;
+    let response = response.map_err(|error| Failure::from(error).at_node(&member.slug))?;
+    let seq = response["seq_after"]
+        .as_u64()
+        .ok_or(Failure::MissingField {
+            command: "publish",
+            field: "seq_after",
+        })?;
     Ok(Change {
         county: member.slug.clone(),
         seq,
@@ -156,14 +158,15 @@ pub(crate) fn publish_timed(
     network: &Network,
     member: &Member,
     round: usize,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<(Change, Duration), Failure> {
-    let began = SystemTime::now();
-    let change = publish(network, member, round, patience)?;
+    let started = SystemTime::now();
+    let change = publish(network, member, round, timeout)?;
     let (node, show) = (network.node(member), ["publisher", "show", "self"]);
-    let (_, stored) = node.ask_until(&show, patience, |answer| moments(answer, change.seq))?;
+    let (_, stored) =
+        node.poll_until(&show, timeout, |response| timestamps(response, change.seq))?;
     let stored = SystemTime::UNIX_EPOCH + Duration::from_millis(stored);
-    Ok((change, stored.duration_since(began).unwrap_or_default()))
+    Ok((change, stored.duration_since(started).unwrap_or_default()))
 }
 
 /// Returns, for every node except the publisher, the milliseconds until it received the head and
@@ -171,25 +174,27 @@ pub(crate) fn publish_timed(
 ///
 /// # Errors
 ///
-/// Fails if the change does not reach a node within `patience`.
-pub(crate) fn times(
+/// Fails if the change does not reach a node within `timeout`.
+pub(crate) fn latencies(
     network: &Network,
     change: &Change,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<Vec<(u64, u64)>, Failure> {
     let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
-    let moments = network.each(&all, |member, node| {
+    let timestamps = network.for_each(&all, |member, node| {
         let arguments = ["publisher", "show", change.county.as_str()];
-        let moments = node.ask_until(&arguments, patience, |answer| moments(answer, change.seq))?;
-        Ok((member.slug == change.county, moments))
+        let timestamps = node.poll_until(&arguments, timeout, |response| {
+            timestamps(response, change.seq)
+        })?;
+        Ok((member.slug == change.county, timestamps))
     })?;
-    let signed = moments
+    let signed = timestamps
         .iter()
         .find(|(is_own, _)| *is_own)
         .map(|(_, (_, stored))| *stored)
         .unwrap_or_default();
-    let since = |moment: u64| moment.saturating_sub(signed);
-    Ok(moments
+    let since = |timestamp: u64| timestamp.saturating_sub(signed);
+    Ok(timestamps
         .into_iter()
         .filter(|(is_own, _)| !is_own)
         .map(|(_, (heard, stored))| (since(heard), since(stored)))
@@ -198,17 +203,17 @@ pub(crate) fn times(
 
 /// Returns when a node first saw a head and when it stored that head, in Unix milliseconds. The two
 /// times are equal if the head did not arrive by gossip.
-fn moments(answer: &Value, seq: u64) -> Result<(u64, u64), String> {
-    let heads = answer["heads"].as_array().map_or(&[][..], Vec::as_slice);
+fn timestamps(response: &Value, seq: u64) -> Result<(u64, u64), String> {
+    let heads = response["heads"].as_array().map_or(&[][..], Vec::as_slice);
     // A node may skip to a later head, which also contains the change.
     let head = heads
         .iter()
         .filter(|head| head["seq"].as_u64() >= Some(seq))
         .min_by_key(|head| head["seq"].as_u64())
-        .ok_or_else(|| format!("head {seq} is not there"))?;
+        .ok_or_else(|| format!("head {seq} not found"))?;
     let stored = head["received_unix_ms"]
         .as_u64()
-        .ok_or_else(|| format!("head {seq} has no time"))?;
+        .ok_or_else(|| format!("head {seq} has no timestamp"))?;
     Ok((
         head["heard_unix_ms"].as_u64().unwrap_or(stored).min(stored),
         stored,
@@ -220,22 +225,22 @@ fn moments(answer: &Value, seq: u64) -> Result<(u64, u64), String> {
 /// # Errors
 ///
 /// Fails if the launcher is interrupted.
-pub(crate) fn rest(
+pub(crate) fn sleep_with_progress(
     terminal: Terminal,
     phase: &'static str,
-    length: Duration,
+    duration: Duration,
 ) -> Result<(), Failure> {
-    let mut progress = Progress::start(terminal, phase, length.as_secs());
-    for _ in 0..length.as_secs() {
-        pause(Duration::from_secs(1))?;
+    let mut progress = Progress::start(terminal, phase, duration.as_secs());
+    for _ in 0..duration.as_secs() {
+        sleep(Duration::from_secs(1))?;
         progress.advance("");
     }
     progress.finish();
     Ok(())
 }
 
-fn pause(length: Duration) -> Result<(), Failure> {
-    let end = Instant::now() + length;
+fn sleep(duration: Duration) -> Result<(), Failure> {
+    let end = Instant::now() + duration;
     while Instant::now() < end {
         if interrupt::is_pending() {
             return Err(Failure::Interrupted);
@@ -253,11 +258,12 @@ mod tests {
 
     #[test]
     fn heard_time_defaults_to_stored_time() {
-        let answer = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": null}, {"seq": 2, "received_unix_ms": 1}]});
-        assert_eq!(moments(&answer, 3).unwrap(), (900, 900));
-        let answer = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": 850}]});
-        assert_eq!(moments(&answer, 3).unwrap(), (850, 900));
-        assert_eq!(moments(&answer, 2).unwrap(), (850, 900));
-        assert!(moments(&answer, 4).is_err());
+        let response = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": null}, {"seq": 2, "received_unix_ms": 1}]});
+        assert_eq!(timestamps(&response, 3).unwrap(), (900, 900));
+        let response =
+            json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": 850}]});
+        assert_eq!(timestamps(&response, 3).unwrap(), (850, 900));
+        assert_eq!(timestamps(&response, 2).unwrap(), (850, 900));
+        assert!(timestamps(&response, 4).is_err());
     }
 }

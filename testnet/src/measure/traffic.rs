@@ -10,7 +10,7 @@ use crate::failure::Failure;
 use crate::network::Network;
 
 /// Timeout for querying a node's counters.
-const PATIENCE: Duration = Duration::from_secs(30);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Cumulative counters, summed over all nodes. Loopback counters start at boot, the others at node
 /// startup.
@@ -34,9 +34,11 @@ impl Traffic {
     /// # Errors
     ///
     /// Fails if a node does not respond.
-    pub(crate) fn of(network: &Network) -> Result<Self, Failure> {
+    pub(crate) fn sample(network: &Network) -> Result<Self, Failure> {
         let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
-        let counts = network.each(&all, |_, node| payload(&node.json(&["status"], PATIENCE)?))?;
+        let counts = network.for_each(&all, |_, node| {
+            payload(&node.json(&["status"], QUERY_TIMEOUT)?)
+        })?;
         let (loopback, packets) = fs::read_to_string("/proc/net/dev")
             .ok()
             .and_then(|text| loopback(&text))
@@ -64,10 +66,12 @@ impl Traffic {
 
 fn payload(status: &Value) -> Result<(u64, u64), Failure> {
     let count = |key: &str| {
-        status["traffic"][key].as_u64().ok_or(Failure::Lacks {
-            command: "status",
-            field: "traffic",
-        })
+        status["traffic"][key]
+            .as_u64()
+            .ok_or(Failure::MissingField {
+                command: "status",
+                field: "traffic",
+            })
     };
     Ok((
         count("stream_received_bytes")? + count("gossip_received_bytes")?,

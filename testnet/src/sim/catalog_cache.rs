@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{BadCatalog, Delta, Leaf, LeafTree, Since};
+use kreisnetz_catalog::{CatalogError, Delta, Leaf, LeafTree, Since};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::DeltaFrames;
@@ -59,13 +59,13 @@ impl CatalogCache {
     ///
     /// # Errors
     ///
-    /// [`BadCatalog`] if the delta is invalid.
+    /// [`CatalogError`] if the delta is invalid.
     pub(crate) fn apply(
         &mut self,
         delta: Delta,
         before: Option<&Arc<SignedCatalog>>,
         blocked: &BTreeSet<Slug>,
-    ) -> Result<Arc<SignedCatalog>, BadCatalog> {
+    ) -> Result<Arc<SignedCatalog>, CatalogError> {
         let key = (
             delta.head.digest(),
             before.map(|before| before.head.digest()),
@@ -84,7 +84,7 @@ impl CatalogCache {
                 .and_then(|before| before.entries.get(digest))
                 .map(|bytes| bytes.to_vec())
         };
-        let update = delta.verify_without(&LeafTree::new(held), blocked, kept)?;
+        let update = delta.verify_excluding(&LeafTree::new(held), blocked, kept)?;
         let result = SignedCatalog::of(&update, before.map(Arc::as_ref));
         if !blocked.is_empty() {
             return Ok(Arc::new(result));

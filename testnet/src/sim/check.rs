@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-use kreisnetz_catalog::{Head, HeadRefused, verify_head};
+use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Digest, Identity, Signed, Verified};
 use kreisnetz_protocol::HeadCheck;
 
@@ -26,7 +26,7 @@ impl HeadCheck for CachedHeadCheck {
         &self,
         head: Signed<Head>,
         identity: &Identity,
-    ) -> Result<Verified<Head>, HeadRefused> {
+    ) -> Result<Verified<Head>, HeadVerifyError> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let digest = head.digest();
         if let Some(verified) = known.get(&digest) {

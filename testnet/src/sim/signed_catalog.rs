@@ -46,8 +46,7 @@ impl SignedCatalog {
         draft: Draft,
     ) -> Result<Self, RevisionError> {
         let held = LeafTree::new(before.map_or(&[], |before| &before.leaves));
-        let revision =
-            Revision::after(before.map(|before| &*before.head), &held, draft.changes, 0)?;
+        let revision = Revision::next(before.map(|before| &*before.head), &held, draft.changes, 0)?;
         let update = revision.sign(signer, draft.issued, draft.seen_root, &held, |digest| {
             before?.entry(digest)
         })?;
@@ -143,7 +142,7 @@ impl SignedCatalog {
     pub(crate) fn vouches(&self) -> &[Vouch] {
         self.vouches.get_or_init(|| {
             self.live(vouches::KIND)
-                .filter_map(|(_, bytes)| Vouch::of(&Entry::parse(bytes).ok()?))
+                .filter_map(|(_, bytes)| Vouch::from_entry(&Entry::parse(bytes).ok()?))
                 .collect()
         })
     }

@@ -184,7 +184,7 @@ impl Store {
         if epoch == Some(conflict.position().epoch)
             && self
                 .conflict(publisher)
-                .is_none_or(|held| conflict.replaces(held))
+                .is_none_or(|held| conflict.supersedes(held))
         {
             self.conflicts.insert(publisher, conflict);
         }
@@ -207,7 +207,7 @@ impl Store {
         let other = history
             .rev()
             .find(|held| held.head.position() == head.position())?;
-        Conflict::of(head, &other.head)
+        Conflict::between(head, &other.head)
     }
 
     /// Returns the initial state for an engine. Shares memory with other nodes if the store is

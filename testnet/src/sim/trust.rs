@@ -69,7 +69,8 @@ impl Trust {
         let publisher = identity.publisher();
         let is_new = self.register.identity(&publisher).is_none();
         if is_new {
-            self.register.set_identity(publisher, Profile::of(identity));
+            self.register
+                .set_identity(publisher, Profile::from_identity(identity));
             self.toggle(Digest::of(publisher.as_bytes()));
         }
         is_new
@@ -77,7 +78,7 @@ impl Trust {
 
     /// Replaces the vouches of an author. Returns whether they changed.
     pub(crate) fn set_vouches(&mut self, author: PublisherId, vouches: &[Vouch]) -> bool {
-        let before = self.register.given(&author);
+        let before = self.register.vouches_by(&author);
         if before == vouches {
             return false;
         }
@@ -111,7 +112,7 @@ impl Trust {
             .entry((self.charter, self.inputs))
             .or_insert_with(|| Outcome {
                 admission: Arc::new(self.register.admit()),
-                needed_identities: self.register.spoken_for().into_iter().collect(),
+                needed_identities: self.register.referenced_publishers().into_iter().collect(),
             });
         std::mem::replace(&mut self.outcome, outcome.clone())
     }

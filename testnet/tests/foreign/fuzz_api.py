@@ -6,6 +6,7 @@ Started by crates/cli/tests/it/openapi.rs, which publishes the entries named bel
 """
 
 import asyncio
+import json
 import sys
 import threading
 from pathlib import Path
@@ -65,7 +66,7 @@ def valid_requests(url, peer):
         "GET /v1/events": {"query": {"after": 0}},
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
         "POST /v1/charter/file": {"body": {"examine": charter}},
-        "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
+        "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}, "headers": {"Accept": "application/jsonl"}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
         "POST /v1/peers/dial": {"body": {"address": peer}},
         "POST /v1/trust": {"body": {"county": "uelzen", "rule": "block", "dry_run": True}},
@@ -88,6 +89,11 @@ def usage_error_is_explained(ctx, response, case):
         assert reason.startswith(BEYOND_SCHEMA) or context.get("flag", "").startswith(OPEN_FIELDS), (
             f"the schema allows a request that the node rejects: {reason}"
         )
+
+
+@schemathesis.deserializer("application/jsonl")
+def parse_lines(ctx, response):
+    return [json.loads(line) for line in response.content.splitlines()]
 
 
 @schemathesis.hook

@@ -1,4 +1,4 @@
-"""Holds JSON documents against schemas: reads {"schemas": …, "answers": [[path, name of the schema, document], …]} and prints what breaks them."""
+"""Validates JSON documents against schemas: reads {"schemas": …, "answers": [[path, name of the schema, document], …]} and prints the violations."""
 
 import json
 import sys

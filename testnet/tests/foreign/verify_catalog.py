@@ -1,4 +1,4 @@
-"""Verifies a signed catalog with libraries that the project did not write.
+"""Verifies a signed catalog with third-party libraries.
 
     verify_catalog.py HEAD LEAVES INCEPTION
 
@@ -53,7 +53,7 @@ def main():
     head, leaves, inception = (open(name, "rb").read() for name in sys.argv[1:4])
     try:
         claims = verify(head, leaves, inception)
-    except Exception as error:  # whatever a foreign library finds is a refusal
+    except Exception as error:  # any library error counts as a rejection
         fail(f"{type(error).__name__}: {error}")
     print(f"verified: seq {claims['seq']}, {claims['count']} leaves, root {claims['root'].hex()}")
 

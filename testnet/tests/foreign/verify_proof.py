@@ -1,9 +1,9 @@
-"""Verifies proof files with libraries that the project did not write.
+"""Verifies proof files with third-party libraries.
 
     verify_proof.py FILE…
 
 Heads are checked by python-cwt, the signatures of inceptions and delegations by cryptography, the encoding by cbor2, digests and the Merkle
-paths of RFC 9162 by hashlib. Prints a line a file; exits with 1 where anything is off in one of them.
+paths of RFC 9162 by hashlib. Prints one line per file; exits with 1 if any file is invalid.
 """
 
 import hashlib
@@ -34,7 +34,7 @@ def sha256(data):
 
 
 def loads(data, what):
-    """Reads bytes that another encoder has to give again."""
+    """Decodes bytes, which must round-trip through an independent encoder."""
     value = cbor2.loads(data)
     require(cbor2.dumps(value, canonical=True) == data, f"another encoder gives other bytes for {what}")
     return value
@@ -64,7 +64,7 @@ def root_of(leaf, path):
 
 
 def signers(signed, aad):
-    """Returns the payload of a COSE_Sign and the keys all of whose signatures hold."""
+    """Returns the payload of a COSE_Sign and the keys whose signatures are all valid."""
     tagged = loads(signed, "a COSE_Sign")
     require(tagged.tag == 98 and len(tagged.value) == 4, "not a COSE_Sign")
     protected, unprotected, payload, signatures = tagged.value
@@ -123,7 +123,7 @@ def head(data, signed_inception, network=None):
 
 
 def listed(leaf, path, claims):
-    """Returns a leaf that stands in the catalog of a head, and its place."""
+    """Returns a leaf that is included in a head's catalog, and its index."""
     require(path[1] == claims["count"] and root_of(leaf, path) == claims["root"], "the leaf does not stand in the catalog")
     return loads(leaf, "a leaf"), path[0]
 
@@ -155,7 +155,7 @@ def absence(proof, claims):
 
 
 def witness(spoken, digest, claims):
-    """Returns who had seen the head and since when; a word about another head at its place is refused here."""
+    """Returns who had seen the head and since when; a witness of another head at the same position is rejected here."""
     signed, item, index, size, hashes, *_ = loads(spoken["witness"], "a witness")
     told, _ = head(signed, spoken["inception"], claims["network"])
     require(root_of(cbor2.dumps(item[:5], canonical=True), (index, size, hashes)) == told["seen_root"], "the witness had not seen it")
@@ -191,7 +191,7 @@ def main():
         try:
             with open(name, "rb") as file:
                 print(f"verified: {verify(file.read())}")
-        except Exception as error:  # whatever a foreign library finds is a refusal
+        except Exception as error:  # any library error counts as a rejection
             failed = True
             print(f"refused: {name}: {type(error).__name__}: {error}")
     sys.exit(1 if failed or len(sys.argv) < 2 else 0)

@@ -19,7 +19,7 @@ const SIGNATURE_BYTES_MAX: u64 = 1_024;
 
 /// The checksums at the end of a backup, with their signature.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(super) struct Sums {
+pub(super) struct Checksums {
     /// Checksums in `sha256sum` format.
     pub(super) text: String,
     /// Unverified signature over `text`.
@@ -30,16 +30,16 @@ pub(super) struct Sums {
 pub(super) struct Writer<W: Write> {
     tar: tar::Builder<W>,
     sums: String,
-    moment: u64,
+    mtime: u64,
 }
 
 impl<W: Write> Writer<W> {
-    /// Creates a writer. `moment` is the mtime of all members, in Unix seconds.
-    pub(super) fn new(target: W, moment: u64) -> Self {
+    /// Creates a writer. `mtime` is the mtime of all members, in Unix seconds.
+    pub(super) fn new(target: W, mtime: u64) -> Self {
         Self {
             tar: tar::Builder::new(target),
             sums: String::new(),
-            moment,
+            mtime,
         }
     }
 
@@ -48,8 +48,13 @@ impl<W: Write> Writer<W> {
     /// # Errors
     ///
     /// I/O errors, including `UnexpectedEof` if `source` is too short.
-    pub(super) fn member(&mut self, name: &str, bytes: u64, source: impl Read) -> io::Result<()> {
-        let mut source = Summing {
+    pub(super) fn append_member(
+        &mut self,
+        name: &str,
+        bytes: u64,
+        source: impl Read,
+    ) -> io::Result<()> {
+        let mut source = HashingReader {
             source: source.take(bytes),
             hasher: Sha256::new(),
             bytes: 0,
@@ -58,7 +63,7 @@ impl<W: Write> Writer<W> {
         if source.bytes != bytes {
             return Err(io::Error::new(
                 io::ErrorKind::UnexpectedEof,
-                format!("{name} became shorter while it was read"),
+                format!("{name} was truncated while reading"),
             ));
         }
         self.sums.push_str(&format!(
@@ -87,7 +92,7 @@ impl<W: Write> Writer<W> {
         let mut header = tar::Header::new_gnu();
         header.set_entry_type(tar::EntryType::Regular);
         header.set_mode(MODE);
-        header.set_mtime(self.moment);
+        header.set_mtime(self.mtime);
         header.set_size(bytes);
         self.tar.append_data(&mut header, name, source)
     }
@@ -98,72 +103,76 @@ impl<W: Write> Writer<W> {
 pub(super) enum ArchiveError {
     /// The file is not a tar archive or has unexpected contents.
     #[error("{0}")]
-    Foreign(String),
+    Malformed(String),
     /// The checksum list, or a member listed in it, is missing.
-    #[error("it was cut off")]
-    CutOff,
+    #[error("the archive is truncated")]
+    Truncated,
     /// Checksum mismatch.
     #[error("{0} was altered")]
-    Altered(String),
+    ChecksumMismatch(String),
     #[error(transparent)]
     Read(#[from] io::Error),
 }
 
-/// Calls `take` with the name, size and contents of each member, then verifies the checksums.
+/// Calls `visit` with the name, size and contents of each member, then verifies the checksums.
 ///
 /// # Errors
 ///
-/// An [`ArchiveError`], or the error returned by `take`.
+/// An [`ArchiveError`], or the error returned by `visit`.
 pub(super) fn walk<E: From<ArchiveError>>(
     file: &File,
-    mut take: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
-) -> Result<Sums, E> {
+    mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
+) -> Result<Checksums, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
-    let (mut found, mut sums, mut long_name, mut listed) = (BTreeMap::new(), None::<Sums>, None, 0);
+    let (mut found, mut sums, mut long_name, mut listed) =
+        (BTreeMap::new(), None::<Checksums>, None, 0);
     // Use raw mode: otherwise `tar` reads extension headers into memory, and a file that occupies 4
     // KB on disk can contain 2 GB of them.
-    for member in tar.entries().map_err(foreign)?.raw(true) {
+    for member in tar.entries().map_err(classify_error)?.raw(true) {
         // EOF inside any header but the first indicates a truncated backup.
         let mut member = member.map_err(|error| {
-            if found.is_empty() || is_of_whole_blocks(file) {
-                foreign(error)
+            if found.is_empty() || is_block_aligned(file) {
+                classify_error(error)
             } else {
-                ArchiveError::CutOff
+                ArchiveError::Truncated
             }
         })?;
         let bytes = member.size();
         if member.header().entry_type() == tar::EntryType::GNULongName {
-            long_name = Some(small(&mut member, bytes, PATH_BYTES_MAX)?);
+            long_name = Some(read_bytes(&mut member, bytes, PATH_BYTES_MAX)?);
             continue;
         }
-        let name = name_of(&member, long_name.take())?;
+        let name = member_name(&member, long_name.take())?;
         match (&mut sums, name.as_str()) {
             (None, SUMS) => {
-                sums = Some(Sums {
-                    text: text(&mut member, bytes, SUMS_BYTES_MAX)?,
+                sums = Some(Checksums {
+                    text: read_string(&mut member, bytes, SUMS_BYTES_MAX)?,
                     signature: None,
                 });
                 continue;
             }
             (Some(sums), SIGNATURE) if sums.signature.is_none() => {
-                sums.signature = Some(small(&mut member, bytes, SIGNATURE_BYTES_MAX)?);
+                sums.signature = Some(read_bytes(&mut member, bytes, SIGNATURE_BYTES_MAX)?);
                 continue;
             }
             (Some(_), _) => {
-                return Err(ArchiveError::Foreign(format!("{name} lies behind the sums")).into());
+                return Err(ArchiveError::Malformed(format!(
+                    "unexpected member {name} after the checksums"
+                ))
+                .into());
             }
             (None, _) => {}
         }
-        let mut source = Summing {
+        let mut source = HashingReader {
             source: &mut member,
             hasher: Sha256::new(),
             bytes: 0,
         };
-        take(&name, bytes, &mut source)?;
+        visit(&name, bytes, &mut source)?;
         // Hash any bytes that `take` left unread.
-        io::copy(&mut source, &mut io::sink()).map_err(foreign)?;
+        io::copy(&mut source, &mut io::sink()).map_err(classify_error)?;
         if source.bytes != bytes {
-            return Err(ArchiveError::CutOff.into());
+            return Err(ArchiveError::Truncated.into());
         }
         let sum = hex::encode(source.hasher.finalize());
         listed += (sum.len() + name.len()) as u64;
@@ -171,20 +180,21 @@ pub(super) fn walk<E: From<ArchiveError>>(
             || found.len() > MEMBERS_MAX
             || listed > SUMS_BYTES_MAX
         {
-            return Err(
-                ArchiveError::Foreign(format!("{name} is in it twice, or too much is")).into(),
-            );
+            return Err(ArchiveError::Malformed(format!(
+                "duplicate member {name}, or too many members"
+            ))
+            .into());
         }
     }
-    let sums = sums.ok_or(ArchiveError::CutOff)?;
-    compare(&found, &sums.text)?;
+    let sums = sums.ok_or(ArchiveError::Truncated)?;
+    verify_checksums(&found, &sums.text)?;
     Ok(sums)
 }
 
 /// Whether the file size is a multiple of the tar block size.
-fn is_of_whole_blocks(file: &File) -> bool {
+fn is_block_aligned(file: &File) -> bool {
     file.metadata()
-        .is_ok_and(|found| found.len() % BLOCK_BYTES == 0)
+        .is_ok_and(|metadata| metadata.len() % BLOCK_BYTES == 0)
 }
 
 /// Reads a member of length `bytes` into a string.
@@ -192,15 +202,19 @@ fn is_of_whole_blocks(file: &File) -> bool {
 /// # Errors
 ///
 /// [`ArchiveError`] if the member exceeds `limit`, is truncated or is not UTF-8.
-pub(super) fn text(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<String, ArchiveError> {
-    String::from_utf8(small(source, bytes, limit)?)
-        .map_err(|_| ArchiveError::Foreign("a text that is no UTF-8".to_owned()))
+pub(super) fn read_string(
+    source: &mut dyn Read,
+    bytes: u64,
+    limit: u64,
+) -> Result<String, ArchiveError> {
+    String::from_utf8(read_bytes(source, bytes, limit)?)
+        .map_err(|_| ArchiveError::Malformed("member is not valid UTF-8".to_owned()))
 }
 
-fn small(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<Vec<u8>, ArchiveError> {
+fn read_bytes(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<Vec<u8>, ArchiveError> {
     if bytes > limit {
-        return Err(ArchiveError::Foreign(format!(
-            "a part of {bytes} bytes, where at most {limit} belong"
+        return Err(ArchiveError::Malformed(format!(
+            "member of {bytes} bytes exceeds the limit of {limit}"
         )));
     }
     let mut content = Vec::new();
@@ -208,33 +222,33 @@ fn small(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<Vec<u8>, Archi
     if content.len() as u64 == bytes {
         Ok(content)
     } else {
-        Err(ArchiveError::CutOff)
+        Err(ArchiveError::Truncated)
     }
 }
 
-fn compare(found: &BTreeMap<String, String>, sums: &str) -> Result<(), ArchiveError> {
+fn verify_checksums(found: &BTreeMap<String, String>, sums: &str) -> Result<(), ArchiveError> {
     let mut listed = 0;
     for line in sums.lines() {
         let (sum, name) = line
             .split_once("  ")
-            .ok_or_else(|| ArchiveError::Altered(SUMS.to_owned()))?;
+            .ok_or_else(|| ArchiveError::ChecksumMismatch(SUMS.to_owned()))?;
         match found.get(name) {
             Some(known) if known == sum => listed += 1,
-            Some(_) => return Err(ArchiveError::Altered(name.to_owned())),
-            None => return Err(ArchiveError::CutOff),
+            Some(_) => return Err(ArchiveError::ChecksumMismatch(name.to_owned())),
+            None => return Err(ArchiveError::Truncated),
         }
     }
     if listed == found.len() {
         Ok(())
     } else {
-        Err(ArchiveError::Altered(SUMS.to_owned()))
+        Err(ArchiveError::ChecksumMismatch(SUMS.to_owned()))
     }
 }
 
 /// Returns the path of a member, which must be a regular file inside the archive root.
 ///
 /// `long` is the NUL-terminated name from a preceding GNU long-name member, if any.
-fn name_of<R: Read>(
+fn member_name<R: Read>(
     member: &tar::Entry<'_, R>,
     long: Option<Vec<u8>>,
 ) -> Result<String, ArchiveError> {
@@ -245,40 +259,40 @@ fn name_of<R: Read>(
             .rposition(|byte| *byte != 0)
             .map_or(0, |last| last + 1),
     );
-    let is_plain = member.header().entry_type() == tar::EntryType::Regular;
+    let is_regular = member.header().entry_type() == tar::EntryType::Regular;
     match String::from_utf8(bytes) {
-        Ok(name) if is_plain && is_below(Path::new(&name)) => Ok(name),
-        name => Err(ArchiveError::Foreign(format!(
-            "{} is no plain file below the backup",
+        Ok(name) if is_regular && is_safe_relative_path(Path::new(&name)) => Ok(name),
+        name => Err(ArchiveError::Malformed(format!(
+            "{} is not a regular file inside the archive",
             name.unwrap_or_default()
         ))),
     }
 }
 
-fn is_below(path: &Path) -> bool {
+fn is_safe_relative_path(path: &Path) -> bool {
     path.components()
         .all(|part| matches!(part, Component::Normal(_)))
         && path.components().next().is_some()
 }
 
-fn foreign(error: io::Error) -> ArchiveError {
+fn classify_error(error: io::Error) -> ArchiveError {
     match error.kind() {
-        io::ErrorKind::UnexpectedEof => ArchiveError::CutOff,
+        io::ErrorKind::UnexpectedEof => ArchiveError::Truncated,
         io::ErrorKind::Other | io::ErrorKind::InvalidData | io::ErrorKind::InvalidInput => {
-            ArchiveError::Foreign(error.to_string())
+            ArchiveError::Malformed(error.to_string())
         }
         _ => ArchiveError::Read(error),
     }
 }
 
 /// Reader that counts and hashes the bytes passing through it.
-struct Summing<R> {
+struct HashingReader<R> {
     source: R,
     hasher: Sha256,
     bytes: u64,
 }
 
-impl<R: Read> Read for Summing<R> {
+impl<R: Read> Read for HashingReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let length = self.source.read(buffer)?;
         self.hasher.update(&buffer[..length]);
@@ -292,15 +306,17 @@ impl<R: Read> Read for Summing<R> {
 mod tests {
     use super::*;
 
-    fn written(members: &[(&str, &[u8])]) -> Vec<u8> {
+    fn build_archive(members: &[(&str, &[u8])]) -> Vec<u8> {
         let mut writer = Writer::new(Vec::new(), 1_800_000_000);
         for (name, bytes) in members {
-            writer.member(name, bytes.len() as u64, *bytes).unwrap();
+            writer
+                .append_member(name, bytes.len() as u64, *bytes)
+                .unwrap();
         }
         writer.finish(|_| None).unwrap()
     }
 
-    fn walked(bytes: &[u8]) -> Result<Vec<(String, Vec<u8>)>, ArchiveError> {
+    fn read_archive(bytes: &[u8]) -> Result<Vec<(String, Vec<u8>)>, ArchiveError> {
         let mut file = tempfile::tempfile().unwrap();
         file.write_all(bytes).unwrap();
         io::Seek::rewind(&mut file).unwrap();
@@ -316,7 +332,7 @@ mod tests {
 
     #[test]
     fn round_trip_preserves_order() {
-        let members = walked(&written(&[
+        let members = read_archive(&build_archive(&[
             ("backup.json", b"{}"),
             ("drafts/kuubu/a.txt", b""),
             ("config.toml", b"x = 1"),
@@ -329,23 +345,23 @@ mod tests {
 
     #[test]
     fn detects_truncation_and_corruption() {
-        let whole = written(&[("backup.json", b"{\"a\":1}"), ("config.toml", &[7; 2_000])]);
-        for end in (0..whole.len() - 1_024).step_by(97) {
-            let cut = walked(&whole[..end]).unwrap_err();
+        let archive = build_archive(&[("backup.json", b"{\"a\":1}"), ("config.toml", &[7; 2_000])]);
+        for end in (0..archive.len() - 1_024).step_by(97) {
+            let cut = read_archive(&archive[..end]).unwrap_err();
             assert!(
-                end < 1_024 || matches!(cut, ArchiveError::CutOff),
+                end < 1_024 || matches!(cut, ArchiveError::Truncated),
                 "cut at {end}: {cut}"
             );
         }
-        for place in (512..519).chain(1_536..3_536) {
-            let mut altered = whole.clone();
-            altered[place] ^= 1;
+        for offset in (512..519).chain(1_536..3_536) {
+            let mut altered = archive.clone();
+            altered[offset] ^= 1;
             assert!(
                 matches!(
-                    walked(&altered),
-                    Err(ArchiveError::Altered(_) | ArchiveError::Read(_))
+                    read_archive(&altered),
+                    Err(ArchiveError::ChecksumMismatch(_) | ArchiveError::Read(_))
                 ),
-                "flipped at {place}"
+                "flipped at {offset}"
             );
         }
     }
@@ -359,8 +375,8 @@ mod tests {
         tar.append_link(&mut header, "config.toml", "/etc/passwd")
             .unwrap();
         assert!(matches!(
-            walked(&tar.into_inner().unwrap()),
-            Err(ArchiveError::Foreign(_))
+            read_archive(&tar.into_inner().unwrap()),
+            Err(ArchiveError::Malformed(_))
         ));
         for path in ["../outside", "/etc/passwd", "a/../../b"] {
             let mut header = tar::Header::new_gnu();
@@ -372,8 +388,8 @@ mod tests {
             tar.append(&header, &b"x"[..]).unwrap();
             assert!(
                 matches!(
-                    walked(&tar.into_inner().unwrap()),
-                    Err(ArchiveError::Foreign(_))
+                    read_archive(&tar.into_inner().unwrap()),
+                    Err(ArchiveError::Malformed(_))
                 ),
                 "{path}"
             );

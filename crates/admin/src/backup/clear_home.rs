@@ -6,18 +6,18 @@ use std::{fs, io};
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
-use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_folder_of};
+use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_parent};
 
 /// Name prefix of the directory that receives the previous contents of the home.
-pub(super) const REPLACED: &str = "replaced-";
+pub(super) const REPLACED_PREFIX: &str = "replaced-";
 
 /// Returns the paths that must be moved aside before a restore.
 ///
 /// # Errors
 ///
 /// `already_initialised` if there are any and `replace` is false.
-pub(super) fn in_the_way(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Failure> {
-    let paths = content(home)?;
+pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBuf>, Failure> {
+    let paths = list_home(home)?;
     if paths.is_empty() || replace {
         return Ok(paths);
     }
@@ -49,7 +49,7 @@ pub(super) fn clear(
 }
 
 /// Lists the home, ignoring sockets, logs and contents moved aside by earlier restores.
-fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
+fn list_home(home: &Home) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(home.root()) {
         Ok(entries) => entries,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -61,8 +61,8 @@ fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
         .map_err(|error| io_failure(home.root(), &error))?;
     paths.retain(|path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        *path != home.run()
-            && !name.starts_with(REPLACED)
+        *path != home.run_dir()
+            && !name.starts_with(REPLACED_PREFIX)
             && !name.ends_with(".log")
             && name != "lost+found"
     });
@@ -71,12 +71,12 @@ fn content(home: &Home) -> Result<Vec<PathBuf>, Failure> {
 }
 
 fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Failure> {
-    let aside = free_folder(home, now)?;
+    let aside = create_unique_folder(home, now)?;
     for path in paths {
         let to = aside.join(path.file_name().unwrap_or_default());
         fs::rename(path, &to).map_err(|error| io_failure(path, &error))?;
     }
-    sync_folder_of(&home.config())?;
+    sync_parent(&home.config())?;
     Ok(aside.display().to_string())
 }
 
@@ -84,17 +84,19 @@ fn move_aside(home: &Home, paths: &[PathBuf], now: Moment) -> Result<String, Fai
 ///
 /// Two restores within the same second must not share one, or the second would overwrite files of
 /// the first.
-fn free_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
+fn create_unique_folder(home: &Home, now: Moment) -> Result<PathBuf, Failure> {
     let digits: String = now
         .to_string()
         .chars()
         .filter(char::is_ascii_digit)
         .collect();
-    let mut aside: PathBuf = Path::join(home.root(), format!("{REPLACED}{digits}"));
-    let mut further = 1;
+    let mut aside: PathBuf = Path::join(home.root(), format!("{REPLACED_PREFIX}{digits}"));
+    let mut suffix = 1;
     while aside.exists() {
-        further += 1;
-        aside = home.root().join(format!("{REPLACED}{digits}-{further}"));
+        suffix += 1;
+        aside = home
+            .root()
+            .join(format!("{REPLACED_PREFIX}{digits}-{suffix}"));
     }
     create_folder(&aside, FOLDER_MODE)?;
     Ok(aside)

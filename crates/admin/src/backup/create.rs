@@ -8,10 +8,10 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
 
 use super::archive::Writer;
-use super::members::of_home;
-use super::{ABOUT, About, CATALOG, SCHEMA, signature};
+use super::members::list_members;
+use super::{CATALOG, METADATA, Metadata, SCHEMA, signature};
 use crate::backup::verify::verify;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
 
 /// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle.
@@ -20,37 +20,37 @@ use kreisnetz_home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
 ///
 /// `disk_full`, read errors, and the errors of [`verify`] if the written file is corrupt.
 pub(super) fn create(
-    loaded: &Loaded,
+    loaded: &LoadedConfig,
     slug: &str,
     mut catalog: File,
     target: &Path,
     now: Moment,
 ) -> Result<BackupData, Failure> {
     let failed = |error: std::io::Error| io_failure(target, &error);
-    let about = About {
+    let metadata = Metadata {
         schema: SCHEMA.to_owned(),
         slug: slug.to_owned(),
         created: now,
         version: env!("CARGO_PKG_VERSION").to_owned(),
     };
-    let about = serde_json::to_vec_pretty(&about).map_err(Failure::internal)?;
-    let members = of_home(loaded)?;
-    let mut unfinished = AtomicFile::beside(target, SECRET_MODE)?;
+    let metadata = serde_json::to_vec_pretty(&metadata).map_err(Failure::internal)?;
+    let members = list_members(loaded)?;
+    let mut output = AtomicFile::create(target, SECRET_MODE)?;
     {
-        let Some(file) = unfinished.file() else {
-            return Err(Failure::internal("a new file without a file"));
+        let Some(file) = output.file() else {
+            return Err(Failure::internal("temporary file is not open"));
         };
         let mut writer = Writer::new(
             BufWriter::new(file),
             u64::try_from(now.unix()).unwrap_or_default(),
         );
         writer
-            .member(ABOUT, about.len() as u64, &about[..])
+            .append_member(METADATA, metadata.len() as u64, &metadata[..])
             .map_err(failed)?;
         catalog.rewind().map_err(failed)?;
         let bytes = catalog.metadata().map_err(failed)?.len();
         writer
-            .member(CATALOG, bytes, &mut catalog)
+            .append_member(CATALOG, bytes, &mut catalog)
             .map_err(failed)?;
         for member in &members.files {
             let source =
@@ -60,7 +60,7 @@ pub(super) fn create(
                 .map_err(|error| io_failure(&member.path, &error))?
                 .len();
             writer
-                .member(&member.name, bytes, source)
+                .append_member(&member.name, bytes, source)
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
         // If the signing key is unavailable, write an unsigned backup and report it as such. Fail
@@ -78,8 +78,8 @@ pub(super) fn create(
             .map_err(failed)?;
     }
     // Read the file back to detect corruption now, rather than during a restore.
-    let verified = verify(unfinished.path())?.data;
-    unfinished.finish(target)?;
+    let verified = verify(output.path())?.data;
+    output.commit(target)?;
     Ok(BackupData {
         file: target.display().to_string(),
         outside: members.outside,

@@ -7,9 +7,9 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 
 use kreisnetz_entries::json_schema;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
-use kreisnetz_replica::index::SYNONYMS;
+use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// A file to back up and its name in the archive.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -31,22 +31,22 @@ pub(super) struct Members {
 /// # Errors
 ///
 /// Fails if a directory cannot be read.
-pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
+pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     let (home, node) = (loaded.home(), &loaded.config.node);
     let mut members = Members::default();
     for path in [
         Path::new("config.toml"),
-        Path::new(SYNONYMS),
-        Path::new(charter_file::NAME),
+        Path::new(SYNONYMS_FILE),
+        Path::new(charter_file::FILE_NAME),
         &node.policy_file,
     ] {
-        match below_home(path) {
+        match archive_name(path) {
             Some(name) => add(home.join(path), name, &mut members)?,
             None => members.outside.push(path.display().to_string()),
         }
     }
-    match below_home(&node.drafts) {
-        Some(name) => below(&home.join(&node.drafts), &name, &mut members)?,
+    match archive_name(&node.drafts) {
+        Some(name) => add_folder(&home.join(&node.drafts), &name, &mut members)?,
         None => members.outside.push(node.drafts.display().to_string()),
     }
     add(home.join("conflicts"), "conflicts".to_owned(), &mut members)?;
@@ -54,16 +54,16 @@ pub(super) fn of_home(loaded: &Loaded) -> Result<Members, Failure> {
 }
 
 /// Returns `path` as an archive name, or `None` if it could leave the home.
-pub(super) fn below_home(path: &Path) -> Option<String> {
-    let is_below = path
+pub(super) fn archive_name(path: &Path) -> Option<String> {
+    let is_inside = path
         .components()
         .all(|part| matches!(part, Component::Normal(_)));
     path.to_str()
-        .filter(|name| is_below && !name.is_empty())
+        .filter(|name| is_inside && !name.is_empty())
         .map(str::to_owned)
 }
 
-fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure> {
+fn add_folder(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
         Err(error) if is_absent(folder, &error) => return Ok(()),
@@ -90,9 +90,9 @@ fn below(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure
 
 fn add(path: PathBuf, name: String, members: &mut Members) -> Result<(), Failure> {
     match path.symlink_metadata() {
-        Ok(found) if found.is_dir() => below(&path, &name, members)?,
-        Ok(found) if found.is_file() => members.files.push(Member { name, path }),
-        Ok(found) if found.is_symlink() => members.outside.push(name),
+        Ok(metadata) if metadata.is_dir() => add_folder(&path, &name, members)?,
+        Ok(metadata) if metadata.is_file() => members.files.push(Member { name, path }),
+        Ok(metadata) if metadata.is_symlink() => members.outside.push(name),
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(io_failure(&path, &error)),
         _ => {}
     }

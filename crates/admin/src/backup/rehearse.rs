@@ -8,28 +8,31 @@ use std::path::Path;
 use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::Failure;
 
-use super::members::below_home;
+use super::members::archive_name;
 use super::restore::restore;
-use super::verify::WholeBackup;
-use kreisnetz_home::config::Loaded;
+use super::verify::VerifiedBackup;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::policy;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::{FOLDER_MODE, Home, Scratch, charter_file, io_failure, store};
-use kreisnetz_replica::derived::follow::derive;
+use kreisnetz_replica::derived::update::derive;
 
 /// Restores and opens a backup in a temporary directory. The real home is not modified.
 ///
 /// # Errors
 ///
 /// Any error that a real restore or the subsequent startup would return.
-pub(super) fn rehearse(loaded: &Loaded, backup: &WholeBackup) -> Result<BackupData, Failure> {
+pub(super) fn rehearse(
+    loaded: &LoadedConfig,
+    backup: &VerifiedBackup,
+) -> Result<BackupData, Failure> {
     let folder = tempfile::Builder::new()
         .prefix("kreisnetz-restored-")
         .permissions(Permissions::from_mode(FOLDER_MODE))
         .tempdir()
         .map_err(|error| io_failure(&std::env::temp_dir(), &error))?;
     let _scratch = Scratch::mark(folder.path());
-    let (data, clock) = (backup.data.clone(), Clock::of_environment()?);
+    let (data, clock) = (backup.data.clone(), Clock::from_env()?);
     restore(folder.path(), backup, false, false, moment_of(clock.now()))
         .and_then(|_| open(loaded, folder.path()))
         .map_err(|failure| failure.with("rehearsal", &data.file).hint("rehearsal"))?;
@@ -39,13 +42,13 @@ pub(super) fn rehearse(loaded: &Loaded, backup: &WholeBackup) -> Result<BackupDa
     })
 }
 
-fn open(loaded: &Loaded, folder: &Path) -> Result<(), Failure> {
-    let config = loaded.config_of(folder)?;
+fn open(loaded: &LoadedConfig, folder: &Path) -> Result<(), Failure> {
+    let config = loaded.config_for_home(folder)?;
     // Files outside the home are not backed up, so read them from their real location.
-    let home_of = |path| Home::new(below_home(path).map_or(loaded.home(), |_| folder));
-    let charter = charter_file::of_home(&Home::new(folder))?;
+    let home_of = |path| Home::new(archive_name(path).map_or(loaded.home(), |_| folder));
+    let charter = charter_file::load(&Home::new(folder))?;
     policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
     let reader = store::open_reader(&Home::new(folder))?;
-    charter_file::require_network(&charter, store::own_identity_of(&reader)?.network())?;
+    charter_file::require_network(&charter, store::read_own_identity(&reader)?.network())?;
     derive(&reader).map(drop)
 }

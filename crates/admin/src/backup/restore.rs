@@ -8,16 +8,16 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{BackupData, Moment};
 
-use super::{ABOUT, CATALOG};
-use crate::backup::clear_home::{self, REPLACED};
-use crate::backup::verify::WholeBackup;
+use super::{CATALOG, METADATA};
+use crate::backup::clear_home::{self, REPLACED_PREFIX};
+use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, Home, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, store,
     write_new,
 };
 
 /// Top-level names that a backup must not contain.
-const OWN_NAMES: [&str; 6] = [
+const RESERVED_NAMES: [&str; 6] = [
     "keys",
     "run",
     "blobs",
@@ -34,7 +34,7 @@ const OWN_NAMES: [&str; 6] = [
 /// `hash_mismatch` if the file changed since it was verified, `disk_full`.
 pub(super) fn restore(
     root: &Path,
-    backup: &WholeBackup,
+    backup: &VerifiedBackup,
     replace: bool,
     dry_run: bool,
     now: Moment,
@@ -43,19 +43,19 @@ pub(super) fn restore(
     data.dry_run = dry_run;
     data.home = Some(root.display().to_string());
     let home = Home::new(root);
-    let in_the_way = clear_home::in_the_way(&home, replace)?;
+    let conflicting = clear_home::conflicting_paths(&home, replace)?;
     if dry_run {
         return Ok(data);
     }
     let (catalog, charter) = backup.read()?;
-    let (_lock, replaced) = clear_home::clear(&home, &in_the_way, now)?;
+    let (_lock, replaced) = clear_home::clear(&home, &conflicting, now)?;
     unpack_missing(&home, backup)?;
     write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
     let mut store = store::create(&home, &backup.identity)?;
     // Backups omit the contents of blocked entries.
     let blocked = charter.map(|charter| charter.blocked_entries.clone());
     let blocked = store.block_entries(&blocked.unwrap_or_default());
-    blocked.map_err(|fault| store::fault_failure(&fault))?;
+    blocked.map_err(|error| store::storage_failure(&error))?;
     store.put(&catalog).map_err(Failure::internal)?;
     data.replaced = replaced;
     data.next = vec!["kreisnetz recover".to_owned()];
@@ -63,20 +63,20 @@ pub(super) fn restore(
 }
 
 /// Unpacks the backup's settings and drafts, skipping files that already exist.
-pub(crate) fn unpack_missing(home: &Home, backup: &WholeBackup) -> Result<(), Failure> {
+pub(crate) fn unpack_missing(home: &Home, backup: &VerifiedBackup) -> Result<(), Failure> {
     backup.walk(|name, member| match name {
-        ABOUT | CATALOG => Ok(()),
+        METADATA | CATALOG => Ok(()),
         name => write_member(home, name, member),
     })
 }
 
 fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Failure> {
     let first = name.split('/').next().unwrap_or_default();
-    if OWN_NAMES.contains(&first) || first.starts_with(REPLACED) {
+    if RESERVED_NAMES.contains(&first) || first.starts_with(REPLACED_PREFIX) {
         let failure = Failure::new(ErrorCode::ImportInvalid)
             .detail("backup")
             .with("file", name);
-        return Err(failure.with("why", "no backup of ours holds this"));
+        return Err(failure.with("why", "this name is not allowed in a backup"));
     }
     let path = home.root().join(name);
     if path.symlink_metadata().is_ok() {
@@ -90,9 +90,9 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
     } else {
         PLAIN_MODE
     };
-    let mut unfinished = AtomicFile::beside(&path, mode)?;
-    if let Some(file) = unfinished.file() {
+    let mut output = AtomicFile::create(&path, mode)?;
+    if let Some(file) = output.file() {
         io::copy(source, file).map_err(|error| io_failure(&path, &error))?;
     }
-    unfinished.finish(&path)
+    output.commit(&path)
 }

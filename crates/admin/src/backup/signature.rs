@@ -10,7 +10,7 @@ use kreisnetz_identity::cose::{self, Payload};
 use kreisnetz_identity::{Digest, SecretKey};
 use serde::{Deserialize, Serialize};
 
-use super::archive::Sums;
+use super::archive::Checksums;
 
 /// Signed payload.
 #[derive(Debug, Deserialize, Serialize)]
@@ -42,7 +42,7 @@ pub(super) fn sign(sums: &str, key: &SecretKey) -> Vec<u8> {
 }
 
 /// Whether the key that signed the head also signed these sums.
-pub(super) fn holds(sums: &Sums, head: &Head) -> bool {
+pub(super) fn is_valid(sums: &Checksums, head: &Head) -> bool {
     let signed = sums
         .signature
         .as_deref()

@@ -10,36 +10,36 @@ use kreisnetz_bundle::{Bundle, BundleReport};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
 use kreisnetz_identity::Identity;
 
-use super::archive::{ArchiveError, Sums, text, walk};
-use super::{ABOUT, About, CATALOG, SCHEMA, SMALL_BYTES_MAX, signature};
+use super::archive::{ArchiveError, Checksums, read_string, walk};
+use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA, signature};
 use kreisnetz_home::{charter_file, io_failure, open_file};
 
 /// Error that aborts the traversal of a backup.
 #[derive(Debug)]
-enum Broken {
+enum WalkError {
     Archive(ArchiveError),
     Failed(Failure),
 }
 
-impl From<ArchiveError> for Broken {
+impl From<ArchiveError> for WalkError {
     fn from(error: ArchiveError) -> Self {
         Self::Archive(error)
     }
 }
 
-impl From<Failure> for Broken {
+impl From<Failure> for WalkError {
     fn from(failure: Failure) -> Self {
         Self::Failed(failure)
     }
 }
 
-impl Broken {
+impl WalkError {
     /// Converts to an API error for the file at `path`.
     fn into_failure(self, path: &Path) -> Failure {
         match self {
             Self::Failed(failure) => failure,
             Self::Archive(ArchiveError::Read(error)) => io_failure(path, &error),
-            Self::Archive(error @ ArchiveError::Foreign(_)) => {
+            Self::Archive(error @ ArchiveError::Malformed(_)) => {
                 Failure::new(ErrorCode::ImportInvalid)
                     .detail("backup")
                     .with("file", path.display())
@@ -55,27 +55,27 @@ impl Broken {
 
 /// A backup whose checksums and catalog have been verified.
 #[derive(Debug)]
-pub(crate) struct WholeBackup {
+pub(crate) struct VerifiedBackup {
     pub data: BackupData,
     pub identity: Identity,
     file: File,
-    sums: Sums,
+    sums: Checksums,
 }
 
-impl WholeBackup {
-    /// Passes each member to `take`, and fails if the file has changed since it was verified.
+impl VerifiedBackup {
+    /// Passes each member to `visit`, and fails if the file has changed since it was verified.
     pub(super) fn walk(
         &self,
-        mut take: impl FnMut(&str, &mut dyn Read) -> Result<(), Failure>,
+        mut visit: impl FnMut(&str, &mut dyn Read) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         let path = Path::new(&self.data.file);
         (&self.file)
             .rewind()
             .map_err(|error| io_failure(path, &error))?;
-        let walked = walk(&self.file, |name, _, member| {
-            take(name, member).map_err(Broken::from)
+        let result = walk(&self.file, |name, _, member| {
+            visit(name, member).map_err(WalkError::from)
         });
-        if walked.map_err(|broken| broken.into_failure(path))? != self.sums {
+        if result.map_err(|broken| broken.into_failure(path))? != self.sums {
             return Err(Failure::new(ErrorCode::HashMismatch).with("path", path.display()));
         }
         Ok(())
@@ -89,7 +89,7 @@ impl WholeBackup {
                 let reader = kreisnetz_bundle::Reader::open(member).ok();
                 update =
                     reader.and_then(|mut reader| reader.find(&self.identity.publisher()).ok()?);
-            } else if name == charter_file::NAME && self.data.signed {
+            } else if name == charter_file::FILE_NAME && self.data.signed {
                 let mut bytes = Vec::new();
                 let read = member.take(CHAIN_BYTES_MAX as u64).read_to_end(&mut bytes);
                 charter = read.ok().and_then(|_| Chain::parse(&bytes).ok());
@@ -105,7 +105,7 @@ impl WholeBackup {
         let mut config = None;
         self.walk(|name, member| {
             if name == "config.toml" && self.data.signed {
-                config = std::io::read_to_string(member.take(SMALL_BYTES_MAX)).ok();
+                config = std::io::read_to_string(member.take(IN_MEMORY_BYTES_MAX)).ok();
             }
             Ok(())
         })?;
@@ -162,50 +162,56 @@ impl WholeBackup {
 ///
 /// `not_found`; `import_invalid` if the file is not a backup; `hash_mismatch` if it is truncated or
 /// modified; `proof_invalid` if the catalog fails verification.
-pub(crate) fn verify(path: &Path) -> Result<WholeBackup, Failure> {
+pub(crate) fn verify(path: &Path) -> Result<VerifiedBackup, Failure> {
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     let bytes = file
         .metadata()
         .map_err(|error| io_failure(path, &error))?
         .len();
-    let (mut about, mut report, mut members) = (None, None, 0);
-    let walked = walk(&file, |name, bytes, source| {
+    let (mut metadata, mut report, mut members) = (None, None, 0);
+    let result = walk(&file, |name, bytes, source| {
         members += 1;
         match name {
-            ABOUT => about = Some(about_of(&text(source, bytes, SMALL_BYTES_MAX)?)?),
-            CATALOG => report = Some(catalog(source)?),
+            METADATA => {
+                metadata = Some(parse_metadata(&read_string(
+                    source,
+                    bytes,
+                    IN_MEMORY_BYTES_MAX,
+                )?)?)
+            }
+            CATALOG => report = Some(verify_catalog(source)?),
             _ => {}
         }
-        Ok::<_, Broken>(())
+        Ok::<_, WalkError>(())
     });
-    let sums = walked.map_err(|broken| broken.into_failure(path))?;
-    let lacks = || {
+    let sums = result.map_err(|broken| broken.into_failure(path))?;
+    let incomplete = || {
         Failure::new(ErrorCode::ImportInvalid)
             .detail("backup")
             .with("file", path.display())
-            .with("why", "parts are missing")
+            .with("why", "required members are missing")
     };
-    let (about, report) = about.zip(report).ok_or_else(lacks)?;
+    let (metadata, report) = metadata.zip(report).ok_or_else(incomplete)?;
     let own = report
         .catalogs
         .first()
-        .filter(|_| report.holds() && report.catalogs.len() == 1)
+        .filter(|_| report.is_valid() && report.catalogs.len() == 1)
         .ok_or_else(|| invalid_catalog(path.display()))?;
     let data = BackupData {
         file: path.display().to_string(),
         bytes,
         publisher: own.identity.publisher().to_string(),
         check_digits: own.identity.publisher().check_digits().to_string(),
-        signed: signature::holds(&sums, &own.head),
-        slug: about.slug,
-        created: Some(about.created),
+        signed: signature::is_valid(&sums, &own.head),
+        slug: metadata.slug,
+        created: Some(metadata.created),
         epoch: own.head.epoch,
         seq: own.head.seq,
         entries: own.entries,
         members,
         ..BackupData::default()
     };
-    Ok(WholeBackup {
+    Ok(VerifiedBackup {
         data,
         identity: own.identity.clone(),
         file,
@@ -219,16 +225,19 @@ fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
         .with("file", file)
 }
 
-fn about_of(text: &str) -> Result<About, ArchiveError> {
-    let about: About =
-        serde_json::from_str(text).map_err(|error| ArchiveError::Foreign(error.to_string()))?;
-    if about.schema == SCHEMA {
-        Ok(about)
+fn parse_metadata(text: &str) -> Result<Metadata, ArchiveError> {
+    let metadata: Metadata =
+        serde_json::from_str(text).map_err(|error| ArchiveError::Malformed(error.to_string()))?;
+    if metadata.schema == SCHEMA {
+        Ok(metadata)
     } else {
-        Err(ArchiveError::Foreign(format!("of schema {}", about.schema)))
+        Err(ArchiveError::Malformed(format!(
+            "unsupported schema {}",
+            metadata.schema
+        )))
     }
 }
 
-fn catalog(source: &mut dyn Read) -> Result<BundleReport, ArchiveError> {
-    Bundle::verify(source, None).map_err(|error| ArchiveError::Foreign(error.to_string()))
+fn verify_catalog(source: &mut dyn Read) -> Result<BundleReport, ArchiveError> {
+    Bundle::verify(source, None).map_err(|error| ArchiveError::Malformed(error.to_string()))
 }

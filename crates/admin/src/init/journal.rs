@@ -13,13 +13,13 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 
 use kreisnetz_home::{
-    Home, SECRET_MODE, io_failure, read_file, require_absent, sync_folder_of, write_new,
+    Home, SECRET_MODE, io_failure, read_file, require_absent, sync_parent, write_new,
 };
 
 /// Separator between paths. NUL cannot occur in a path.
 const SEPARATOR: u8 = 0;
 /// Maximum journal size. Enough for about thirty paths of `PATH_MAX` (4 KiB).
-const LIST_BYTES_MAX: u64 = 256 * 1024;
+const JOURNAL_BYTES_MAX: u64 = 256 * 1024;
 
 pub struct Journal;
 
@@ -33,16 +33,16 @@ impl Journal {
             list.extend_from_slice(path.as_os_str().as_bytes());
             list.push(SEPARATOR);
         }
-        write_new(&home.unfinished(), SECRET_MODE, &list)
+        write_new(&home.init_journal(), SECRET_MODE, &list)
     }
 
     /// Removes the files left by an interrupted run.
-    pub(super) fn clear(home: &Home) -> Result<(), Failure> {
-        let trace = home.unfinished();
-        let list = match read_file(&trace, LIST_BYTES_MAX) {
+    pub(super) fn roll_back(home: &Home) -> Result<(), Failure> {
+        let journal = home.init_journal();
+        let list = match read_file(&journal, JOURNAL_BYTES_MAX) {
             Ok(list) => list,
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
-            Err(error) => return Err(io_failure(&trace, &error)),
+            Err(error) => return Err(io_failure(&journal, &error)),
         };
         // Ignore a truncated last path: no file is created until the journal is complete.
         for path in list
@@ -51,13 +51,13 @@ impl Journal {
         {
             remove(Path::new(OsStr::from_bytes(path)))?;
         }
-        remove(&trace)
+        remove(&journal)
     }
 
     /// Commits the files by removing the journal.
-    pub fn end(home: &Home) -> Result<(), Failure> {
-        remove(&home.unfinished())?;
-        sync_folder_of(&home.unfinished())
+    pub fn commit(home: &Home) -> Result<(), Failure> {
+        remove(&home.init_journal())?;
+        sync_parent(&home.init_journal())
     }
 }
 

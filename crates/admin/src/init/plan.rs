@@ -9,7 +9,7 @@ use kreisnetz_identity::{NetworkId, PublisherId};
 use kreisnetz_net::proxy::Proxy;
 
 use crate::init::InitRequest;
-use kreisnetz_authoring::holder::Holder;
+use kreisnetz_authoring::owner::IdentityOwner;
 use kreisnetz_home::{Home, charter_file};
 
 /// Examples of role mailboxes, shown in the error for an invalid contact.
@@ -19,7 +19,7 @@ const NETWORK_NAME: &str = "kreisnetz";
 
 /// Validated input for a new identity.
 pub(super) struct Plan {
-    pub(super) holder: Holder,
+    pub(super) holder: IdentityOwner,
     pub(super) charter: Chain,
     /// Whether the home already has a charter, which `init` never replaces.
     pub(super) has_charter: bool,
@@ -28,8 +28,8 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub(super) fn of(request: &InitRequest) -> Result<Self, Failure> {
-        let holder = super::holder::wanted(request)?;
+    pub(super) fn from_request(request: &InitRequest) -> Result<Self, Failure> {
+        let holder = super::holder::from_request(request)?;
         check_contact(&request.contact)?;
         let proxy = request.proxy.as_str();
         if !matches!(proxy, "env" | "none" | "") && Proxy::new(proxy, "", None).is_err() {
@@ -38,26 +38,30 @@ impl Plan {
                 .with("value", proxy));
         }
         let home = Home::new(&request.home);
-        let given = request.network.as_deref().map(read_given).transpose()?;
-        let held = home.charter().exists();
-        let held = held.then(|| charter_file::of_home(&home)).transpose()?;
+        let given = request
+            .network
+            .as_deref()
+            .map(read_network_file)
+            .transpose()?;
+        let existing = home.charter().exists();
+        let existing = existing.then(|| charter_file::load(&home)).transpose()?;
         let mut is_file_unused = false;
-        if let (Some(held), Some(given)) = (&held, &given) {
-            charter_file::require_network(given, held.network())?;
-            is_file_unused = !held.contains(&given.digest());
+        if let (Some(existing), Some(given)) = (&existing, &given) {
+            charter_file::require_network(given, existing.network())?;
+            is_file_unused = !existing.contains(&given.digest());
         }
         Ok(Self {
             holder,
-            has_charter: held.is_some(),
+            has_charter: existing.is_some(),
             is_file_unused,
-            charter: (held.as_deref().cloned().or(given))
-                .unwrap_or_else(|| Chain::unfounded(NetworkId::real(), NETWORK_NAME)),
+            charter: (existing.as_deref().cloned().or(given))
+                .unwrap_or_else(|| Chain::unfounded(NetworkId::production(), NETWORK_NAME)),
         })
     }
 }
 
 /// Reads the `--network` file, rejecting a proposal that lacks enough signatures.
-fn read_given(path: &std::path::Path) -> Result<Chain, Failure> {
+fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approvals = chain.approvals();
     if !approvals.is_empty() && approvals.iter().all(|it| it.signers.len() < it.needed) {

@@ -10,8 +10,8 @@ use crate::init::InitRequest;
 use kreisnetz_home::config::CONFIG_BYTES_MAX;
 use kreisnetz_home::{Home, io_failure, read_text};
 
-pub(super) fn text(plan: &Plan, request: &InitRequest) -> String {
-    let mut text = of(&plan.holder.key(), &request.contact);
+pub(super) fn render(plan: &Plan, request: &InitRequest) -> String {
+    let mut text = node_section(&plan.holder.key(), &request.contact);
     // Omit the default.
     if !matches!(request.proxy.as_str(), "" | "env") {
         let mut settings = DocumentMut::new();
@@ -23,7 +23,7 @@ pub(super) fn text(plan: &Plan, request: &InitRequest) -> String {
 }
 
 /// Renders the `[node]` section. `county` is an AGS or slug; an empty `contact` is omitted.
-fn of(county: &str, contact: &str) -> String {
+fn node_section(county: &str, contact: &str) -> String {
     let mut settings = DocumentMut::new();
     settings["node"] = table();
     settings["node"]["county"] = value(county);
@@ -34,18 +34,18 @@ fn of(county: &str, contact: &str) -> String {
 }
 
 /// Reads `node.contact` from the home's config file.
-pub(super) fn contact(home: &Home) -> Result<Option<String>, Failure> {
+pub(super) fn read_contact(home: &Home) -> Result<Option<String>, Failure> {
     let path = home.config();
     let text = match read_text(&path, CONFIG_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(io_failure(&path, &error)),
     };
-    let wrong = |error: toml_edit::TomlError| {
+    let invalid = |error: toml_edit::TomlError| {
         Failure::new(ErrorCode::ConfigInvalid)
             .with("reason", format!("{}: {error}", path.display()))
     };
-    let settings: DocumentMut = text.parse().map_err(wrong)?;
+    let settings: DocumentMut = text.parse().map_err(invalid)?;
     let contact = settings.get("node").and_then(|node| node.get("contact"));
     Ok(contact
         .and_then(|contact| contact.as_str())

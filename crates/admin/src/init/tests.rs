@@ -32,20 +32,20 @@ pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> 
     let mut request = request(folder);
     county.clone_into(&mut request.county);
     request.network = network.map(Path::to_owned);
-    init(&request, clock(), &mut Unattended).unwrap();
+    init(&request, clock(), &mut NonInteractive).unwrap();
     Home::new(request.home)
 }
 
 fn clock() -> Clock {
-    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+    Clock::fixed("2026-11-23T13:00:00Z").unwrap()
 }
 
-fn seeded(request: &InitRequest) -> Result<Initialised, Failure> {
+fn init_seeded(request: &InitRequest) -> Result<InitOutcome, Failure> {
     init_with(
         request,
         clock(),
-        |whose| Ok(Entropy::of_seed(b"42", whose)),
-        &mut Unattended,
+        |label| Ok(Entropy::from_seed(b"42", label)),
+        &mut NonInteractive,
     )
 }
 
@@ -67,15 +67,15 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 #[test]
 fn creates_files_with_correct_modes() {
     let folder = TempDir::new().unwrap();
-    let done = seeded(&request(folder.path())).unwrap();
+    let outcome = init_seeded(&request(folder.path())).unwrap();
     assert_eq!(
         (
-            done.data.publisher.slug.as_str(),
-            done.data.publisher.ags.as_deref()
+            outcome.data.publisher.slug.as_str(),
+            outcome.data.publisher.ags.as_deref()
         ),
         ("uelzen", Some("03360"))
     );
-    assert!(done.data.peer_id.starts_with("12D3KooW"));
+    assert!(outcome.data.peer_id.starts_with("12D3KooW"));
     let home = Home::new(folder.path().join("home"));
     let secrets = [
         home.signing_key(),
@@ -87,21 +87,21 @@ fn creates_files_with_correct_modes() {
         let mode = fs::metadata(path).unwrap().permissions().mode() & 0o777;
         assert_eq!(mode, 0o600, "{}", path.display());
     }
-    for listed in &done.data.files {
+    for listed in &outcome.data.files {
         assert!(home.resolve(&listed.path).is_file(), "{}", listed.path);
     }
     assert_eq!(
         store::own_identity(&home).unwrap().publisher().to_string(),
-        done.data.publisher.id
+        outcome.data.publisher.id
     );
 }
 
 #[test]
 fn repeated_init_changes_nothing() {
     let folder = TempDir::new().unwrap();
-    let first = seeded(&request(folder.path())).unwrap();
+    let first = init_seeded(&request(folder.path())).unwrap();
     let before = files(folder.path());
-    let second = seeded(&InitRequest {
+    let second = init_seeded(&InitRequest {
         county: "03360".to_owned(),
         ..request(folder.path())
     })
@@ -111,14 +111,14 @@ fn repeated_init_changes_nothing() {
         (second.data.publisher.id, second.data.peer_id),
         (first.data.publisher.id, first.data.peer_id)
     );
-    assert!(files(folder.path()) == before, "no file has changed");
+    assert!(files(folder.path()) == before, "files must be unchanged");
 }
 
 #[test]
 fn rejects_conflicting_second_init() {
     let folder = TempDir::new().unwrap();
     let first = request(folder.path());
-    seeded(&first).unwrap();
+    init_seeded(&first).unwrap();
     let other_contact = InitRequest {
         contact: "it@uelzen.example".to_owned(),
         ..first.clone()
@@ -130,9 +130,9 @@ fn rejects_conflicting_second_init() {
         },
         other_contact,
     ] {
-        let failure = seeded(&other).unwrap_err();
+        let failure = init_seeded(&other).unwrap_err();
         assert_eq!(
-            (failure.slug(), failure.exit()),
+            (failure.code(), failure.exit_code()),
             (ErrorCode::AlreadyInitialised, 5)
         );
     }
@@ -148,7 +148,7 @@ fn rejects_conflicting_second_init() {
         ..first
     };
     assert_eq!(
-        seeded(&first).unwrap_err().slug(),
+        init_seeded(&first).unwrap_err().code(),
         ErrorCode::NetworkMismatch
     );
 }
@@ -259,8 +259,12 @@ fn rejects_invalid_input_before_writing() {
             ErrorCode::NotFound,
         ),
     ];
-    for (wrong, slug) in cases {
-        assert_eq!(seeded(&wrong).unwrap_err().slug(), slug, "{wrong:?}");
+    for (invalid, slug) in cases {
+        assert_eq!(
+            init_seeded(&invalid).unwrap_err().code(),
+            slug,
+            "{invalid:?}"
+        );
     }
     let given = folder.path().join("given.cbor");
     fs::write(&given, "name = 1").unwrap();
@@ -269,7 +273,7 @@ fn rejects_invalid_input_before_writing() {
         ..good.clone()
     };
     assert_eq!(
-        seeded(&damaged).unwrap_err().slug(),
+        init_seeded(&damaged).unwrap_err().code(),
         ErrorCode::ImportInvalid
     );
     assert!(!good.home.exists() && !good.sheet.unwrap().exists());
@@ -282,7 +286,7 @@ fn root_keys_only_appear_on_sheets() {
         root_keys: "2/3".parse().unwrap(),
         ..request(folder.path())
     };
-    seeded(&request).unwrap();
+    init_seeded(&request).unwrap();
     let home = Home::new(&request.home);
     let identity = Arc::new(store::own_identity(&home).unwrap());
     assert_eq!((identity.root_keys().len(), identity.threshold()), (3, 2));
@@ -334,15 +338,15 @@ fn requires_sheet_outside_home() {
         (Some(folder.path().join("link/sheet.txt")), ErrorCode::Usage),
         (None, ErrorCode::MissingInput),
     ] {
-        let failure = seeded(&InitRequest {
+        let failure = init_seeded(&InitRequest {
             sheet,
             ..good.clone()
         })
         .unwrap_err();
-        assert_eq!(failure.slug(), code);
+        assert_eq!(failure.code(), code);
         assert!(!Home::new(&good.home).is_initialised());
     }
-    seeded(&good).unwrap();
+    init_seeded(&good).unwrap();
 }
 
 #[test]
@@ -353,8 +357,8 @@ fn municipality_and_partner_choose_names() {
         name: Some("Uelzen".to_owned()),
         ..request(folder.path())
     };
-    let made = seeded(&town).unwrap().data;
-    let publisher = &made.publisher;
+    let data = init_seeded(&town).unwrap().data;
+    let publisher = &data.publisher;
     assert_eq!(
         (publisher.ags.as_deref(), publisher.slug.as_str()),
         (Some("03360025"), "gemeinde-uelzen-03360025"),
@@ -364,13 +368,13 @@ fn municipality_and_partner_choose_names() {
         (publisher.kind, publisher.land.as_deref()),
         (kreisnetz_api::PublisherKind::Municipality, Some("03"))
     );
-    assert!(seeded(&town).unwrap().unchanged);
+    assert!(init_seeded(&town).unwrap().unchanged);
     let other = InitRequest {
         name: Some("Hansestadt Uelzen".to_owned()),
         ..town
     };
     assert_eq!(
-        seeded(&other).unwrap_err().slug(),
+        init_seeded(&other).unwrap_err().code(),
         ErrorCode::AlreadyInitialised
     );
 
@@ -379,9 +383,9 @@ fn municipality_and_partner_choose_names() {
         partner: Some("Netzwerk ländliche Räume e. V.".to_owned()),
         ..request(folder.path())
     };
-    let made = seeded(&partner).unwrap().data;
+    let data = init_seeded(&partner).unwrap().data;
     assert_eq!(
-        (made.publisher.ags, made.publisher.name.as_untrusted()),
+        (data.publisher.ags, data.publisher.name.as_untrusted()),
         (None, "Partner „Netzwerk ländliche Räume e. V.“")
     );
     assert_eq!(
@@ -395,7 +399,7 @@ fn municipality_and_partner_choose_names() {
 #[test]
 fn dry_run_writes_nothing() {
     let folder = TempDir::new().unwrap();
-    let plan = seeded(&InitRequest {
+    let plan = init_seeded(&InitRequest {
         dry_run: true,
         ..request(folder.path())
     })
@@ -408,7 +412,7 @@ fn dry_run_writes_nothing() {
 fn interrupted_init_can_be_retried() {
     let folder = TempDir::new().unwrap();
     let request = request(folder.path());
-    seeded(&request).unwrap();
+    init_seeded(&request).unwrap();
     let home = Home::new(&request.home);
     // Simulate a crash just before the journal is removed.
     let mut list = Vec::new();
@@ -419,21 +423,21 @@ fn interrupted_init_can_be_retried() {
         list.extend_from_slice(path.as_os_str().as_encoded_bytes());
         list.push(0);
     }
-    fs::write(home.unfinished(), &list).unwrap();
+    fs::write(home.init_journal(), &list).unwrap();
     assert!(!home.is_initialised());
-    let again = seeded(&request).unwrap();
-    assert!(!again.unchanged && home.is_initialised() && !home.unfinished().exists());
+    let again = init_seeded(&request).unwrap();
+    assert!(!again.unchanged && home.is_initialised() && !home.init_journal().exists());
     assert!(
         home.charter().exists(),
-        "what the first run had left was not taken for a person's"
+        "the leftover charter must be recreated"
     );
 }
 
 #[test]
 fn defaults_to_real_network_without_trustees() {
     let folder = TempDir::new().unwrap();
-    let data = seeded(&request(folder.path())).unwrap().data;
-    let real = kreisnetz_identity::NetworkId::real().to_string();
+    let data = init_seeded(&request(folder.path())).unwrap().data;
+    let real = kreisnetz_identity::NetworkId::production().to_string();
     assert_eq!((data.network.id, data.network.trustees), (real, 0));
     assert_eq!(data.next[0], "kreisnetz charter take FILE");
 }
@@ -444,8 +448,8 @@ fn never_overwrites_a_sheet() {
     let request = request(folder.path());
     let theirs = folder.path().join("sheet.txt");
     fs::write(&theirs, "precious").unwrap();
-    assert_eq!(seeded(&request).unwrap_err().slug(), ErrorCode::Exists);
+    assert_eq!(init_seeded(&request).unwrap_err().code(), ErrorCode::Exists);
     let sheet = Some(folder.path().join("other.txt"));
-    seeded(&InitRequest { sheet, ..request }).unwrap();
+    init_seeded(&InitRequest { sheet, ..request }).unwrap();
     assert_eq!(fs::read_to_string(&theirs).unwrap(), "precious");
 }

@@ -18,25 +18,25 @@ use kreisnetz_store::{PublishError, Store};
 use toml_edit::{DocumentMut, value};
 
 use super::selection::Selection;
-use crate::backup::{WholeBackup, unpack_missing};
+use crate::backup::{VerifiedBackup, unpack_missing};
 use crate::init::Journal;
-use kreisnetz_authoring::holder::Holder;
 use kreisnetz_authoring::initial_drafts::node as node_draft;
+use kreisnetz_authoring::owner::IdentityOwner;
 use kreisnetz_authoring::{FileLister, write_missing_drafts};
-use kreisnetz_home::config::{Config, Loaded};
-use kreisnetz_home::store::{self, fault_failure, read_failure};
+use kreisnetz_home::config::{Config, LoadedConfig};
+use kreisnetz_home::store::{self, read_failure, storage_failure};
 use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::{
-    FOLDER_MODE, Home, PLAIN_MODE, Room, create_folder, io_failure, peer_id, read_text, replace,
-    write_key,
+    DiskSpace, FOLDER_MODE, Home, PLAIN_MODE, create_folder, io_failure, peer_id, read_text,
+    replace, write_key,
 };
 use kreisnetz_replica::files::{AssetFiles, OwnFiles, open_store};
 use kreisnetz_replica::index;
 
 pub(super) struct Installation<'a> {
-    pub(super) loaded: &'a Loaded,
+    pub(super) loaded: &'a LoadedConfig,
     pub(super) charter: &'a Chain,
-    pub(super) backup: Option<&'a WholeBackup>,
+    pub(super) backup: Option<&'a VerifiedBackup>,
     pub(super) is_store_damaged: bool,
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
@@ -52,10 +52,10 @@ impl Installation<'_> {
         let home = Home::new(self.loaded.home());
         let mut warnings = Vec::new();
         // A full disk must not prevent revoking a stolen key.
-        Room::of(&home).claim();
+        DiskSpace::new(&home).make_space();
         // Remove the journal of any interrupted `init`. Otherwise the next `init` would roll back
         // that run and delete the recovered files.
-        Journal::end(&home)?;
+        Journal::commit(&home)?;
         match self.backup.filter(|_| !home.store().exists()) {
             Some(backup) if backup.data.signed => unpack_missing(&home, backup)?,
             Some(_) => warnings.push(Warning::new("recover_unsigned", None)),
@@ -71,7 +71,7 @@ impl Installation<'_> {
             ));
         }
         // `migrate --undo` must not bring the old epoch back.
-        StoreCopy::of(&home).discard()?;
+        StoreCopy::new(&home).discard()?;
         let mut store = self.open_store(&home)?;
         self.sign(&mut store, now)?;
         write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
@@ -111,9 +111,9 @@ impl Installation<'_> {
     /// which restoring a backup may have changed.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
-        let config = self.loaded.config_of(home.root())?;
+        let config = self.loaded.config_for_home(home.root())?;
         if config.node.county.is_empty()
-            && let Some(holder) = Holder::of(identity)
+            && let Some(holder) = IdentityOwner::from_identity(identity)
         {
             self.loaded
                 .set("node.county", &holder.key(), false, false)?;
@@ -142,7 +142,7 @@ impl Installation<'_> {
         );
         match kreisnetz_store::recover(store, self.signer, &leaves, entries, now) {
             Ok(_) => Ok(()),
-            Err(PublishError::Storage(fault)) => Err(fault_failure(&fault)),
+            Err(PublishError::Storage(fault)) => Err(storage_failure(&fault)),
             Err(PublishError::Read(error)) => Err(read_failure(error)),
             Err(error) => Err(Failure::new(ErrorCode::ExpectationFailed)
                 .detail("recover")
@@ -158,7 +158,10 @@ impl Installation<'_> {
             *draft.get_mut("nodes")?.get_mut(0)?.get_mut("peer_id")? = value(&peer);
             Some(draft.to_string())
         });
-        let new = || Holder::of(self.signer.identity()).map(|holder| node_draft(&holder, &peer));
+        let new = || {
+            IdentityOwner::from_identity(self.signer.identity())
+                .map(|holder| node_draft(&holder, &peer))
+        };
         let Some(text) = edited.or_else(|| new().filter(|_| !path.exists())) else {
             return Ok(());
         };
@@ -177,12 +180,12 @@ impl Installation<'_> {
             .selection
             .bytes()
             .filter_map(|bytes| Entry::parse(bytes).ok());
-        for asset in entries.filter_map(|entry| AssetFiles::of(own, &entry)) {
+        for asset in entries.filter_map(|entry| AssetFiles::from_entry(own, &entry)) {
             let slug = &asset.subject.1;
-            if let Some(manifest) = manifest_of_draft(drafts, slug)
-                && manifest.digest() == asset.promised.digest
+            if let Some(manifest) = draft_manifest(drafts, slug)
+                && manifest.digest() == asset.summary.digest
             {
-                files.take_over(own, drafts, slug, &manifest)?;
+                files.import(own, drafts, slug, &manifest)?;
             }
         }
         Ok(())
@@ -193,7 +196,7 @@ fn read_draft(path: &Path) -> Option<DocumentMut> {
     read_text(path, DRAFT_BYTES_MAX as u64).ok()?.parse().ok()
 }
 
-fn manifest_of_draft(drafts: &Path, slug: &Slug) -> Option<Manifest> {
+fn draft_manifest(drafts: &Path, slug: &Slug) -> Option<Manifest> {
     let draft = read_draft(&drafts.join(format!("{slug}.toml")))?;
     let (listed, lister) = (draft.get("files")?, FileLister::new(drafts.to_owned()));
     let mut files = Vec::new();

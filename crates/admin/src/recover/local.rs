@@ -12,19 +12,19 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_store::{Reader, layout_of};
+use kreisnetz_store::{Reader, layout_version};
 
-use super::selection::NODE;
+use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
-use crate::backup::{self, WholeBackup};
-use kreisnetz_home::config::Loaded;
-use kreisnetz_home::store::{ask_store, open_failure, own_identity_of, read_failure};
+use crate::backup::{self, VerifiedBackup};
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::store::{open_failure, query_store, read_failure, read_own_identity};
 use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
 use kreisnetz_replica::derived::{Derived, derive};
 
 /// The usable contents of a home, which may be empty or damaged.
 #[derive(Debug, Default)]
-pub(super) struct Held {
+pub(super) struct LocalState {
     pub(super) identity: Option<Identity>,
     pub(super) catalog: Option<Catalog>,
     /// The catalog without the foreign changes. Only set during an alarm.
@@ -41,37 +41,37 @@ pub(super) struct Held {
     pub(super) is_damaged: bool,
 }
 
-impl Held {
+impl LocalState {
     /// Reads a home. The caller must hold its lock.
-    pub(super) fn read(home: &Home, loaded: &Loaded) -> Result<Self, Failure> {
-        let mut held = Self::default();
+    pub(super) fn read(home: &Home, loaded: &LoadedConfig) -> Result<Self, Failure> {
+        let mut state = Self::default();
         if home.store().exists() {
-            match ask_store(home, || held.read_store(home)) {
+            match query_store(home, || state.read_store(home)) {
                 Err(failure)
                     if matches!(
-                        failure.slug(),
+                        failure.code(),
                         ErrorCode::StoreDamaged | ErrorCode::NotInitialised
                     ) =>
                 {
-                    held.is_damaged = true;
+                    state.is_damaged = true;
                 }
                 read => read?,
             }
         }
-        held.identity = held
+        state.identity = state
             .identity
             .or_else(|| identity_file::read(&home.identity()).ok());
         let home = home.clone().with_credential(loaded.variables());
-        let identity = held.identity.clone().map(Arc::new);
+        let identity = state.identity.clone().map(Arc::new);
         let signer = identity.and_then(|identity| home.read_signer(identity).ok());
-        held.epoch = signer.as_ref().map(|signer| signer.epoch());
-        held.has_key = match (&held.catalog, signer) {
-            (Some(catalog), Some(signer)) => catalog.head.is_under(signer.delegation()),
+        state.epoch = signer.as_ref().map(|signer| signer.epoch());
+        state.has_key = match (&state.catalog, signer) {
+            (Some(catalog), Some(signer)) => catalog.head.has_delegation(signer.delegation()),
             // Only the service can read a credential, so assume that it contains the key.
             (_, None) => home.uses_credential(),
             (None, Some(_)) => false,
         };
-        Ok(held)
+        Ok(state)
     }
 
     /// On error, keeps the fields that were already read.
@@ -79,23 +79,27 @@ impl Held {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
         // Called for its side effect of repairing the store after a crash.
-        layout_of(&path).map_err(failed)?;
+        layout_version(&path).map_err(failed)?;
         let reader = Reader::open_read_only(&path).map_err(failed)?;
-        let identity = self.identity.insert(own_identity_of(&reader)?);
-        if let Some(head) = reader.head_of(identity).map_err(read_failure)? {
+        let identity = self.identity.insert(read_own_identity(&reader)?);
+        if let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? {
             if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
-                self.trusted = Some(trusted(&reader, head.clone(), leaves)?);
+                self.trusted = Some(load_trusted(&reader, head.clone(), leaves)?);
             }
             let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
-            self.catalog = Some(catalog(&reader, head, leaves)?);
+            self.catalog = Some(load_catalog(&reader, head, leaves)?);
         }
-        self.contacts = contacts(&reader, identity)?;
+        self.contacts = load_contacts(&reader, identity)?;
         self.derived = Some(derive(&reader)?);
         Ok(())
     }
 }
 
-fn catalog(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
+fn load_catalog(
+    reader: &Reader,
+    head: Verified<Head>,
+    leaves: Vec<Leaf>,
+) -> Result<Catalog, Failure> {
     let entries = leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| {
         let bytes = reader.entry(&digest).map_err(read_failure)?;
         Ok((digest, bytes.ok_or(ErrorCode::StoreDamaged)?))
@@ -109,7 +113,11 @@ fn catalog(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<C
 
 /// Loads the trusted catalog, including entries that an attacker erased if they are still in
 /// quarantine.
-fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<Catalog, Failure> {
+fn load_trusted(
+    reader: &Reader,
+    head: Verified<Head>,
+    leaves: Vec<Leaf>,
+) -> Result<Catalog, Failure> {
     let mut entries = BTreeMap::new();
     for leaf in &leaves {
         let Some((digest, _)) = leaf.entry() else {
@@ -129,8 +137,8 @@ fn trusted(reader: &Reader, head: Verified<Head>, leaves: Vec<Leaf>) -> Result<C
 }
 
 /// Returns the peers that the operator dialled, followed by those listed in other catalogs.
-fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
-    let memory = reader.memory("network").map_err(read_failure)?;
+fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
+    let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
         memory.and_then(|bytes| serde_json::from_slice(&bytes).ok());
     let mut contacts: Vec<Contact> = memory
@@ -139,7 +147,7 @@ fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
         .into_values()
         .flatten()
         .collect();
-    let slug = NODE.parse().map_err(Failure::internal)?;
+    let slug = NODE_SLUG.parse().map_err(Failure::internal)?;
     let publishers = reader.publishers().map_err(read_failure)?;
     for publisher in publishers
         .iter()
@@ -162,13 +170,13 @@ fn contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
 /// The file passed to `--from`.
 #[derive(Debug)]
 pub(super) enum SourceFile {
-    Backup(Box<WholeBackup>),
+    Backup(Box<VerifiedBackup>),
     Bundle(PathBuf),
 }
 
 impl SourceFile {
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
-        match kreisnetz_bundle::Reader::open(source(path)?) {
+        match kreisnetz_bundle::Reader::open(open_buffered(path)?) {
             Err(kreisnetz_bundle::OpenError::NotABundle) => {
                 Ok(Self::Backup(Box::new(backup::verify(path)?)))
             }
@@ -177,7 +185,7 @@ impl SourceFile {
         }
     }
 
-    pub(super) fn backup(&self) -> Option<&WholeBackup> {
+    pub(super) fn backup(&self) -> Option<&VerifiedBackup> {
         match self {
             Self::Backup(backup) => Some(backup),
             Self::Bundle(_) => None,
@@ -190,7 +198,7 @@ impl SourceFile {
             return Ok(None);
         };
         let report =
-            Bundle::verify(source(path)?, None).map_err(|error| unreadable(path, &error))?;
+            Bundle::verify(open_buffered(path)?, None).map_err(|error| unreadable(path, &error))?;
         let mut identities = report.catalogs.into_iter().map(|catalog| catalog.identity);
         Ok(identities.find(|identity| identity.root_keys().contains(root)))
     }
@@ -202,7 +210,7 @@ impl SourceFile {
                 (backup.data.file.clone(), is_own.then_some(backup.read()?.0))
             }
             Self::Bundle(path) => {
-                let mut reader = kreisnetz_bundle::Reader::open(source(path)?)
+                let mut reader = kreisnetz_bundle::Reader::open(open_buffered(path)?)
                     .map_err(|error| unreadable(path, &error))?;
                 let found = reader.find(&identity.publisher());
                 let found = found.map_err(|error| unreadable(path, &error))?;
@@ -219,7 +227,7 @@ impl SourceFile {
     }
 }
 
-fn source(path: &Path) -> Result<BufReader<std::fs::File>, Failure> {
+fn open_buffered(path: &Path) -> Result<BufReader<std::fs::File>, Failure> {
     open_file(path)
         .map(BufReader::new)
         .map_err(|error| io_failure(path, &error))
@@ -234,7 +242,10 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
 }
 
 /// Returns the settings for the recovered node. If the home is empty, they come from the backup.
-pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loaded, Failure> {
+pub(super) fn settings(
+    loaded: &LoadedConfig,
+    file: Option<&SourceFile>,
+) -> Result<LoadedConfig, Failure> {
     let home = Home::new(loaded.home());
     let is_empty = !home.store().exists() && home.config().symlink_metadata().is_err();
     if let Some(backup) = file.and_then(SourceFile::backup).filter(|_| is_empty)
@@ -251,28 +262,28 @@ pub(super) fn settings(loaded: &Loaded, file: Option<&SourceFile>) -> Result<Loa
 /// home, the backup, the machine or the sheets. Newer versions from these sources or from a bundle
 /// are then applied if a majority of trustees signed them.
 pub(super) fn charter(
-    loaded: &Loaded,
+    loaded: &LoadedConfig,
     request: &RecoverRequest,
     file: Option<&SourceFile>,
     identity: Option<&Identity>,
 ) -> Result<Chain, Failure> {
     let given = request.network.as_deref().map(charter_file::read);
-    let (of_backup, of_bundle) = match file {
+    let (from_backup, from_bundle) = match file {
         Some(SourceFile::Backup(backup)) => (backup.read()?.1, None),
         Some(SourceFile::Bundle(path)) => {
-            let reader = kreisnetz_bundle::Reader::open(source(path)?);
+            let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
             (None, reader.ok().and_then(|reader| reader.charter()))
         }
         None => (None, None),
     };
-    let of_path = |path: PathBuf| charter_file::read(&path).ok();
+    let read_charter = |path: PathBuf| charter_file::read(&path).ok();
     let local = [
-        of_path(Home::new(loaded.home()).charter()),
-        of_backup,
-        loaded.machine_charter_file().and_then(of_path),
+        read_charter(Home::new(loaded.home()).charter()),
+        from_backup,
+        loaded.system_charter_file().and_then(read_charter),
     ];
-    let of_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
-    let mut known: Vec<Chain> = local.into_iter().chain(of_sheets).flatten().collect();
+    let from_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
+    let mut known: Vec<Chain> = local.into_iter().chain(from_sheets).flatten().collect();
     known.retain(|chain| identity.is_none_or(|identity| identity.network() == chain.network()));
     let first = known.iter().min_by_key(|it| !charter_file::is_founded(it));
     let mut chain = given
@@ -283,7 +294,7 @@ pub(super) fn charter(
                 .with("flag", "--network")
                 .hint("charter")
         })?;
-    let others = known.iter().chain(&of_bundle);
+    let others = known.iter().chain(&from_bundle);
     chain.extend(others.flat_map(|other| other.versions().cloned()));
     Ok(chain)
 }

@@ -21,7 +21,7 @@ use tokio::runtime::{Builder, Runtime};
 use tokio::time::timeout;
 
 use super::Catalog;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 
 /// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
 const PEERS_MAX: usize = 16;
@@ -41,22 +41,22 @@ pub(super) struct Peers {
 /// Combined responses of all peers.
 #[derive(Debug, Default)]
 pub(super) struct Fetched {
-    pub(super) asked: usize,
+    pub(super) queried: usize,
     /// Number of peers that sent a valid catalog or reported having none.
-    pub(super) answered: usize,
+    pub(super) responded: usize,
     /// The highest-ranked valid catalog.
     pub(super) catalog: Option<Catalog>,
     /// Highest epoch among valid heads whose leaves were withheld.
     pub(super) epoch: Option<u64>,
     /// An address that was not dialled because it is outside `network.private_ranges`.
-    pub(super) private: Option<IpAddr>,
+    pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
     /// Keeps the higher-ranked of two catalogs, and fills in its missing entries from the
     /// lower-ranked one.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
-        self.answered += 1;
+        self.responded += 1;
         if let Some(mut other) = self.catalog.take() {
             if other.head.rank() > catalog.head.rank() {
                 std::mem::swap(&mut catalog, &mut other);
@@ -78,7 +78,7 @@ enum Reply {
 impl Peers {
     /// Collects peer addresses from the settings, the charter and the store, in that order.
     pub(super) fn new(
-        loaded: &Loaded,
+        loaded: &LoadedConfig,
         charter: &Chain,
         own: Option<&Identity>,
         stored: &[Contact],
@@ -89,12 +89,13 @@ impl Peers {
         let trustees = charter.trustees.iter();
         let trustees = trustees.filter(|trustee| Some(trustee.publisher()) != own);
         let trustees = trustees.flat_map(|trustee| &trustee.addresses);
-        let named = settings.bootstrap.iter().chain(trustees);
-        let named = Contact::merged(named.filter_map(|address| Contact::parse(address).ok()));
+        let configured = settings.bootstrap.iter().chain(trustees);
+        let configured =
+            Contact::merged(configured.filter_map(|address| Contact::parse(address).ok()));
         let ranges = settings.private_ranges.iter();
         let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
         let mut seen = BTreeSet::new();
-        let contacts = named
+        let contacts = configured
             .into_iter()
             .chain(stored.iter().cloned())
             .filter(|contact| {
@@ -118,8 +119,8 @@ impl Peers {
     /// Requests the catalog from all peers concurrently.
     pub(super) fn fetch(&self, identity: &Identity) -> Fetched {
         let mut fetched = Fetched {
-            asked: self.contacts.len(),
-            private: self.private_address(),
+            queried: self.contacts.len(),
+            private_address: self.private_address(),
             ..Fetched::default()
         };
         self.runtime.block_on(async {
@@ -132,7 +133,7 @@ impl Peers {
             while let Some(reply) = pulls.next().await {
                 match reply.ok().flatten() {
                     None => {}
-                    Some(Reply::Absent) => fetched.answered += 1,
+                    Some(Reply::Absent) => fetched.responded += 1,
                     Some(Reply::Head(head)) => fetched.epoch = fetched.epoch.max(Some(head.epoch)),
                     Some(Reply::Catalog(catalog)) => fetched.add(catalog),
                 }
@@ -185,16 +186,16 @@ impl Peers {
             let mut searches: FuturesUnordered<_> = searches
                 .map(|search| timeout(SEARCH_TIMEOUT, search))
                 .collect();
-            let mut is_answered = self.contacts.is_empty();
+            let mut any_completed = self.contacts.is_empty();
             while let Some(search) = searches.next().await {
                 match search {
                     Ok(Ok(Some(identity))) => return Ok(Some(identity)),
-                    Ok(Ok(None)) => is_answered = true,
+                    Ok(Ok(None)) => any_completed = true,
                     Ok(Err(_)) | Err(_) => {}
                 }
             }
             let failure = || unreachable(self.contacts.len(), self.private_address(), false);
-            is_answered.then_some(None).ok_or_else(failure)
+            any_completed.then_some(None).ok_or_else(failure)
         })
     }
 
@@ -243,15 +244,15 @@ async fn receive(
     mut stream: SyncStream,
     head: Verified<Head>,
 ) -> Option<Catalog> {
-    let mut pull = Pull::begin(head, Since::Nothing);
+    let mut pull = Pull::begin(head, Since::Start);
     loop {
         match pull.take(client.next_frame(&mut stream).await.ok()?) {
             (Some(more), Progress::More) => pull = more,
             (_, Progress::Complete(delta)) => {
                 // Accept missing entries: another peer may have them, and `Selection` fails if none
                 // does. Preferring an older but complete catalog would allow a rollback.
-                let absent = delta.absent();
-                let update = delta.verify_without(&LeafTree::default(), &absent, |_| None);
+                let absent = delta.absent_slugs();
+                let update = delta.verify_excluding(&LeafTree::default(), &absent, |_| None);
                 return update.ok().map(Catalog::from);
             }
             _ => return None,
@@ -261,9 +262,13 @@ async fn receive(
 
 /// Builds the error for unreachable peers. Suggests `--offline` only if the home has a catalog,
 /// since an offline recovery would otherwise publish an empty one.
-pub(super) fn unreachable(asked: usize, private: Option<IpAddr>, has_catalog: bool) -> Failure {
-    let failure = Failure::new(ErrorCode::Timeout).with("asked", asked);
-    match private {
+pub(super) fn unreachable(
+    queried: usize,
+    private_address: Option<IpAddr>,
+    has_catalog: bool,
+) -> Failure {
+    let failure = Failure::new(ErrorCode::Timeout).with("asked", queried);
+    match private_address {
         Some(address) if !has_catalog => failure
             .detail("private")
             .hint("private")

@@ -13,12 +13,12 @@ use super::Catalog;
 
 /// Slug of the entry that contains the old transport key. It is dropped, and the node publishes a
 /// new one.
-pub(super) const NODE: &str = "node";
+pub(super) const NODE_SLUG: &str = "node";
 /// Maximum number of tombstones carried over, so that an attacker cannot permanently fill the
 /// catalog with them.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
-const NAMED_MAX: usize = 20;
+const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
@@ -102,7 +102,10 @@ impl<'a> Selection<'a> {
             .detail("absent_entries")
             .hint("absent_entries")
             .with("missing", absent.len())
-            .with("slugs", absent[..absent.len().min(NAMED_MAX)].join(", ")))
+            .with(
+                "slugs",
+                absent[..absent.len().min(REPORTED_SLUGS_MAX)].join(", "),
+            ))
     }
 
     /// Returns the slugs matching `pattern`. Fails if there are none, so that a typo cannot let an
@@ -123,7 +126,7 @@ impl<'a> Selection<'a> {
                 .hint("pattern");
             return Err(failure.with("pattern", pattern));
         }
-        slugs.retain(|slug| slug.as_str() != NODE);
+        slugs.retain(|slug| slug.as_str() != NODE_SLUG);
         Ok(slugs)
     }
 
@@ -160,9 +163,9 @@ impl<'a> Selection<'a> {
     /// Returns the vouches in the newest catalog and the vouches to be published, each in slug
     /// order.
     pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
-        let vouch = |leaf: &&Leaf| Vouch::of(&Entry::parse(self.bytes_of(leaf)?).ok()?);
-        let of = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
-        (of(&self.newest), of(&self.chosen))
+        let vouch = |leaf: &&Leaf| Vouch::from_entry(&Entry::parse(self.bytes_of(leaf)?).ok()?);
+        let vouches_in = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
+        (vouches_in(&self.newest), vouches_in(&self.chosen))
     }
 
     pub(super) fn dropped(&self) -> Vec<String> {
@@ -203,7 +206,7 @@ impl<'a> Selection<'a> {
 
 fn leaves_of(catalog: Option<&Catalog>) -> Leaves<'_> {
     let leaves = catalog.into_iter().flat_map(|catalog| &catalog.leaves);
-    let leaves = leaves.filter(|leaf| leaf.slug().as_str() != NODE);
+    let leaves = leaves.filter(|leaf| leaf.slug().as_str() != NODE_SLUG);
     leaves.map(|leaf| (leaf.slug(), leaf)).collect()
 }
 

@@ -10,19 +10,19 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::backup::BackupRequest;
-use crate::init::{self, InitRequest, Unattended, test_home};
+use crate::init::{self, InitRequest, NonInteractive, test_home};
 use kreisnetz_home::config::{Sources, find_home, load};
 use kreisnetz_home::store;
 
 /// Scripted operator that enters the given keys and then confirms or declines.
-struct Script(Vec<RecoveryKey>, bool);
+struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
-impl Operator for Script {
-    fn key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
+impl Operator for ScriptedOperator {
+    fn prompt_key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
         self.0.pop().ok_or(ErrorCode::MissingInput.into())
     }
 
-    fn confirm(&mut self, _: &Answer<RecoverData>) -> Result<(), Failure> {
+    fn confirm(&mut self, _: &ApiResponse<RecoverData>) -> Result<(), Failure> {
         self.1.then_some(()).ok_or(ErrorCode::Declined.into())
     }
 }
@@ -33,7 +33,7 @@ struct County {
 }
 
 fn clock() -> Clock {
-    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+    Clock::fixed("2026-11-23T13:00:00Z").unwrap()
 }
 
 fn put(slug: &str) -> Change {
@@ -65,26 +65,26 @@ impl County {
         publish(&mut store::open(&self.home).unwrap(), &signer, publication).unwrap()
     }
 
-    fn loaded(&self) -> Loaded {
+    fn loaded(&self) -> LoadedConfig {
         let (system, variables) = (self.folder.path().join("etc"), BTreeMap::new());
-        let place = find_home(Some(self.home.root()), &variables, &system);
+        let location = find_home(Some(self.home.root()), &variables, &system);
         load(Sources {
-            place,
+            location,
             system,
             variables,
         })
         .unwrap()
     }
 
-    fn held(&self) -> Held {
-        Held::read(&self.home, &self.loaded()).unwrap()
+    fn local_state(&self) -> LocalState {
+        LocalState::read(&self.home, &self.loaded()).unwrap()
     }
 
     /// Signs the next head with a stolen key, adding `evil` and recalling `a`.
-    fn stolen(&self) -> Catalog {
-        let held = self.held().catalog.unwrap();
+    fn forged_catalog(&self) -> Catalog {
+        let held = self.local_state().catalog.unwrap();
         let tree = LeafTree::new(&held.leaves);
-        let revision = Revision::after(
+        let revision = Revision::next(
             Some(&held.head),
             &tree,
             vec![put("evil"), withdraw("a", "recall")],
@@ -111,12 +111,12 @@ impl County {
                 mut entries,
             },
             signer,
-        ) = (self.stolen(), self.signer());
+        ) = (self.forged_catalog(), self.signer());
         let live = leaves
             .iter()
             .filter_map(|leaf| entries.remove(&leaf.entry()?.0))
             .collect();
-        let since = kreisnetz_catalog::Since::Nothing;
+        let since = kreisnetz_catalog::Since::Start;
         let delta = kreisnetz_catalog::Delta {
             head,
             since,
@@ -133,7 +133,7 @@ impl County {
             self.folder.path().join("backup"),
         );
         let reader = store::open_reader(&self.home).unwrap();
-        let charter = charter_file::of_home(&self.home).unwrap();
+        let charter = charter_file::load(&self.home).unwrap();
         kreisnetz_replica::bundle::write_bundle(
             &reader,
             &charter,
@@ -150,7 +150,7 @@ impl County {
             target: target.clone(),
             now,
         };
-        crate::backup::perform(&self.loaded(), request).unwrap();
+        crate::backup::run(&self.loaded(), request).unwrap();
         target
     }
 
@@ -170,13 +170,13 @@ impl County {
     }
 
     fn recover(&self, request: RecoverRequest) -> Result<RecoverData, Failure> {
-        perform(
+        run(
             &self.loaded(),
             request,
-            &mut Script(Vec::new(), true),
+            &mut ScriptedOperator(Vec::new(), true),
             clock(),
         )
-        .map(|answer| answer.data)
+        .map(|response| response.data)
     }
 
     /// Returns the stored slugs, with tombstones prefixed by `-`.
@@ -188,7 +188,7 @@ impl County {
                 leaf.slug()
             )
         };
-        self.held()
+        self.local_state()
             .catalog
             .unwrap()
             .leaves
@@ -259,7 +259,7 @@ fn alarm_defaults_to_trusted_catalog() {
             .unwrap();
         assert_eq!(county.slugs(), expected);
         assert_eq!(data.source, CatalogSource::Trusted);
-        assert!(county.held().trusted.is_none());
+        assert!(county.local_state().trusted.is_none());
         if expected.len() == 2 {
             let ignored: Vec<_> = data
                 .ignored
@@ -285,7 +285,7 @@ fn restores_erased_entries_from_snapshot() {
     let path = county.folder.path().join("before.bundle");
     let reader = store::open_reader(&county.home).unwrap();
     let snapshot = Some(reader.snapshots(&own).unwrap()[0].1);
-    let charter = charter_file::of_home(&county.home).unwrap();
+    let charter = charter_file::load(&county.home).unwrap();
     let file = fs::File::create(&path).unwrap();
     kreisnetz_replica::bundle::write_bundle(&reader, &charter, &[own], snapshot, file).unwrap();
     drop(reader);
@@ -295,12 +295,12 @@ fn restores_erased_entries_from_snapshot() {
         ..county.request()
     };
     county.recover(request).unwrap();
-    assert_eq!(county.held().catalog.unwrap().entries.len(), 2);
+    assert_eq!(county.local_state().catalog.unwrap().entries.len(), 2);
 }
 
 #[test]
 fn only_blocked_entries_may_be_absent() {
-    let mut catalog = County::new().held().catalog.unwrap();
+    let mut catalog = County::new().local_state().catalog.unwrap();
     catalog
         .entries
         .remove(&catalog.leaves[0].entry().unwrap().0);
@@ -310,7 +310,7 @@ fn only_blocked_entries_may_be_absent() {
         })
     };
     assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
-    assert_eq!(blocking("b").unwrap_err().slug(), ErrorCode::ImportInvalid);
+    assert_eq!(blocking("b").unwrap_err().code(), ErrorCode::ImportInvalid);
 }
 
 #[test]
@@ -321,14 +321,14 @@ fn rejects_missing_entries_unless_dropped() {
         county.folder.path().join("backup"),
     );
     let (held, identity) = (
-        county.held().catalog.unwrap(),
-        county.held().identity.unwrap(),
+        county.local_state().catalog.unwrap(),
+        county.local_state().identity.unwrap(),
     );
     let file = fs::File::create(&path).unwrap();
-    let mut writer = kreisnetz_bundle::Writer::begin(file, identity.network()).unwrap();
+    let mut writer = kreisnetz_bundle::Writer::new(file, identity.network()).unwrap();
     let entries = std::iter::empty::<Result<Vec<u8>, std::io::Error>>();
     writer
-        .catalog(&identity, &held.head, &held.leaves, entries)
+        .write_catalog(&identity, &held.head, &held.leaves, entries)
         .unwrap();
     writer.finish().unwrap();
 
@@ -338,20 +338,20 @@ fn rejects_missing_entries_unless_dropped() {
         target: backup.clone(),
         now: moment_of(clock().now()),
     };
-    crate::backup::perform(&county.loaded(), create).unwrap();
+    crate::backup::run(&county.loaded(), create).unwrap();
     let verify = BackupRequest::Verify {
         file: backup.clone(),
     };
-    let failure = crate::backup::perform(&county.loaded(), verify).unwrap_err();
-    assert_eq!(failure.slug(), ErrorCode::ProofInvalid);
+    let failure = crate::backup::run(&county.loaded(), verify).unwrap_err();
+    assert_eq!(failure.code(), ErrorCode::ProofInvalid);
 
     let reader = store::open_reader(&county.home).unwrap();
     let derived = kreisnetz_replica::derived::derive(&reader).unwrap();
-    let charter = charter_file::of_home(&county.home).unwrap();
+    let charter = charter_file::load(&county.home).unwrap();
     let membership =
-        kreisnetz_replica::derived::MembershipView::founded(identity.publisher(), charter);
+        kreisnetz_replica::derived::MembershipView::from_charter(identity.publisher(), charter);
     let bundle = kreisnetz_bundle::Reader::open(fs::File::open(&path).unwrap()).unwrap();
-    let check = kreisnetz_replica::bundle::Importing::new(&reader, (&derived, &membership), None);
+    let check = kreisnetz_replica::bundle::Importer::new(&reader, (&derived, &membership), None);
     assert_eq!(check.run(bundle).unwrap().catalogs.refused, 1);
     drop(reader);
 
@@ -366,7 +366,7 @@ fn rejects_missing_entries_unless_dropped() {
     };
     for from in [&path, &backup] {
         assert_eq!(
-            recover(from, &["a"]).unwrap_err().slug(),
+            recover(from, &["a"]).unwrap_err().code(),
             ErrorCode::ImportInvalid
         );
     }
@@ -376,7 +376,7 @@ fn rejects_missing_entries_unless_dropped() {
 #[test]
 fn withheld_entries_come_from_other_peers() {
     let county = County::new();
-    let mut newest = county.stolen();
+    let mut newest = county.forged_catalog();
     let b = newest
         .leaves
         .iter()
@@ -387,13 +387,16 @@ fn withheld_entries_come_from_other_peers() {
         let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
         selection
             .map(|it| it.bytes().count())
-            .map_err(|failure| failure.slug())
+            .map_err(|failure| failure.code())
     };
     fetched.add(newest);
     assert_eq!(select(&fetched), Err(ErrorCode::ImportInvalid));
-    fetched.add(county.held().catalog.unwrap());
+    fetched.add(county.local_state().catalog.unwrap());
     assert_eq!(select(&fetched), Ok(2));
-    assert_eq!(fetched.catalog.unwrap().head.seq, county.stolen().head.seq);
+    assert_eq!(
+        fetched.catalog.unwrap().head.seq,
+        county.forged_catalog().head.seq
+    );
 }
 
 #[test]
@@ -413,28 +416,32 @@ fn alarm_marks_recalled_slugs() {
 fn prefers_network_head_only_without_key() {
     let county = County::new();
     let fetched = Fetched {
-        asked: 1,
-        answered: 1,
-        catalog: Some(county.stolen()),
+        queried: 1,
+        responded: 1,
+        catalog: Some(county.forged_catalog()),
         ..Fetched::default()
     };
     assert_eq!(
-        choose(&county.held(), None, &fetched, false).unwrap().0,
+        choose_base(&county.local_state(), None, &fetched, false)
+            .unwrap()
+            .0,
         CatalogSource::Home
     );
     fs::remove_file(county.home.signing_key()).unwrap();
     assert_eq!(
-        choose(&county.held(), None, &fetched, false).unwrap().0,
+        choose_base(&county.local_state(), None, &fetched, false)
+            .unwrap()
+            .0,
         CatalogSource::Network
     );
     let silent = Fetched {
-        asked: 3,
+        queried: 3,
         ..Fetched::default()
     };
     assert_eq!(
-        choose(&county.held(), None, &silent, false)
+        choose_base(&county.local_state(), None, &silent, false)
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::Timeout
     );
 }
@@ -444,7 +451,7 @@ fn publishes_empty_catalog_only_on_request() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
     assert_eq!(
-        county.recover(county.request()).unwrap_err().slug(),
+        county.recover(county.request()).unwrap_err().code(),
         ErrorCode::NotFound
     );
     assert!(!county.home.root().exists());
@@ -455,7 +462,7 @@ fn publishes_empty_catalog_only_on_request() {
         })
         .unwrap();
     assert_eq!(county.loaded().config.node.county, "03360");
-    charter_file::of_home(&county.home).unwrap();
+    charter_file::load(&county.home).unwrap();
     county.publish(vec![put("c")]);
 }
 
@@ -494,17 +501,17 @@ fn error_explains_private_addresses() {
             ranges.map(|ranges| ("KREISNETZ_NETWORK__PRIVATE_RANGES".into(), ranges.into())),
         );
         let system = county.folder.path().join("etc");
-        let place = find_home(Some(county.home.root()), &variables, &system);
+        let location = find_home(Some(county.home.root()), &variables, &system);
         let loaded = load(Sources {
-            place,
+            location,
             system,
             variables,
         })
         .unwrap();
-        perform(
+        run(
             &loaded,
             county.request(),
-            &mut Script(Vec::new(), true),
+            &mut ScriptedOperator(Vec::new(), true),
             clock(),
         )
         .unwrap_err()
@@ -535,7 +542,7 @@ fn moves_a_damaged_store_aside() {
 }
 
 #[test]
-fn refusals_change_nothing() {
+fn failures_change_nothing() {
     let (county, other) = (County::new(), County::new());
     let typed = vec![other.sheet("sheet.txt").key.into()];
     for (request, code) in [
@@ -556,13 +563,13 @@ fn refusals_change_nothing() {
         ),
         (county.request(), ErrorCode::Declined),
     ] {
-        let refused = perform(
+        let refused = run(
             &county.loaded(),
             request,
-            &mut Script(Vec::new(), false),
+            &mut ScriptedOperator(Vec::new(), false),
             clock(),
         );
-        assert_eq!(refused.unwrap_err().slug(), code);
+        assert_eq!(refused.unwrap_err().code(), code);
     }
     county
         .recover(RecoverRequest {
@@ -596,7 +603,7 @@ fn threshold_needs_distinct_sheets() {
         proxy: "none".to_owned(),
         dry_run: false,
     };
-    init::init(&request, clock(), &mut Unattended).unwrap();
+    init::init(&request, clock(), &mut NonInteractive).unwrap();
     let recover = |files: &[&str], typed: &[&str]| {
         let sheets = files.iter().map(|name| county.sheet(name)).collect();
         let request = RecoverRequest {
@@ -605,8 +612,13 @@ fn threshold_needs_distinct_sheets() {
             ..RecoverRequest::default()
         };
         let keys = typed.iter().map(|name| county.sheet(name).key).collect();
-        let done = perform(&county.loaded(), request, &mut Script(keys, true), clock());
-        done.map(drop).map_err(|failure| failure.slug())
+        let result = run(
+            &county.loaded(),
+            request,
+            &mut ScriptedOperator(keys, true),
+            clock(),
+        );
+        result.map(drop).map_err(|failure| failure.code())
     };
     assert_eq!(
         recover(&["sheet-1.html", "sheet-1.html"], &[]),
@@ -622,7 +634,7 @@ fn threshold_needs_distinct_sheets() {
 
 #[test]
 fn drops_tombstone_flood() {
-    let mut catalog = County::new().held().catalog.unwrap();
+    let mut catalog = County::new().local_state().catalog.unwrap();
     let tombstone = |slug: String, reason: &str| {
         Leaf::withdrawn(slug.parse().unwrap(), "asset".into(), 1, reason.into())
     };
@@ -638,7 +650,7 @@ fn drops_tombstone_flood() {
 
 #[test]
 fn exact_slug_overrides_a_pattern() {
-    let catalog = County::new().stolen();
+    let catalog = County::new().forged_catalog();
     let selection = Selection::new(
         Some(&catalog),
         &[&catalog],

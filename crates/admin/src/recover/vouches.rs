@@ -27,9 +27,9 @@ pub(super) fn ended(
         (vouch.ags()).map_or_else(|| vouch.publisher().to_string(), |ags| ags.to_string())
     };
     let names = ended.iter().map(name).collect();
-    let is_held =
+    let has_all_catalogs =
         |derived: &&Derived| (ended.iter()).all(|vouch| derived.head(&vouch.publisher()).is_some());
-    let lapsing = derived.filter(is_held).map(|derived| {
+    let lapsing = derived.filter(has_all_catalogs).map(|derived| {
         let mut register = derived.register(charter, Policy::default());
         register.set_vouches(own, before.iter().copied());
         let view = MembershipView::new(own, Arc::new(charter.clone()), Arc::new(register.clone()));

@@ -1,7 +1,7 @@
 # Who belongs to the network: vouches, who is pending, what this node alone decides.
 
 vouch-go-on = Were both rows of digits compared, and are they equal? Vouch for it? [y/N]
-vouch-plan = You say publicly that this identity is who it says: { $name }
+vouch-plan = You publicly confirm that this identity is genuine: { $name }
 vouch-theirs = Their digits
 vouch-ours = Your digits
 vouch-compared = Compared by
@@ -28,7 +28,7 @@ standing-pending = not admitted
 standing-lapsed = no longer a member; its catalog is hidden, and stored for up to a year
 standing-replaced = no longer a member; another identity has taken its place
 standing-blocked = blocked here by the local policy
-standing-unknown = vouched for; its identity is being asked for
+standing-unknown = vouched for; its identity is being requested
 lack-counties =
     { $missing ->
         [one] the vouch of 1 county
@@ -42,7 +42,7 @@ lack-laender =
 lack-own_county = the vouch of its own county, which is enough
 
 publisher-admitted = the charter names it as a trustee or former trustee
-publisher-allowed = admitted by this node alone: the local policy takes it
+publisher-allowed = admitted by this node alone: the local policy allows it
 publisher-vouched = admitted because members vouch for it
 publisher-missing = Missing
 publisher-voucher = Voucher
@@ -63,7 +63,7 @@ hint-not_found-identity =
     its node makes itself known once it is connected: kreisnetz pending
     to connect to it: kreisnetz peers dial ADDRESS
 
-vouch-withdraw = You will take back publicly that the identity of { $name } is who it says. If too few others vouch for it, it leaves search everywhere.
+vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
 vouch-withdraw-go-on = Take the vouch back? [y/N]
 pending-hidden =
     { $count ->

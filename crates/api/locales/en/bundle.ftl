@@ -1,11 +1,11 @@
 # Bundles: what is written, what is taken over, and why a catalog is not.
 
-error-usage-publiccode_software = { $ref } is no software
-error-usage-publiccode_repository = { $ref } names no repository, which publiccode.yml demands
-error-usage-publiccode_contractor = { $ref } is kept up by contract, but names no organisation or no end of it
+error-usage-publiccode_software = { $ref } is not software
+error-usage-publiccode_repository = { $ref } names no repository, which publiccode.yml requires
+error-usage-publiccode_contractor = { $ref } is maintained under contract, but lacks the organisation or the end date
 error-usage-publiccode_contact = neither { $ref } nor its publisher names a contact
-error-usage-publiccode_language = { $ref } names its languages otherwise than as de or en
-hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } tells what there is
+error-usage-publiccode_language = { $ref } does not name its languages in the form de or en
+hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
 
 export-done =
     { $file }: { $catalogs ->
@@ -55,7 +55,7 @@ import-refused =
     } not taken:
 import-nobody = unknown publisher
 import-cut_off = the file is cut off; copy it again and run the command again
-import-altered = the file is not as it was written; what was taken is verified nevertheless
+import-altered = the file was modified or damaged; the imported catalogs are still verified
 import-next = Next: the same command without --check
 
 refused-encoding_invalid = its bytes are not in the permitted encoding
@@ -66,13 +66,13 @@ refused-signature_invalid = the signature of its head is not its publisher's
 refused-bad_identity = its identity is invalid
 refused-hash_mismatch = its entries are not those that were signed
 refused-internal = it could not be merged with your own catalog; the node's log says why
-refused-cut_off = the file ends within it
+refused-cut_off = the file ends in the middle of it
 
-warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the draft "node" of their county brings them along
+warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the draft "node" of their county would include them
 warning-bundle_cut_off = the bundle is cut off
-warning-bundle_altered = the bundle is not as it was written
+warning-bundle_altered = the bundle was modified or damaged
 
-error-import_invalid-bundle = the file is no bundle
+error-import_invalid-bundle = the file is not a bundle
 error-import_invalid-download = { $url } cannot be fetched: { $why }
 error-import_invalid-bundle_newer = the bundle was written by a newer version
 error-network_mismatch-bundle = the bundle is of the network { $bundle }, this node of { $expected }

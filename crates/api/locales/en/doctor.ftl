@@ -1,13 +1,13 @@
-# What `doctor` says of the ways out of the county's network. The sentences are meant to be passed on to the data centre. None advises to go past a proxy.
-doctor-begins = The ways out of your network are being tried. This takes about half a minute.
-doctor-unneeded = nothing to do: another way is open
-doctor-past_proxy = nothing to do: the way out of this network is the proxy
+# Findings of `doctor` about outbound connectivity. They are meant to be forwarded to the data centre. None suggests bypassing a proxy.
+doctor-begins = Testing outbound connectivity. This takes about half a minute.
+doctor-unneeded = nothing to do: another route is open
+doctor-past_proxy = nothing to do: this network's outbound traffic goes through the proxy
 
-doctor-targets-none = no address of another county is known, so no way was tried
+doctor-targets-none = no address of another county is known, so no route was tested
 doctor-targets-none-hint = name the charter, or an address: kreisnetz doctor --pre charter.cbor
 
 doctor-proxy-none = no proxy is set
-doctor-proxy-missing = no proxy is set, and without one no other county is reached
+doctor-proxy-missing = no proxy is set, and without one no other county is reachable
 doctor-proxy-missing-hint =
     if your network has a proxy: { $pre ->
         [yes] write HTTPS_PROXY=http://proxy.intern:3128 before the command
@@ -16,7 +16,7 @@ doctor-proxy-missing-hint =
 doctor-proxy-excepted = the proxy { $proxy } is not needed for these addresses
 doctor-proxy-open = the proxy { $proxy } lets connections to { $address } through
 doctor-proxy-password =
-    the proxy { $proxy } wants a name and a password, or others than those set (answer 407, login by { $schemes ->
+    the proxy { $proxy } requires a name and a password, or rejects the configured ones (answer 407, login by { $schemes ->
         [none] an unknown method
        *[other] { $schemes }
     })
@@ -32,15 +32,15 @@ doctor-proxy-refused = the proxy { $proxy } forbids the connection to { $address
 doctor-proxy-refused-hint = ask the data centre to allow { $address } for this machine at the proxy
 doctor-proxy-not_reached = the proxy { $proxy } did not reach { $address } itself (answer { $status })
 doctor-proxy-not_reached-hint = check with the other county that its node runs at { $address }; if so, ask the data centre whether the proxy may reach { $address }
-doctor-proxy-unreachable = the proxy { $proxy } is not reached
+doctor-proxy-unreachable = the proxy { $proxy } is unreachable
 doctor-proxy-unreachable-hint =
     { $pre ->
         [yes] ask the data centre for the address of the proxy, and name it in HTTPS_PROXY
        *[no] ask the data centre for the address of the proxy, then: kreisnetz config set proxy.url ADDRESS
     }
 
-doctor-name-known = this machine finds the address of the name { $name }
-doctor-name-unknown = this machine finds no address of the name { $name }
+doctor-name-known = this machine can resolve { $name }
+doctor-name-unknown = this machine cannot resolve { $name }
 doctor-name-unknown-hint = check with the other county that { $name } is still its name; if so, ask the data centre which name server this machine needs
 
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node looks much the same.
@@ -54,39 +54,39 @@ doctor-no-ipv6 = this machine has no IPv6 route to { $address }; ask the other c
 doctor-not-allowed = ask the other county for a public address; within a private network, add its range to network.private_ranges
 
 doctor-tcp-open = TCP: { $address } answers
-doctor-tcp-closed = no other county is reached over TCP ({ $tries })
+doctor-tcp-closed = no other county is reachable over TCP ({ $tries })
 doctor-tcp-closed-hint =
     { $reason ->
         [no_ipv6] { doctor-no-ipv6 }
         [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing TCP connections to port { $port }; one open way is enough
+       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing TCP connections to port { $port }; one open route is enough
     }
 doctor-udp-open = UDP: { $address } answers
-doctor-udp-closed = no other county is reached over UDP ({ $tries })
+doctor-udp-closed = no other county is reachable over UDP ({ $tries })
 doctor-udp-closed-hint =
     { $reason ->
         [no_ipv6] { doctor-no-ipv6 }
         [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing UDP packets to port { $port }; one open way is enough
+       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing UDP packets to port { $port }; one open route is enough
     }
 doctor-tcp_443-open = TCP, port 443: { $address } answers
-doctor-tcp_443-closed = no other county is reached over TCP, port 443 ({ $tries })
+doctor-tcp_443-closed = no other county is reachable over TCP, port 443 ({ $tries })
 doctor-tcp_443-closed-hint =
     { $reason ->
         [no_ipv6] { doctor-no-ipv6 }
         [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing TCP connections to port { $port }, also where they are not HTTPS; one open way is enough
+       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing TCP connections to port { $port }, even if they are not HTTPS; one open route is enough
     }
 doctor-tunnel-open = through the proxy: { $address } answers
-doctor-tunnel-closed = no other county is reached directly through the proxy ({ $tries })
+doctor-tunnel-closed = no other county is reachable directly through the proxy ({ $tries })
 doctor-tunnel-closed-hint =
     { $reason ->
         [proxy_password] see "proxy"
         [proxy_unreachable] see "proxy"
-       *[other] this way is not needed, one county with a web address is enough; ask another county for it
+       *[other] this route is not needed, since one county with a web address is enough; ask another county for it
     }
 doctor-https-open = HTTPS: { $address } answers
-doctor-https-closed = no other county is reached over HTTPS ({ $tries })
+doctor-https-closed = no other county is reachable over HTTPS ({ $tries })
 doctor-https-closed-hint =
     { $reason ->
         [no_node] ask the data centre to let requests to { $address }/kreisnetz/ through unchanged; if it does, the other county's web server does not pass them on
@@ -110,12 +110,12 @@ doctor-certificate-untrusted =
         [issuer] this machine does not trust that issuer
         [time] by this machine's clock it is not valid
         [name] it is for another name
-       *[other] it has a fault
+       *[other] it is invalid
     }
 doctor-certificate-untrusted-hint =
     { $fault ->
-        [issuer] if your proxy opens the encryption, get its certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
-        [time] set the clock by a time server: sudo timedatectl set-ntp true; if it is right, tell the other county about its certificate
+        [issuer] if your proxy intercepts TLS, get its certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
+        [time] sync the clock with a time server: sudo timedatectl set-ntp true; if it is right, tell the other county about its certificate
         [name] ask the other county whether its web address has changed; if not, tell it about its certificate
        *[other] ask the data centre who issued this certificate
     }
@@ -137,12 +137,12 @@ doctor-own_certificate-invalid-hint =
 doctor-upload-passed = a request of 256 KiB reaches { $address }
 doctor-upload-stopped = a request of 256 KiB does not reach { $address } ({ $why })
 doctor-upload-stopped-hint = ask the data centre to let POST requests of up to 1 MiB to { $address } through unchanged
-doctor-wait-passed = an answer of { $address } still arrives after 25 seconds
-doctor-wait-stopped = an answer of { $address } that takes 25 seconds does not arrive ({ $why })
-doctor-wait-stopped-hint = ask the data centre to wait at least 30 seconds for answers of { $address }; until then connections break more often
+doctor-wait-passed = a response from { $address } still arrives after 25 seconds
+doctor-wait-stopped = a response from { $address } that takes 25 seconds does not arrive ({ $why })
+doctor-wait-stopped-hint = ask the data centre to wait at least 30 seconds for responses from { $address }; until then connections break more often
 
-doctor-peer-expected = the nodes that answer are those that belong to their addresses
-doctor-peer-other = at { $address } another node answers than expected: { $peer }
+doctor-peer-expected = the expected node answers at each address
+doctor-peer-other = an unexpected node answers at { $address }: { $peer }
 doctor-peer-other-hint = ask the county whether its node was set up again; if not, the address is out of date
 doctor-peer-unknown = at { $address } the node { $peer } answers
 
@@ -174,10 +174,10 @@ doctor-reached-nowhere-hint =
     }
 doctor-reached-untested = the connected counties were unable to dial this node's addresses themselves, so it is unknown whether it is reachable ({ $tries })
 doctor-reached-unnamed = this node names no address to others; it dials them, and is a full member
-doctor-reached-unknown = the connected counties do not know yet where this node is reached
+doctor-reached-unknown = the connected counties do not know yet how to reach this node
 doctor-reached-unknown-hint = the node tells them once you have published something, within ten minutes: kreisnetz publish
 doctor-reached-unasked = no connected county could say whether it reaches this node
-doctor-reached-unasked-hint = again later, when kreisnetz peers shows connections
+doctor-reached-unasked-hint = try again later, when kreisnetz peers shows connections
 
 report-about = This report has no keys, no passwords and no addresses of the county's network. What looked like one is replaced by (…) or (address).
 report-checks = Checks

@@ -16,15 +16,15 @@ error-usage-missing =
        *[other] { $missing }
     } is missing
 error-usage-no_value = { $flag } needs a value
-error-usage-conflict = { $flag } and { $other } exclude each other
+error-usage-conflict = { $flag } and { $other } cannot be used together
 error-usage-repeated = { $flag } was given twice
 error-usage-vouch_draft = a vouch cannot be written as a draft
 error-usage-query = the query string is malformed
 error-usage-query_value = "{ $value }" is not a valid value for { $field }
-error-usage-query_bytes = the query has { $number } bytes; at most { $limit } are searched for
-error-usage-query_words = the query has { $number } words; at most { $limit } are searched for
-error-usage-query_filters = the filters have { $number } values together; at most { $limit } are possible
-error-usage-query_offset = { $number } hits cannot be left out; at most { $limit }
+error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }
+error-usage-query_words = the query has { $number } words; the limit is { $limit }
+error-usage-query_filters = the filters have { $number } values in total; the limit is { $limit }
+error-usage-query_offset = cannot skip { $number } hits; the limit is { $limit }
 error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-terminal = a file is not written to a terminal; redirect it, or name a file with -o
 error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
@@ -66,11 +66,11 @@ error-unknown_field-field = unknown field "{ $field }"; known: { $known }
 error-missing_input = a value is missing
 error-missing_input-flag = { $flag } is missing
 
-error-ambiguous = the name stands for more than one
+error-ambiguous = the name is ambiguous
 error-ambiguous-candidates = "{ $name }" stands for { $candidates }
 error-ambiguous-county = "{ $county }" stands for { $slugs }
 
-error-partial = only a part was done
+error-partial = only partly completed
 
 error-degraded = the node works, with warnings
 
@@ -90,7 +90,7 @@ error-not_found-draft = there is no draft "{ $draft }"
 error-not_found-key = there is no setting "{ $key }"
 error-not_found-file = there is no file { $file }
 error-not_found-topic = there is no help topic "{ $topic }"
-error-not_found-path = the node knows no { $path }
+error-not_found-path = the node does not serve { $path }
 error-not_found-host = this listener does not answer to { $host }; web.allowed_hosts adds names
 error-not_found-route = the control API has no { $route }
 
@@ -109,8 +109,8 @@ error-expectation_failed-alarm = the list of heads that this machine did not sig
 error-already_initialised = the home holds an identity already
 error-already_initialised-home = { $home } holds the identity of { $publisher } already
 
-error-home_in_use = another process works on this home
-error-home_in_use-home = another process works on { $home }
+error-home_in_use = another process is using this home
+error-home_in_use-home = another process is using { $home }
 
 error-address_in_use = the address is taken
 error-address_in_use-address = { $address } is taken
@@ -120,8 +120,8 @@ error-exists-path = { $path } exists already
 error-exists-ref = { $ref } exists already
 error-exists-entry = the catalog has another entry { $ref } already
 error-exists-file = { $file } exists already
-error-exists-foreign = { $path } is there already and is not of an earlier export; nothing was overwritten
-error-exists-link = { $path } is a link or no plain file; it is not followed
+error-exists-foreign = { $path } already exists and is not from an earlier export; nothing was overwritten
+error-exists-link = { $path } is a link or not a regular file; it is not followed
 
 error-vouch_limit = the limit of vouches is reached
 
@@ -141,7 +141,7 @@ error-import_invalid = the file cannot be imported
 error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
 error-import_invalid-file = { $file } cannot be imported
 error-import_invalid-not_a_file = { $file } is not an ordinary file
-error-import_invalid-not_text = { $file }, line { $line }: no text in UTF-8
+error-import_invalid-not_text = { $file }, line { $line }: not valid UTF-8
 
 error-too_large = it is over its limit
 error-too_large-file = { $file } has more than { $limit } bytes
@@ -173,8 +173,8 @@ error-config_invalid-proxy_password = { $path }: the first line must be name:pas
 error-config_invalid-policy_file = the local policy { $path } is not accepted: { $why }
 error-config_invalid-key_file = { $file } is not a key of this node: { $why }
 error-config_invalid-key_log = { $key } is set: the secrets of connections would be written to a file
-error-config_invalid-no_socket = { $key }: something else lies at { $path }; it was not touched
-error-config_invalid-socket = { $key }: no socket can be made at { $path }
+error-config_invalid-no_socket = { $key }: something else exists at { $path }; it was not touched
+error-config_invalid-socket = { $key }: cannot create a socket at { $path }
 error-config_invalid-value = { $key } cannot be { $value }
 error-config_invalid-listen = the node cannot listen: { $why }
 error-config_invalid-why = { $why }
@@ -200,7 +200,7 @@ error-signature_invalid-publisher = a signature is not that of { $publisher }
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-path = { $path }: the bytes are not those that were signed
-error-hash_mismatch-checksum = the publisher's list of files has a false SHA-256; the files are refused
+error-hash_mismatch-checksum = the publisher's list of files has an incorrect SHA-256; the files are refused
 
 error-proof_invalid = the proof is not valid
 
@@ -240,7 +240,7 @@ error-outcome_unknown = the connection to the node was lost; it is unknown wheth
 error-outcome_unknown-seconds = no response within { $seconds } s; it is unknown whether the request was carried out, or still will be
 
 error-disk_full = the disk is full
-error-disk_full-others = there is too little room on the disk for catalogs of other counties
+error-disk_full-others = there is not enough disk space for catalogs of other counties
 error-disk_full-path = the disk is full: { $path }
 
 error-quota = the quota is used up
@@ -251,7 +251,7 @@ error-store_damaged = the store is damaged
 error-store_damaged-path = the store { $path } is damaged
 error-store_damaged-ref = the store does not hold { $ref } as it was signed
 error-store_damaged-why = the store is damaged: { $why }
-error-store_damaged-lost = { $path } is gone from its place or was exchanged; what is signed now would be lost with the next start
+error-store_damaged-lost = { $path } was removed or replaced; anything signed now would be lost at the next start
 error-store_damaged-missing = the store { $path } is missing, though there is an identity here
 
 error-store_newer = the store was written by a newer version

@@ -1,11 +1,11 @@
 # What is wrong with the node, and the next step; the table of checks is crates/api/src/health.rs. Both texts of a check get the same values.
-check-fine = no fault found
-check-stopped = the node does not run
+check-fine = no problems found
+check-stopped = the node is not running
 check-stopped-hint = kreisnetz run, or as a service: sudo systemctl start kreisnetz
-check-part_failed = these parts of the node do not work at the moment and are started again: { $parts }
-check-part_failed-hint = if it lasts, look for the reason in the log: journalctl -u kreisnetz -p warning
+check-part_failed = these parts of the node have failed and are being restarted: { $parts }
+check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u kreisnetz -p warning
 check-disk_full = the disk is full; nothing can be published or withdrawn
-check-disk_full-hint = make room on the disk; the node goes on by itself
+check-disk_full-hint = free some disk space; the node resumes automatically
 check-key_missing = this machine has no signing key; the next start of the node will fail
 check-key_missing-hint = kreisnetz recover
 check-moved = the county has moved to another machine (epoch { $epoch }); this one signs nothing
@@ -19,7 +19,7 @@ check-foreign_head-hint = otherwise: kreisnetz acknowledge
 check-silent = your catalog was last signed on { $day }; others show this county as silent
 check-silent-hint = the node signs it again as soon as it has reached another node: kreisnetz peers
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
-check-clock_off-hint = set the clock by a time server: sudo timedatectl set-ntp true
+check-clock_off-hint = sync the clock with a time server: sudo timedatectl set-ntp true
 check-no_peers =
     { $connected ->
         [0] no other node is connected
@@ -30,15 +30,15 @@ check-no_peers =
        *[other] ; last tries: { $tries }
     }{ $proxy ->
         [none] {""}
-       *[other] ; the way out is the proxy { $proxy }
+       *[other] ; outbound connections use the proxy { $proxy }
     }
 check-no_peers-hint =
     { $cause ->
         [proxy_unreachable] ask the data centre for the address of the proxy, then: kreisnetz config set proxy.url ADDRESS
         [proxy_password] write the name and the password for the proxy as one line name:password into the file proxy.txt in the data folder, then: kreisnetz config set proxy.password_file proxy.txt
-        [proxy_refused] ask the data centre to allow HTTPS from this machine at the proxy; kreisnetz doctor says where to
+        [proxy_refused] ask the data centre to allow HTTPS from this machine at the proxy; kreisnetz doctor lists the destinations
         [certificate] get the proxy's certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
-       *[unknown] kreisnetz doctor says which ways out of your network are open
+       *[unknown] kreisnetz doctor shows which outbound routes are open
     }
 check-lag =
     { $ago ->
@@ -47,18 +47,18 @@ check-lag =
     }
 check-lag-hint = kreisnetz peers
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
-check-disk_low-hint = make room on the disk
+check-disk_low-hint = free some disk space
 check-erasure_overdue = blocked or erased entries could not be removed from the disk yet
 check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
 check-disk_scarce = the disk is nearly full; the node takes no catalogs of other counties, but you can still publish and withdraw
-check-disk_scarce-hint = make room on the disk; the node goes on by itself
+check-disk_scarce-hint = free some disk space; the node resumes automatically
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 check-index_rebuilding-hint = nothing to do; kreisnetz status says when it is done
-check-settings_refused = the changed settings have a fault; the node goes on with the former ones, and would not start with the new ones
+check-settings_refused = the changed settings are invalid; the node keeps using the previous ones and would not start with the new ones
 check-settings_refused-hint = kreisnetz config check
 check-reload_needed = changed settings that the node has not read yet: { $keys }
 check-reload_needed-hint = sudo systemctl reload kreisnetz
-check-restart_needed = changed settings that are in force after a restart only: { $keys }
+check-restart_needed = changed settings that take effect only after a restart: { $keys }
 check-restart_needed-hint = sudo systemctl restart kreisnetz
 check-not_admitted =
     { $cause ->
@@ -78,7 +78,7 @@ check-recalled = recalled by their publishers and in use here: { $names }
 check-recalled-hint = kreisnetz show { $first }
 check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries }, catalogs or charters left out: { $statements }
 check-upgrade_needed-hint = install a newer version of kreisnetz
-check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in all: { $count })
+check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })
 check-few_copies-hint = keep this node running and back it up; kreisnetz doctor shows whether it reaches others, kreisnetz show { $first } the copies
 check-files_unconfirmed = in use here, but possibly published with a stolen key: the files of { $names }
 check-files_unconfirmed-hint = ask the publisher; then kreisnetz adopt { $first } with --update or --stage ended
@@ -96,7 +96,7 @@ part-peer_memory = memory of other nodes
 part-disk = disk space
 part-settings = settings
 part-log = log
-check-files_lost = the node runs, but these files are gone from their place or were exchanged: { $files }; parts of it do not work, and the next start will fail
-check-files_lost-hint = put the files back and restart the node; where they are lost: kreisnetz help backup
+check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
+check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-disputed = two members claim the AGS of { $names }
 check-disputed-hint = establish the genuine identity by telephone: kreisnetz publisher show { $first }

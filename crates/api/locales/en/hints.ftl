@@ -14,14 +14,14 @@ hint-missing_input = give the value with its flag
 hint-missing_input-flag = give { $flag }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
 hint-ambiguous = use one of these names, or the id
-hint-partial = run it again; what is done stays done
+hint-partial = run it again; completed work is kept
 hint-degraded = kreisnetz status
 hint-files_incomplete =
     run it again when more nodes are online
     kreisnetz adopt REF --no-files
 hint-files_incomplete-not_held = fetch it: kreisnetz show REF --file PATH -o FILE
 hint-not_found = kreisnetz search WORD
-hint-not_found-file = check the path; folders that do not exist are not made
+hint-not_found-file = check the path; missing folders are not created
 hint-not_found-county = a county has a slug, an AGS or an official name: uelzen, 03360, Uelzen
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: kreisnetz peers
 hint-not_found-key = kreisnetz config show
@@ -39,8 +39,8 @@ hint-home_in_use =
     kreisnetz status
     stop the other one first
 hint-address_in_use-socket = name another path: kreisnetz config set { $key } PATH
-hint-address_in_use-listener = end the other program, or choose another port: kreisnetz config set { $key } ADDRESS
-hint-address_in_use = end the other program, or choose another port, such as: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
+hint-address_in_use-listener = stop the other program, or choose another port: kreisnetz config set { $key } ADDRESS
+hint-address_in_use = stop the other program, or choose another port, such as: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
 hint-exists = choose another name, or edit what is there
 hint-vouch_limit =
     ask another county to vouch, or withdraw one of your vouches:
@@ -53,7 +53,7 @@ hint-declined = run it again and answer yes, or use --yes
 hint-draft_invalid =
     kreisnetz draft lint
     to publish only one draft: kreisnetz publish SLUG
-hint-import_invalid = correct the file at the place named
+hint-import_invalid = correct the file at the reported position
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
 hint-too_large-file = check that it is the right file
@@ -83,7 +83,7 @@ hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run
-hint-permission_denied-system = the settings of the machine are root's: sudo kreisnetz config set --system …
+hint-permission_denied-system = only root can change the system settings: sudo kreisnetz config set --system …
 hint-permission_denied-runs_as = this command runs as { $runs_as }, who owns the node's data, also when root calls it: let { $runs_as } use the file or folder (chown { $runs_as }, for a FAT stick mount -o uid={ $runs_as }), and keep it outside /root
 hint-signature_invalid = fetch it again from another source
 hint-hash_mismatch = run it again when more nodes are online
@@ -121,5 +121,5 @@ hint-store_newer =
     install the newer kreisnetz again
     or, within a day of the upgrade: kreisnetz migrate --undo
 hint-migration_needed = start the node, or: kreisnetz migrate
-hint-interrupted = run it again; what was finished stays
-hint-terminated = run it again; what was finished stays
+hint-interrupted = run it again; completed work is kept
+hint-terminated = run it again; completed work is kept

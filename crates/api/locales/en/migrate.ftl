@@ -13,5 +13,5 @@ migrate-undone =
 migrate-undone-damaged =
     { migrate-undone }
     The newer store was unreadable.
-error-disk_full-upgrade = no room to copy { $path } before its migration: { $needed_mib } MiB are needed, { $free_mib } MiB are free
+error-disk_full-upgrade = not enough space to copy { $path } before its migration: { $needed_mib } MiB are needed, { $free_mib } MiB are free
 hint-disk_full-upgrade = free some space and try again, or install the previous version; the store is unchanged

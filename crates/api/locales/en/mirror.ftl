@@ -67,5 +67,5 @@ error-import_invalid-mirror_record = { $file }, the record of the last import, i
 hint-import_invalid-mirror_record = restore it from a backup, or delete it; the next import then overwrites your edits to mirrored drafts
 error-too_large-collection = { $file } is too large to be mirrored, or its list of files is; nothing was changed
 hint-too_large-collection =
-    the limits are { $files } YAML files with { $yaml } MiB in all, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
+    the limits are { $files } YAML files with { $yaml } MiB in total, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
     copy only the publiccode.yml files into a folder and import that

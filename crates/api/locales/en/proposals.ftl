@@ -76,7 +76,7 @@ form-problem-date_too_far = The day must be at most one year ahead.
 form-problem-phone_in_text = "{ $actual }" looks like a telephone number. Please remove it from the text.
 form-unsaved = Not saved yet
 form-full = Too many proposals are waiting. Please tell the office that looks after kreisnetz here, and save again later. Your answers are still in the form.
-form-failed = There was a technical fault. Please tell the IT department, and save again later. Your answers are still in the form.
+form-failed = A technical error occurred. Please tell the IT department, and save again later. Your answers are still in the form.
 
 form-thanks = Thank you, your proposal is saved
 form-thanks-text =
@@ -94,7 +94,7 @@ form-refused-host =
     Proposals cannot be saved at this address.
     For the IT department: the web server must pass on the Host header, and the name must be in web.allowed_hosts.
 form-refused-origin =
-    The form did not demonstrably come from this site and was not saved.
+    The form could not be verified as coming from this site and was not saved.
     For the IT department: Origin must match Host, including the port. The web server must not set Referrer-Policy: no-referrer here.
 form-refused-body = The form arrived incomplete or with files. Please go back in your browser and save again.
 form-refused-size = The answers are too long. Please go back in your browser and shorten the text.

@@ -28,7 +28,7 @@ sheet-purpose-shared =
     stored nowhere else and never expires. You need a new identity if you have fewer
     than { $needed } left, or if somebody else gets { $needed }.
 sheet-use =
-    If the machine is lost or broken into, or a disk or image has left the house:
+    If the machine is lost or broken into, or a disk or image has left your control:
     install kreisnetz on a clean machine and run "kreisnetz recover". Type in the
     key; case does not matter. Check the name, the check digits and the list of
     entries, confirm, and start the node. Help: kreisnetz help recovery

@@ -157,7 +157,7 @@ proof-witnessed-by =
 proof-witnessed-by-many = by { $count } other counties, the first on { $day }: { $names }, and { $more } more
 proof-digits = Digits
 proof-digits-same = { $digits }: the same as those given
-proof-digits-different = { $digits } are those of whoever signed this
+proof-digits-different = { $digits } are the signer's
 proof-digits-unchecked = { $digits }: not compared; ask { $name } for them by telephone
 proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. The machine of { $name } was restored or cloned, or its key was stolen; the catalog in this proof may have lost.
 proof-superseded = { $name } has since replaced the key of epoch { $epoch }. This is not its current catalog, and only witnesses can show that it was signed before the replacement.
@@ -179,7 +179,7 @@ proof-fault-leaf = the line of the catalog is not that of the entry
 proof-fault-path = the entry is not in the catalog
 proof-fault-entry = the bytes of the entry are not those that were signed
 proof-fault-neighbours = it does not show that the name is missing
-proof-fault-witness = the word of a witness is not valid
+proof-fault-witness = a witness statement is invalid
 proof-fault-digits = the check digits given are not those of the county that signed it
 
 status-state = State
@@ -198,7 +198,7 @@ status-up-days =
        *[other] { $count } days
     }
 status-network = Network
-status-peers-stopped = not connected, because the node does not run
+status-peers-stopped = not connected, because the node is not running
 status-peers =
     { $connected ->
         [one] 1 peer
@@ -281,12 +281,12 @@ unreached-certificate_date = the certificate has expired or is not valid yet
 unreached-certificate_name = the certificate is for another name
 unreached-no_ipv6 = the dialling machine has no IPv6
 unreached-no_node = a web server answers, but no node behind it
-unreached-proxy_refused = the proxy does not allow this way
-unreached-proxy_unreachable = the proxy is not reached
-unreached-unknown_name = nobody here knows the name
+unreached-proxy_refused = the proxy does not allow this connection
+unreached-proxy_unreachable = the proxy is unreachable
+unreached-unknown_name = the name cannot be resolved
 unreached-refused = refused
 unreached-broken = broken off
-unreached-unreachable = no way there
+unreached-unreachable = no route to host
 unreached-timed_out = no answer
 unreached-own_limit = own limits
 unreached-not_allowed = private address, which network.private_ranges does not allow
@@ -404,10 +404,10 @@ draft-updated = Draft brought up to date with the file ({ $kind }): { $path }
 draft-would-update = Would bring the draft up to date with the file ({ $kind }): { $path }
 draft-changes = Changed:
 draft-unchanged = The file says nothing new.
-draft-kept = What you wrote stays; the file says otherwise by now:
+draft-kept = Your edits are kept; the file now has different values:
 draft-made = Draft made ({ $kind }): { $path }
 draft-images =
-    The file names images that lie beside it. Once the draft is published, everybody can see them:
+    The file names images that are stored next to it. Once the draft is published, everybody can see them:
       { $images }
 draft-images-go-on = Take them into the draft? [Y/n]
 draft-imported = Draft imported ({ $kind }): { $path }
@@ -440,7 +440,7 @@ init-not-admitted = Not admitted yet. Search and adopt work; other counties find
 init-would = Would make keys and settings for { $publisher }:
 init-home = Home
 init-sheet = Recovery sheet
-init-print = Print the recovery sheet, put it in the safe, and delete the file. It controls who can publish in your name, and it cannot be made again
+init-print = Print the recovery sheet, put it in the safe, and delete the file. It controls who can publish in your name, and it cannot be regenerated
 init-signs = Once you have published something, this node signs two things by itself: where others reach it, whenever that changes, and the unchanged catalog once a week
 init-next = Next: { $commands }
 
@@ -524,15 +524,15 @@ event-watch-entry_changed = changed
 event-watch-entry_withdrawn = withdrawn
 event-watch-adoption = adoption
 event-watch-evaluation = evaluation
-warning-events_lost = more happened than this node's log still has; watching begins again
-warning-false_checksum = the list of files has a false checksum; the files are refused
+warning-events_lost = some events are no longer in this node's log; watching restarts
+warning-false_checksum = the list of files has an incorrect checksum; the files are refused
 warning-files_not_listed = the list of files could not be fetched: { $where }
 warning-inbox_full = only the { $where } most urgent messages are included
-warning-recalled = { $where } was RECALLED by its publisher: do not go on using it before you have asked
+warning-recalled = { $where } was RECALLED by its publisher: stop using it until you have asked the publisher
 warning-files_unconfirmed = the files that you adopted with { $where } are unconfirmed: the publisher has replaced its signing key and has not published them again. The old key may have been stolen. Ask there whether they were its own
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 
-show-recalled = RECALLED by its publisher. Shown is the version that this county adopted. Ask its publisher before you go on.
+show-recalled = RECALLED by its publisher. This is the version that this county adopted. Ask its publisher before you continue.
 show-same = Also by
 same-both = { $what } (both publishers say so)
 same-source = { $what } (names the same source code)

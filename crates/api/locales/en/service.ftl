@@ -20,6 +20,6 @@ backup-rehearsed = Restore rehearsed in a temporary folder: settings and store o
 error-not_found-no_backup = there is no backup in { $folder }
 hint-not_found-no_backup = make one: kreisnetz backup create
 hint-config_invalid-rehearsal = a node restored from { $rehearsal } would not start; correct the file of this name in the home, then: kreisnetz backup create
-hint-disk_full-rehearsal = rehearsing the restore of { $rehearsal } needs room in the temporary folder; TMPDIR names another
+hint-disk_full-rehearsal = rehearsing the restore of { $rehearsal } needs space in the temporary folder; set TMPDIR to use another one
 error-not_found-unpublished = there is no catalog to back up yet
 hint-not_found-unpublished = backups begin after the first: kreisnetz publish

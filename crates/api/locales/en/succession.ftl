@@ -42,7 +42,7 @@ warning-continued = this entry continues { $where }; add @VERSION to that name t
 
 check-support_ending = adopted here, but its maintenance is no longer assured: { $names }
 check-support_ending-hint = kreisnetz inbox names the other users; this warning ends when the message is marked as read
-help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no member any more. `kreisnetz inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `kreisnetz inbox read ID`; `kreisnetz adoptions` keeps showing the message.
+help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no longer a member. `kreisnetz inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `kreisnetz inbox read ID`; `kreisnetz adoptions` keeps showing the message.
 
 ## Confirming old entries
 

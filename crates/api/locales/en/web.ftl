@@ -25,7 +25,7 @@ web-outdated =
     Not compared with other counties for { $days ->
         [one] a day
        *[other] { $days } days
-    }. You see the state of { $day }.
+    }. The data is as of { $day }.
 
 ## Start
 
@@ -207,7 +207,7 @@ web-compare-common = The same for all:
 web-compare-sources = Where the data come from
 web-compare-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
 web-paper = Paper for the council
-web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in what stands in square brackets.
+web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
 web-paper-download = Download for Word or LibreOffice
 web-file-paper = paper
 web-file-comparison = comparison
@@ -264,9 +264,9 @@ web-news-feed = Subscribe to the feed
 web-news-label-recall = Recall
 web-news-text-recall = { $name } has recalled something that we adopted. Please ask there before using it further.
 web-news-label-files_unconfirmed = Files unconfirmed
-web-news-text-files_unconfirmed = { $name } has replaced its signing key and has not published again the files that we fetched or adopted. Please ask there whether they are genuine.
+web-news-text-files_unconfirmed = { $name } has replaced its signing key and has not republished the files that we fetched or adopted. Please ask there whether they are genuine.
 web-news-label-refused = Faulty
-web-news-text-refused = This entry of ours has faults, so searches do not find it.
+web-news-text-refused = This entry of ours has errors, so searches do not find it.
 web-news-label-withdrawn = Withdrawn
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-label-confirm_due = Confirmation due
@@ -339,7 +339,7 @@ web-info-text-about =
     Each county keeps its own catalog and signs it electronically. The counties exchange their catalogs; there is no central operator. A county that uses a solution, or has stopped using it, says so itself.
     A signature proves who made a statement. Whether it is true is best learned from a county that uses the solution.
     # How costs are worked out
-    Five years are the one-off costs and five times the yearly ones, gross and without our own staff. Prices per inhabitant are converted for our county.
+    The five-year total is the one-off costs plus five times the yearly costs, gross and without our own staff. Prices per inhabitant are converted for our county.
     # What is stored about you
     kreisnetz does not store what you search for or read, and sets no cookies. Your search does not leave our premises.
     # Questions and suggestions

@@ -59,11 +59,11 @@ impl Serialize for Failure {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let english = Language::English;
         let error = Body {
-            slug: self.slug.to_string(),
-            exit: self.exit(),
+            slug: self.code.to_string(),
+            exit: self.exit_code(),
             message: self.message(english),
             hints: self.hints(english),
-            help: self.help().to_owned(),
+            help: self.help_topic().to_owned(),
             context: self.context.clone(),
             problems: self.problems.clone(),
             suggestions: self.suggestions.clone(),
@@ -83,14 +83,14 @@ impl<'de> Deserialize<'de> for Failure {
         if schema != ERROR_SCHEMA {
             return Err(de::Error::custom("not an error document"));
         }
-        let known = error.slug.parse();
+        let parsed = error.slug.parse();
         let mut context = error.context;
-        if known.is_err() {
+        if parsed.is_err() {
             context.insert(MESSAGE.to_owned(), error.message);
         }
-        let slug = known.unwrap_or(ErrorCode::Internal);
+        let slug = parsed.unwrap_or(ErrorCode::Internal);
         Ok(Self {
-            slug,
+            code: slug,
             context,
             problems: error.problems,
             suggestions: error.suggestions,

@@ -11,7 +11,7 @@ use thiserror::Error;
 /// Placeholder HTTP status for errors that occur only on the command line.
 const NO_HTTP: u16 = 500;
 
-macro_rules! slugs {
+macro_rules! error_codes {
     ($($(#[$doc:meta])* $name:ident $text:literal $exit:literal $http:expr;)+) => {
         /// Stable name of a failure; scripts and translators rely on it.
         #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -42,7 +42,7 @@ macro_rules! slugs {
     };
 }
 
-slugs! {
+error_codes! {
     /// A bug in the program.
     Internal "internal" 1 500;
     /// The node is running but not operational.
@@ -153,18 +153,18 @@ slugs! {
 
 /// Error parsing an unknown error code.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
-#[error("no failure has this slug")]
-pub struct UnknownSlug;
+#[error("unknown error code")]
+pub struct UnknownErrorCode;
 
 impl FromStr for ErrorCode {
-    type Err = UnknownSlug;
+    type Err = UnknownErrorCode;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         Self::ALL
             .iter()
             .copied()
-            .find(|slug| slug.as_str() == text)
-            .ok_or(UnknownSlug)
+            .find(|code| code.as_str() == text)
+            .ok_or(UnknownErrorCode)
     }
 }
 

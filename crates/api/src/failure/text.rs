@@ -4,31 +4,31 @@ use super::{DETAIL, Failure, HINT, MESSAGE};
 use crate::i18n::{Args, Language, args};
 
 pub(super) fn message(failure: &Failure, language: Language) -> String {
-    if let Some(told) = failure.context.get(MESSAGE)
+    if let Some(original) = failure.context.get(MESSAGE)
         && !failure.context.contains_key(DETAIL)
     {
-        return told.clone();
+        return original.clone();
     }
     let arguments = arguments(failure);
-    let general = format!("error-{}", failure.slug);
-    wordings(failure, DETAIL)
-        .map(|wording| format!("{general}-{wording}"))
+    let base_key = format!("error-{}", failure.code);
+    variants(failure, DETAIL)
+        .map(|variant| format!("{base_key}-{variant}"))
         .find_map(|key| language.try_text(&key, &arguments))
-        .unwrap_or_else(|| language.text(&general, &arguments))
+        .unwrap_or_else(|| language.text(&base_key, &arguments))
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
     if !failure.suggestions.is_empty() {
-        let offered =
+        let suggestions =
             args!["count" => failure.suggestions.len(), "refs" => failure.suggestions.join(", ")];
-        return vec![language.text("failure-suggestions", &offered)];
+        return vec![language.text("failure-suggestions", &suggestions)];
     }
     let arguments = arguments(failure);
-    let general = format!("hint-{}", failure.slug);
-    wordings(failure, HINT)
-        .map(|wording| format!("{general}-{wording}"))
+    let base_key = format!("hint-{}", failure.code);
+    variants(failure, HINT)
+        .map(|variant| format!("{base_key}-{variant}"))
         .find_map(|key| language.try_text(&key, &arguments))
-        .unwrap_or_else(|| language.text(&general, &arguments))
+        .unwrap_or_else(|| language.text(&base_key, &arguments))
         .lines()
         .map(str::to_owned)
         .collect()
@@ -36,11 +36,11 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
 
 /// Returns the variants to try, in order: the explicitly selected one, the detail, then each
 /// context key.
-fn wordings<'a>(failure: &'a Failure, chosen: &str) -> impl Iterator<Item = &'a str> {
-    let chosen = failure.context.get(chosen).map(String::as_str);
+fn variants<'a>(failure: &'a Failure, selected: &str) -> impl Iterator<Item = &'a str> {
+    let selected = failure.context.get(selected).map(String::as_str);
     let detail = failure.context.get(DETAIL).map(String::as_str);
     let names = failure.context.keys().map(String::as_str);
-    chosen.into_iter().chain(detail).chain(names)
+    selected.into_iter().chain(detail).chain(names)
 }
 
 fn arguments(failure: &Failure) -> Args {

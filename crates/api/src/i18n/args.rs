@@ -2,7 +2,7 @@
 
 use fluent_bundle::{FluentArgs, FluentValue};
 
-use crate::{Foreign, terminal};
+use crate::{UntrustedText, terminal};
 
 /// A message argument.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,8 +31,8 @@ impl From<&String> for Value {
     }
 }
 
-impl From<&Foreign> for Value {
-    fn from(text: &Foreign) -> Self {
+impl From<&UntrustedText> for Value {
+    fn from(text: &UntrustedText) -> Self {
         Self::from(text.as_untrusted())
     }
 }

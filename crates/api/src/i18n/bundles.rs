@@ -58,11 +58,13 @@ fn bundle(language: Language) -> Bundle {
     // Bidi isolation marks would end up in references that users copy.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(match language {
-        Language::English => |value, _| grouped(Language::English, value),
-        Language::German => |value, _| grouped(Language::German, value),
+        Language::English => |value, _| format_number(Language::English, value),
+        Language::German => |value, _| format_number(Language::German, value),
     }));
     // Fails only if the name is already registered.
-    let _ = bundle.add_function("TERM", move |given, named| terms(language, given, named));
+    let _ = bundle.add_function("TERM", move |positional, named| {
+        terms(language, positional, named)
+    });
     for (_, english, german) in FILES {
         let text = match language {
             Language::English => english,
@@ -80,11 +82,11 @@ fn bundle(language: Language) -> Bundle {
 /// vocabulary name from a variable.
 fn terms<'a>(
     language: Language,
-    given: &[FluentValue<'a>],
+    positional: &[FluentValue<'a>],
     named: &FluentArgs<'_>,
 ) -> FluentValue<'a> {
     let (Some(FluentValue::String(values)), Some(FluentValue::String(name))) =
-        (given.first(), named.get("of").or(given.get(1)))
+        (positional.first(), named.get("of").or(positional.get(1)))
     else {
         return FluentValue::Error;
     };
@@ -111,13 +113,13 @@ fn term(language: Language, name: &str, value: &str) -> Option<&'static str> {
         .map(|term| term.label(language.tag()))
 }
 
-fn grouped(language: Language, value: &FluentValue<'_>) -> Option<String> {
+fn format_number(language: Language, value: &FluentValue<'_>) -> Option<String> {
     match value {
         FluentValue::Number(count) => count
             .as_string()
             .parse()
             .ok()
-            .map(|count| number::whole(language, count)),
+            .map(|count| number::integer(language, count)),
         _ => None,
     }
 }

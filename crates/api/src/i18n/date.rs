@@ -16,13 +16,13 @@ const DAY: u64 = 24 * HOUR;
 /// Formats a date.
 #[must_use]
 pub fn day(language: Language, day: Day) -> String {
-    written(language, day.date())
+    format_date(language, day.date())
 }
 
 /// Formats the UTC date of `moment`.
 #[must_use]
-pub fn day_of(language: Language, moment: Moment) -> String {
-    written(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
+pub fn utc_day(language: Language, moment: Moment) -> String {
+    format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
 /// Formats `moment` in the system time zone, using the words for today and yesterday if they apply.
@@ -37,7 +37,7 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
         Ok(0) => "instant-today",
         Ok(1) => "instant-yesterday",
         _ => {
-            args.set("day", written(language, local.date()));
+            args.set("day", format_date(language, local.date()));
             "instant-day"
         }
     };
@@ -64,7 +64,7 @@ pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     language.text(key, &args)
 }
 
-fn written(language: Language, date: Date) -> String {
+fn format_date(language: Language, date: Date) -> String {
     match language {
         Language::English => {
             let month = usize::try_from(date.month() - 1)

@@ -4,7 +4,7 @@ use super::Language;
 
 /// Formats an integer with thousands separators.
 #[must_use]
-pub fn whole(language: Language, number: u64) -> String {
+pub fn integer(language: Language, number: u64) -> String {
     let digits = number.to_string();
     let separator = match language {
         Language::English => ',',
@@ -25,34 +25,34 @@ pub fn whole(language: Language, number: u64) -> String {
 #[must_use]
 pub fn decimal(language: Language, tenths: u64) -> String {
     match (tenths / 10, tenths % 10) {
-        (whole_part, 0) => whole(language, whole_part),
-        (whole_part, tenth) => pointed(language, whole_part, &tenth.to_string()),
+        (integer_part, 0) => integer(language, integer_part),
+        (integer_part, tenth) => with_fraction(language, integer_part, &tenth.to_string()),
     }
 }
 
 /// Localises a JSON decimal such as `1462.59`. Other text is returned unchanged.
 #[must_use]
-pub fn decimal_of(language: Language, text: &str) -> String {
+pub fn decimal_from_str(language: Language, text: &str) -> String {
     let (sign, digits) = text
         .strip_prefix('-')
         .map_or(("", text), |digits| ("-", digits));
-    let (before, places) = digits.split_once('.').unwrap_or((digits, ""));
-    match before.parse() {
-        Ok(before) if places.is_empty() => format!("{sign}{}", whole(language, before)),
-        Ok(before) if places.bytes().all(|place| place.is_ascii_digit()) => {
-            format!("{sign}{}", pointed(language, before, places))
+    let (int_part, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    match int_part.parse() {
+        Ok(int_part) if fraction.is_empty() => format!("{sign}{}", integer(language, int_part)),
+        Ok(int_part) if fraction.bytes().all(|digit| digit.is_ascii_digit()) => {
+            format!("{sign}{}", with_fraction(language, int_part, fraction))
         }
         _ => text.to_owned(),
     }
 }
 
 /// Formats a number from its integer part and its fractional digits.
-pub fn pointed(language: Language, before: u64, places: &str) -> String {
+pub fn with_fraction(language: Language, int_part: u64, fraction: &str) -> String {
     let point = match language {
         Language::English => '.',
         Language::German => ',',
     };
-    format!("{}{point}{places}", whole(language, before))
+    format!("{}{point}{fraction}", integer(language, int_part))
 }
 
 /// Formats a size in SI units, such as `6 kB` or `1.2 GB`, rounding up.
@@ -82,13 +82,13 @@ mod tests {
 
     #[test]
     fn groups_digits() {
-        assert_eq!(whole(Language::English, 1284), "1,284");
+        assert_eq!(integer(Language::English, 1284), "1,284");
         assert_eq!(
-            whole(Language::German, 1_284_000),
+            integer(Language::German, 1_284_000),
             "1\u{a0}284\u{a0}000",
-            "and no line breaks in it"
+            "the separator must be a no-break space"
         );
-        assert_eq!(whole(Language::German, 284), "284");
+        assert_eq!(integer(Language::German, 284), "284");
     }
 
     #[test]
@@ -96,10 +96,13 @@ mod tests {
         assert_eq!(decimal(Language::English, 2), "0.2");
         assert_eq!(decimal(Language::German, 12_842), "1\u{a0}284,2");
         assert_eq!(decimal(Language::German, 30), "3");
-        assert_eq!(decimal_of(Language::German, "1462.59"), "1\u{a0}462,59");
-        assert_eq!(decimal_of(Language::English, "-1462.5"), "-1,462.5");
-        assert_eq!(decimal_of(Language::German, "12"), "12");
-        assert_eq!(decimal_of(Language::German, "1.2.0"), "1.2.0");
+        assert_eq!(
+            decimal_from_str(Language::German, "1462.59"),
+            "1\u{a0}462,59"
+        );
+        assert_eq!(decimal_from_str(Language::English, "-1462.5"), "-1,462.5");
+        assert_eq!(decimal_from_str(Language::German, "12"), "12");
+        assert_eq!(decimal_from_str(Language::German, "1.2.0"), "1.2.0");
     }
 
     #[test]

@@ -32,44 +32,44 @@ fn messages(language: Language) -> Messages {
         for entry in resource.body {
             if let Entry::Message(message) = entry {
                 let mut variables = BTreeSet::new();
-                of_pattern(message.value.as_ref().unwrap(), &mut variables);
-                let twice = messages.insert(message.id.name.to_owned(), variables);
-                assert_eq!(twice, None, "{} stands twice", message.id.name);
+                visit_pattern(message.value.as_ref().unwrap(), &mut variables);
+                let duplicate = messages.insert(message.id.name.to_owned(), variables);
+                assert_eq!(duplicate, None, "duplicate message {}", message.id.name);
             }
         }
     }
     messages
 }
 
-fn of_pattern(pattern: &Pattern<&str>, variables: &mut BTreeSet<String>) {
+fn visit_pattern(pattern: &Pattern<&str>, variables: &mut BTreeSet<String>) {
     for element in &pattern.elements {
         if let PatternElement::Placeable { expression } = element {
-            of_expression(expression, variables);
+            visit_expression(expression, variables);
         }
     }
 }
 
-fn of_expression(expression: &Expression<&str>, variables: &mut BTreeSet<String>) {
+fn visit_expression(expression: &Expression<&str>, variables: &mut BTreeSet<String>) {
     match expression {
-        Expression::Inline(inline) => of_inline(inline, variables),
+        Expression::Inline(inline) => visit_inline(inline, variables),
         Expression::Select { selector, variants } => {
-            of_inline(selector, variables);
+            visit_inline(selector, variables);
             for variant in variants {
-                of_pattern(&variant.value, variables);
+                visit_pattern(&variant.value, variables);
             }
         }
     }
 }
 
-fn of_inline(inline: &InlineExpression<&str>, variables: &mut BTreeSet<String>) {
+fn visit_inline(inline: &InlineExpression<&str>, variables: &mut BTreeSet<String>) {
     match inline {
         InlineExpression::VariableReference { id } => drop(variables.insert(id.name.to_owned())),
-        InlineExpression::Placeable { expression } => of_expression(expression, variables),
+        InlineExpression::Placeable { expression } => visit_expression(expression, variables),
         InlineExpression::FunctionReference { arguments, .. } => {
             let CallArguments { positional, .. } = arguments;
             positional
                 .iter()
-                .for_each(|inline| of_inline(inline, variables));
+                .for_each(|inline| visit_inline(inline, variables));
         }
         _ => {}
     }
@@ -124,24 +124,24 @@ fn locales_have_same_keys_and_variables() {
         assert_eq!(Some(variables), german.get(key), "{key}");
     }
     for key in german.keys() {
-        assert!(english.contains_key(key), "{key} is there in German only");
+        assert!(english.contains_key(key), "{key} has no English message");
     }
 }
 
 #[test]
 fn no_unused_messages() {
     let sources = sources();
-    let said: BTreeSet<&str> = sources.split('"').collect();
+    let literals: BTreeSet<&str> = sources.split('"').collect();
     let families: BTreeSet<&str> = quoted(&sources, "\"")
         .filter_map(|text| text.split_once("-{").map(|(family, _)| family))
         .collect();
     for key in messages(Language::English).keys() {
-        let is_said = said.contains(key.as_str());
-        let of_family = families.iter().any(|family| {
+        let is_used = literals.contains(key.as_str());
+        let in_family = families.iter().any(|family| {
             key.strip_prefix(family)
                 .is_some_and(|rest| rest.starts_with('-'))
         });
-        assert!(is_said || of_family, "{key} is never said");
+        assert!(is_used || in_family, "{key} is unused");
     }
 }
 
@@ -149,7 +149,10 @@ fn no_unused_messages() {
 fn error_codes_are_fully_localised() {
     for slug in ErrorCode::ALL {
         let failure = Failure::new(*slug);
-        assert!(failure.exit() > 0 && failure.http_status() >= 400, "{slug}");
+        assert!(
+            failure.exit_code() > 0 && failure.http_status() >= 400,
+            "{slug}"
+        );
         for language in Language::ALL {
             let hints = failure.hints(language);
             assert!((1..=3).contains(&hints.len()), "{slug}: {hints:?}");
@@ -191,33 +194,35 @@ fn error_messages_match_error_codes() {
 fn referenced_message_variants_exist() {
     let (sources, messages) = (sources(), messages(Language::English));
     for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
-        for wording in quoted(&sources, call) {
+        for variant in quoted(&sources, call) {
             let exists = messages
                 .keys()
-                .any(|key| key.starts_with(family) && key.ends_with(&format!("-{wording}")));
-            assert!(exists || wording == "none", "{family}…-{wording}");
+                .any(|key| key.starts_with(family) && key.ends_with(&format!("-{variant}")));
+            assert!(exists || variant == "none", "{family}…-{variant}");
         }
     }
 }
 
 #[test]
 fn problems_have_messages() {
-    let (english, said) = (messages(Language::English), |slug: &str| {
+    let (english, key_for) = (messages(Language::English), |slug: &str| {
         format!("problem-{slug}")
     });
     for slug in kreisnetz_entries::schema::PROBLEM_SLUGS {
-        let given = kreisnetz_entries::schema::problem_args(slug).unwrap();
-        let wanted = english
-            .get(&said(slug))
+        let provided = kreisnetz_entries::schema::problem_args(slug).unwrap();
+        let required = english
+            .get(&key_for(slug))
             .unwrap_or_else(|| panic!("problem-{slug} is missing"));
         assert!(
-            wanted.iter().all(|name| given.contains(&name.as_str())),
-            "{slug} is given {given:?}"
+            required
+                .iter()
+                .all(|name| provided.contains(&name.as_str())),
+            "{slug} only receives {provided:?}"
         );
     }
     for slug in kreisnetz_interop::publiccode::FINDING_SLUGS {
         assert!(
-            english.contains_key(&said(slug)),
+            english.contains_key(&key_for(slug)),
             "problem-{slug} is missing"
         );
     }
@@ -236,7 +241,7 @@ fn context_selects_message_variant() {
     assert_eq!(
         failure.message(Language::English),
         "there is no entry uelzen/kuubu",
-        "without the version the next best is said"
+        "a variant with a missing argument falls back to the next one"
     );
     assert_eq!(
         Failure::new(ErrorCode::NotFound).message(Language::German),
@@ -249,7 +254,7 @@ fn unknown_error_code_keeps_message() {
     let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(
-        (failure.slug(), failure.message(Language::German).as_str()),
+        (failure.code(), failure.message(Language::German).as_str()),
         (ErrorCode::Internal, "wait for the full moon")
     );
     let ours = Failure::new(ErrorCode::ExpectationFailed)
@@ -269,8 +274,8 @@ fn displayed_labels_can_be_parsed() {
         for term in vocabulary.terms {
             for language in Language::ALL {
                 let key = ["spoken", vocabulary.name, term.value].join("-");
-                let spoken = language.try_text(&key, &Args::default());
-                let shown = spoken.as_deref().unwrap_or(term.label(language.tag()));
+                let phrase = language.try_text(&key, &Args::default());
+                let shown = phrase.as_deref().unwrap_or(term.label(language.tag()));
                 assert_eq!(
                     vocabulary.by_label(shown),
                     Some(term),
@@ -293,14 +298,14 @@ fn groups_digits_in_messages() {
 
 #[test]
 fn uses_singular_for_one() {
-    let told = |key: &str, name: &str| {
+    let format = |key: &str, name: &str| {
         let mut args = Args::default();
         ["have", "need"].iter().for_each(|name| args.set(name, "3"));
         args.set(name, 1_u64);
         Language::German.text(key, &args)
     };
     assert_eq!(
-        told("lack-counties", "missing"),
+        format("lack-counties", "missing"),
         "die Bürgschaft von 1 Kreis (vorhanden: 3, erforderlich: 3)"
     );
 }

@@ -11,7 +11,7 @@ const CONFIG_BYTES_MAX: u64 = 64 * 1024;
 ///
 /// Parent folders are not searched: a publiccode.yml belongs in the repository root, and a folder
 /// of collected files may be inside an unrelated repository.
-pub(super) fn origin_of(folder: &Path) -> Option<String> {
+pub(super) fn origin_url(folder: &Path) -> Option<String> {
     let text = read_text(&folder.join(".git/config"), CONFIG_BYTES_MAX).ok()?;
     let lines = text
         .lines()

@@ -15,15 +15,15 @@ use toml_edit::{DocumentMut, value};
 /// `usage` if the draft is missing or has unpublished edits, which would otherwise be published
 /// too.
 pub fn confirm(drafts: &mut [DraftText], today: Date) -> Result<&DraftText, Failure> {
-    let refused = || {
+    let usage_error = || {
         let failure = Failure::new(ErrorCode::Usage);
         failure.detail("county_draft").hint("county_draft")
     };
     let draft = drafts
         .iter_mut()
         .find(|draft| draft.slug == Kind::County.name() && draft.published)
-        .ok_or_else(refused)?;
-    let mut document: DocumentMut = draft.text.parse().map_err(|_| refused())?;
+        .ok_or_else(usage_error)?;
+    let mut document: DocumentMut = draft.text.parse().map_err(|_| usage_error())?;
     document["confirmed_on"] = value(today.to_string());
     (draft.text, draft.published) = (document.to_string(), false);
     Ok(draft)

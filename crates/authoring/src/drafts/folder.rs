@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 
-use kreisnetz_home::{Home, decode, io_failure, is_absent, read_beginning};
+use kreisnetz_home::{Home, decode, io_failure, is_absent, read_prefix};
 
 pub(super) struct DraftFile {
     /// Path as displayed to the user.
-    pub(super) shown: String,
+    pub(super) display_path: String,
     pub(super) text: String,
     pub(super) path: PathBuf,
 }
@@ -25,7 +25,7 @@ pub(super) fn read(
 ) -> Result<Vec<DraftFile>, Failure> {
     let mut paths = Vec::new();
     if named.is_empty() {
-        paths.extend(all_of(drafts)?);
+        paths.extend(list_drafts(drafts)?);
     }
     for path in named {
         // Also accept a bare slug, or a path relative to the home, which is how we display paths.
@@ -46,7 +46,7 @@ pub(super) fn read(
                 .unwrap_or(path.clone())
         };
         if path.is_dir() {
-            paths.extend(all_of(&path)?)
+            paths.extend(list_drafts(&path)?)
         } else {
             paths.push(path)
         }
@@ -55,8 +55,8 @@ pub(super) fn read(
         .into_iter()
         .map(|path| {
             Ok(DraftFile {
-                shown: home.display_path(&path),
-                text: text(&path)?,
+                display_path: home.display_path(&path),
+                text: read_draft(&path)?,
                 path,
             })
         })
@@ -67,7 +67,7 @@ pub(super) fn read(
 ///
 /// Skips subfolders, dangling symlinks, and hidden files, which editors and file managers leave
 /// behind.
-pub fn all_of(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
+pub fn list_drafts(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,
         Err(error) if is_absent(folder, &error) => return Ok(Vec::new()),
@@ -104,8 +104,8 @@ pub fn all_of(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
 ///
 /// An oversized file is truncated to one byte over the limit, and invalid UTF-8 is decoded lossily,
 /// so that validation can report either problem.
-pub fn text(path: &Path) -> Result<String, Failure> {
+pub fn read_draft(path: &Path) -> Result<String, Failure> {
     let limit = DRAFT_BYTES_MAX as u64 + 1;
-    let bytes = read_beginning(path, limit).map_err(|error| io_failure(path, &error))?;
+    let bytes = read_prefix(path, limit).map_err(|error| io_failure(path, &error))?;
     Ok(decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
 }

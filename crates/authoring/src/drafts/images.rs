@@ -50,29 +50,29 @@ mod tests {
     #[test]
     fn detects_images_by_content() {
         let folder = tempfile::tempdir().unwrap();
-        let is_taken = |name: &str, content: &[u8]| {
+        let is_accepted = |name: &str, content: &[u8]| {
             std::fs::write(folder.path().join(name), content).unwrap();
             read(folder.path(), name).is_some_and(|bytes| bytes == content)
         };
-        assert!(is_taken("bild", PNG));
-        assert!(is_taken(
+        assert!(is_accepted("bild", PNG));
+        assert!(is_accepted(
             "logo.svg",
             b"<?xml version=\"1.0\"?>\n<!-- Kreis -->\n<svg xmlns=\"http://www.w3.org/2000/svg\"/>"
         ));
-        assert!(is_taken("kurz.svg", b"<svg/>"));
-        assert!(!is_taken(
+        assert!(is_accepted("kurz.svg", b"<svg/>"));
+        assert!(!is_accepted(
             "logo.png",
             b"machine git.example login erika password geheim"
         ));
-        assert!(!is_taken(
+        assert!(!is_accepted(
             "schluessel.svg",
             b"-----BEGIN OPENSSH PRIVATE KEY-----\n"
         ));
-        assert!(!is_taken(
+        assert!(!is_accepted(
             "einstellungen.xml",
             b"<?xml version=\"1.0\"?>\n<settings><password>geheim</password></settings>"
         ));
-        assert!(!is_taken("leer.png", b""));
+        assert!(!is_accepted("leer.png", b""));
     }
 
     #[test]

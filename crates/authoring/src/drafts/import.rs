@@ -8,27 +8,27 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, DraftData, DraftImportRequest, Problem, ProblemLevel, Source};
+use kreisnetz_api::{ApiResponse, DraftData, DraftImportRequest, Problem, ProblemLevel, Source};
 use kreisnetz_entries::json_schema::directive;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Ags;
 use kreisnetz_interop::publiccode::{
-    BYTES_MAX, Beside, Context, Finding, Imported, Level, Mailbox, Origin, Refused, Replica,
+    BYTES_MAX, Context, Finding, Imported, Level, LocalFile, Mailbox, Origin, ParseError, Replica,
     import as read, lint,
 };
 
 use super::{DraftsFolder, checkout, folder, images, schema_files, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{
-    FOLDER_MODE, PLAIN_MODE, create_folder, decode, io_failure, read_beginning, replace, write_new,
+    FOLDER_MODE, PLAIN_MODE, create_folder, decode, io_failure, read_prefix, replace, write_new,
 };
 
 /// File name used inside the asset's folder.
 const PUBLICCODE: &str = "publiccode.yml";
 /// Maximum number of files to list when scanning the folder that contains a publiccode.yml.
-const BESIDE_MAX: usize = 2_000;
+const SIBLINGS_MAX: usize = 2_000;
 /// Maximum depth when scanning the folder that contains a publiccode.yml.
-const BESIDE_DEPTH_MAX: usize = 4;
+const SCAN_DEPTH_MAX: usize = 4;
 /// Contact name that accompanies the role mailbox in the anonymised copy.
 const ROLE: &str = "Digitalisierung";
 
@@ -40,15 +40,15 @@ const ROLE: &str = "Digitalisierung";
 /// `import_invalid`, with line and column, if the file cannot be parsed. `exists` if an unrelated
 /// draft has the same name.
 pub fn import(
-    place: &DraftsFolder<'_>,
+    workspace: &DraftsFolder<'_>,
     request: &DraftImportRequest,
-) -> Result<Answer<DraftData>, Failure> {
-    let config = &place.loaded.config.node;
-    let folder = folder_of(&request.name);
-    let mut origin = Origin::labelled(&request.name)
-        .with_files_beside(folder.map(files_beside).unwrap_or_default());
-    if let Some(place) = folder.and_then(checkout::origin_of) {
-        origin = origin.in_repository(&place);
+) -> Result<ApiResponse<DraftData>, Failure> {
+    let config = &workspace.loaded.config.node;
+    let folder = parent_folder(&request.name);
+    let mut origin =
+        Origin::new(&request.name).with_local_files(folder.map(list_siblings).unwrap_or_default());
+    if let Some(workspace) = folder.and_then(checkout::origin_url) {
+        origin = origin.with_repository(&workspace);
     }
     let context = Context {
         // For a partner, `config.county` contains a short name instead of an AGS.
@@ -66,11 +66,11 @@ pub fn import(
         .map(String::into_bytes);
     let bytes = decoded.as_deref().unwrap_or(&request.bytes);
     let parse = |origin: &Origin| {
-        read(bytes, origin, &context).map_err(|refused| refusal(&request.name, &refused))
+        read(bytes, origin, &context).map_err(|refused| import_error(&request.name, &refused))
     };
     let mut imported = parse(&origin)?;
     let (mut images, mut refused) = (Vec::new(), Vec::new());
-    for Beside { path, .. } in &imported.beside {
+    for LocalFile { path, .. } in &imported.local_files {
         match folder
             .filter(|_| request.with_images)
             .and_then(|folder| images::read(folder, path))
@@ -82,42 +82,43 @@ pub fn import(
     if !refused.is_empty() {
         imported = parse(&origin.without_files(refused))?;
     }
-    let mut kept = Kept::of(place, &imported, images);
-    let home = place.home();
+    let mut output = ImportFiles::new(workspace, &imported, images);
+    let home = workspace.home();
     let mut updated = None;
-    if let Some(bytes) = kept.verbatim_before()? {
+    if let Some(bytes) = output.previous_original()? {
         let before = read(&bytes, &imported.origin, &context)
-            .map_err(|refused| refusal(&request.name, &refused))?;
-        let draft = folder::text(&kept.draft.0)?;
-        if update::is_of(&draft, &before, &imported) {
+            .map_err(|refused| import_error(&request.name, &refused))?;
+        let draft = folder::read_draft(&output.draft.0)?;
+        if update::is_same_origin(&draft, &before, &imported) {
             updated = Some(update::update(
-                &home.display_path(&kept.draft.0),
+                &home.display_path(&output.draft.0),
                 &draft,
                 &before,
                 &imported,
             )?);
         }
     }
-    let there = kept
+    let existing = output
         .paths()
         .find(|path| updated.is_none() && path.symlink_metadata().is_ok());
-    if let Some(path) = there {
+    if let Some(path) = existing {
         return Err(Failure::new(ErrorCode::Exists).with("path", home.display_path(path)));
     }
     if let Some(updated) = &updated {
-        kept.draft.1 = updated.text.clone().into_bytes();
+        output.draft.1 = updated.text.clone().into_bytes();
         // Keep existing images, since the user may have chosen them.
-        kept.files
-            .retain(|(path, _)| kept_copy(path) || path.symlink_metadata().is_err());
+        output
+            .files
+            .retain(|(path, _)| is_publiccode_copy(path) || path.symlink_metadata().is_err());
     }
     if !request.dry_run {
-        kept.write(place, updated.is_some())?;
+        output.write(workspace, updated.is_some())?;
     }
     let data = DraftData {
-        path: home.display_path(&kept.draft.0),
+        path: home.display_path(&output.draft.0),
         kind: "asset".to_owned(),
         origin: Some(request.name.clone()),
-        files: kept
+        files: output
             .files
             .iter()
             .map(|(path, _)| home.display_path(path))
@@ -144,15 +145,15 @@ pub fn import(
             .collect(),
         slug: imported.slug,
     };
-    Ok(Answer::new(
+    Ok(ApiResponse::new(
         data,
-        moment_of(place.clock.now()),
+        moment_of(workspace.clock.now()),
         Source::Files,
     ))
 }
 
 /// Whether `path` is a saved copy of the imported publiccode.yml.
-fn kept_copy(path: &Path) -> bool {
+fn is_publiccode_copy(path: &Path) -> bool {
     path.file_name()
         .is_some_and(|name| name.as_encoded_bytes().ends_with(PUBLICCODE.as_bytes()))
 }
@@ -165,7 +166,7 @@ fn open_key(missing: &kreisnetz_interop::publiccode::Missing) -> String {
 }
 
 /// Returns the parent folder of a file, or `None` for stdin.
-fn folder_of(name: &str) -> Option<&Path> {
+fn parent_folder(name: &str) -> Option<&Path> {
     let folder = Path::new(name).parent().filter(|_| name != "-")?;
     Some(if folder.as_os_str().is_empty() {
         Path::new(".")
@@ -175,28 +176,32 @@ fn folder_of(name: &str) -> Option<&Path> {
 }
 
 /// Returns the paths of the images imported with a draft, as written in the publiccode.yml.
-pub fn images_of(draft: &DraftData) -> impl Iterator<Item = &str> {
-    let own = format!("{}/", draft.path.trim_end_matches(".toml"));
+pub fn imported_images(draft: &DraftData) -> impl Iterator<Item = &str> {
+    let asset_folder = format!("{}/", draft.path.trim_end_matches(".toml"));
     draft
         .files
         .iter()
-        .filter_map(move |path| path.strip_prefix(&own))
+        .filter_map(move |path| path.strip_prefix(&asset_folder))
         .filter(|path| *path != PUBLICCODE)
 }
 
 /// Paths and contents of the draft and the accompanying files to write.
-struct Kept {
+struct ImportFiles {
     draft: (PathBuf, Vec<u8>),
     files: Vec<(PathBuf, Vec<u8>)>,
 }
 
-impl Kept {
-    fn of(place: &DraftsFolder<'_>, imported: &Imported, images: Vec<(String, Vec<u8>)>) -> Self {
-        let drafts = place.drafts();
-        let own = drafts.join(&imported.slug);
+impl ImportFiles {
+    fn new(
+        workspace: &DraftsFolder<'_>,
+        imported: &Imported,
+        images: Vec<(String, Vec<u8>)>,
+    ) -> Self {
+        let drafts = workspace.drafts();
+        let asset_folder = drafts.join(&imported.slug);
         let mut files = Vec::new();
         if let Some(bytes) = imported.replicated() {
-            files.push((own.join(PUBLICCODE), bytes.to_vec()));
+            files.push((asset_folder.join(PUBLICCODE), bytes.to_vec()));
         }
         if imported.replica != Replica::Verbatim {
             // Store the original outside the asset's folder, so that personal data in it is never
@@ -207,7 +212,7 @@ impl Kept {
         files.extend(
             images
                 .into_iter()
-                .map(|(path, bytes)| (own.join(path), bytes)),
+                .map(|(path, bytes)| (asset_folder.join(path), bytes)),
         );
         // The first line must remain the `# from` comment, which a later import reads.
         let draft = imported
@@ -229,7 +234,7 @@ impl Kept {
 
     /// Returns the publiccode.yml from which the existing draft was imported, or `None` if the
     /// draft is missing or handwritten.
-    fn verbatim_before(&self) -> Result<Option<Vec<u8>>, Failure> {
+    fn previous_original(&self) -> Result<Option<Vec<u8>>, Failure> {
         let beside = self.draft.0.with_extension(PUBLICCODE);
         let copy = self.draft.0.with_extension("").join(PUBLICCODE);
         let Some(path) = [beside, copy]
@@ -238,16 +243,16 @@ impl Kept {
         else {
             return Ok(None);
         };
-        read_beginning(&path, BYTES_MAX as u64 + 1)
+        read_prefix(&path, BYTES_MAX as u64 + 1)
             .map(Some)
             .map_err(|error| io_failure(&path, &error))
     }
 
     /// Writes the draft last, so that its presence implies that all other files exist.
-    fn write(&self, place: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
+    fn write(&self, workspace: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
         let write = if may_replace { replace } else { write_new };
-        create_folder(&place.drafts(), FOLDER_MODE)?;
-        schema_files::refresh(&place.drafts());
+        create_folder(&workspace.drafts(), FOLDER_MODE)?;
+        schema_files::refresh(&workspace.drafts());
         for (path, bytes) in &self.files {
             if let Some(folder) = path.parent() {
                 create_folder(folder, FOLDER_MODE)?;
@@ -259,10 +264,10 @@ impl Kept {
 }
 
 /// Recursively lists the files in `folder` as relative paths. Skips symlinks and hidden folders.
-fn files_beside(folder: &Path) -> Vec<String> {
+fn list_siblings(folder: &Path) -> Vec<String> {
     let mut found = Vec::new();
-    let mut waiting = vec![(folder.to_owned(), String::new(), 0)];
-    while let Some((path, prefix, depth)) = waiting.pop() {
+    let mut pending = vec![(folder.to_owned(), String::new(), 0)];
+    while let Some((path, prefix, depth)) = pending.pop() {
         // Treat unreadable folders as empty.
         let Ok(entries) = fs::read_dir(&path) else {
             continue;
@@ -271,14 +276,14 @@ fn files_beside(folder: &Path) -> Vec<String> {
             let (Ok(kind), Ok(name)) = (entry.file_type(), entry.file_name().into_string()) else {
                 continue;
             };
-            if kind.is_file() && found.len() < BESIDE_MAX {
+            if kind.is_file() && found.len() < SIBLINGS_MAX {
                 found.push(format!("{prefix}{name}"));
             } else if kind.is_dir()
-                && depth < BESIDE_DEPTH_MAX
+                && depth < SCAN_DEPTH_MAX
                 && !name.starts_with('.')
-                && waiting.len() < BESIDE_MAX
+                && pending.len() < SIBLINGS_MAX
             {
-                waiting.push((entry.path(), format!("{prefix}{name}/"), depth + 1));
+                pending.push((entry.path(), format!("{prefix}{name}/"), depth + 1));
             }
         }
     }
@@ -290,17 +295,17 @@ fn files_beside(folder: &Path) -> Vec<String> {
 /// # Errors
 ///
 /// `import_invalid`, with line and column, if the file cannot be parsed.
-pub(super) fn strict(shown: &str, path: &Path) -> Result<Vec<Problem>, Failure> {
+pub(super) fn lint_publiccode(display_path: &str, path: &Path) -> Result<Vec<Problem>, Failure> {
     let bytes =
-        read_beginning(path, BYTES_MAX as u64 + 1).map_err(|error| io_failure(path, &error))?;
-    let findings = lint(&bytes).map_err(|refused| refusal(shown, &refused))?;
+        read_prefix(path, BYTES_MAX as u64 + 1).map_err(|error| io_failure(path, &error))?;
+    let findings = lint(&bytes).map_err(|refused| import_error(display_path, &refused))?;
     Ok(findings
         .into_iter()
-        .map(|finding| problem(shown, finding))
+        .map(|finding| problem(display_path, finding))
         .collect())
 }
 
-fn refusal(name: &str, refused: &Refused) -> Failure {
+fn import_error(name: &str, refused: &ParseError) -> Failure {
     let failure = Failure::new(ErrorCode::ImportInvalid)
         .with("file", name)
         .detail("line");

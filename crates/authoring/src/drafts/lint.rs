@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Answer, LintData, LintRequest, Problem, ProblemLevel, Source};
+use kreisnetz_api::{ApiResponse, LintData, LintRequest, Problem, ProblemLevel, Source};
 use kreisnetz_entries::draft::{self, Draft, order};
 
 use super::{DraftsFolder, folder};
-use crate::drafts::offline_context::{self, BesideDraft};
+use crate::drafts::offline_context::{self, LocalFilesContext};
 use crate::{FileLister, problem};
 use kreisnetz_home::system::clock::moment_of;
 
@@ -17,30 +17,33 @@ use kreisnetz_home::system::clock::moment_of;
 /// # Errors
 ///
 /// Fails if a file cannot be read.
-pub fn lint(place: &DraftsFolder<'_>, request: &LintRequest) -> Result<Answer<LintData>, Failure> {
-    let (foreign, own): (Vec<_>, Vec<_>) = request
+pub fn lint(
+    workspace: &DraftsFolder<'_>,
+    request: &LintRequest,
+) -> Result<ApiResponse<LintData>, Failure> {
+    let (publiccode_files, draft_paths): (Vec<_>, Vec<_>) = request
         .paths
         .iter()
         .cloned()
         .partition(|path| is_publiccode(path));
     // If only publiccode.yml files were given, do not fall back to linting all drafts.
-    let files = if own.is_empty() && !foreign.is_empty() {
+    let files = if draft_paths.is_empty() && !publiccode_files.is_empty() {
         Vec::new()
     } else {
-        folder::read(&place.home(), &place.drafts(), &own)?
+        folder::read(&workspace.home(), &workspace.drafts(), &draft_paths)?
     };
     let texts: Vec<(&str, &str)> = files
         .iter()
-        .map(|file| (file.shown.as_str(), file.text.as_str()))
+        .map(|file| (file.display_path.as_str(), file.text.as_str()))
         .collect();
-    let mut problems = problems_with(place, &texts, |draft| {
-        let file = files.iter().find(|file| file.shown == draft.file());
+    let mut problems = problems_with(workspace, &texts, |draft| {
+        let file = files.iter().find(|file| file.display_path == draft.file());
         file.and_then(|file| file.path.parent())
-            .map_or_else(|| place.drafts(), Path::to_owned)
+            .map_or_else(|| workspace.drafts(), Path::to_owned)
     });
-    for path in &foreign {
-        problems.extend(super::import::strict(
-            &place.home().display_path(path),
+    for path in &publiccode_files {
+        problems.extend(super::import::lint_publiccode(
+            &workspace.home().display_path(path),
             path,
         )?);
     }
@@ -51,14 +54,14 @@ pub fn lint(place: &DraftsFolder<'_>, request: &LintRequest) -> Result<Answer<Li
             .count() as u64
     };
     let data = LintData {
-        drafts: (files.len() + foreign.len()) as u64,
+        drafts: (files.len() + publiccode_files.len()) as u64,
         errors: count(ProblemLevel::Error),
         warnings: count(ProblemLevel::Warning),
         problems,
     };
-    Ok(Answer::new(
+    Ok(ApiResponse::new(
         data,
-        moment_of(place.clock.now()),
+        moment_of(workspace.clock.now()),
         Source::Files,
     ))
 }
@@ -70,8 +73,8 @@ fn is_publiccode(path: &Path) -> bool {
 }
 
 /// Returns all problems in the given drafts, sorted by file and line.
-pub(super) fn problems(place: &DraftsFolder<'_>, files: &[(&str, &str)]) -> Vec<Problem> {
-    problems_with(place, files, |_| place.drafts())
+pub(super) fn problems(workspace: &DraftsFolder<'_>, files: &[(&str, &str)]) -> Vec<Problem> {
+    problems_with(workspace, files, |_| workspace.drafts())
 }
 
 /// Like [`problems`], but `folder_of` supplies the folder of each draft.
@@ -80,52 +83,52 @@ fn problems_with(
     files: &[(&str, &str)],
     folder_of: impl Fn(&Draft) -> PathBuf,
 ) -> Vec<Problem> {
-    let files_of = |draft: &Draft| FileLister::new(folder_of(draft));
-    let (mut drafts, mut faults) = (Vec::new(), Vec::new());
-    for (shown, text) in files {
-        match Draft::parse(shown, text) {
+    let lister_for = |draft: &Draft| FileLister::new(folder_of(draft));
+    let (mut drafts, mut diagnostics) = (Vec::new(), Vec::new());
+    for (display_path, text) in files {
+        match Draft::parse(display_path, text) {
             Ok(draft) => drafts.push(draft),
-            Err(found) => faults.extend(found),
+            Err(found) => diagnostics.extend(found),
         }
     }
-    let found = offline_context::ask_bench(place, |context| {
-        let places = order(
+    let found = offline_context::with_store_context(place, |context| {
+        let indices = order(
             &drafts,
             |name| context.is_own(name),
             |slug| context.is_published(slug),
         );
-        let (places, circle) = places.map_or_else(
-            |circle| ((0..drafts.len()).collect(), circle),
-            |places| (places, Vec::new()),
+        let (indices, cycle) = indices.map_or_else(
+            |cycle| ((0..drafts.len()).collect(), cycle),
+            |indices| (indices, Vec::new()),
         );
-        let mut found: Vec<draft::Problem> = circle;
-        for place in places {
-            let beside = BesideDraft {
+        let mut found: Vec<draft::Problem> = cycle;
+        for place in indices {
+            let beside = LocalFilesContext {
                 inner: context,
-                files: files_of(&drafts[place]),
+                files: lister_for(&drafts[place]),
             };
             found.extend(drafts[place].lint(&beside));
             // Later drafts may refer to this one. Any errors were already collected above.
             if let Ok(resolved) = drafts[place].resolve(&beside) {
-                context.made(resolved.entry().clone());
+                context.add_resolved(resolved.entry().clone());
             }
         }
         found
     });
     // If the store is unavailable, lint without checking references.
-    faults.extend(found.unwrap_or_else(|_| {
-        let offline = offline_context::Offline::of(place);
+    diagnostics.extend(found.unwrap_or_else(|_| {
+        let offline = offline_context::OfflineContext::new(place);
         drafts
             .iter()
             .flat_map(|draft| {
-                draft.lint(&BesideDraft {
+                draft.lint(&LocalFilesContext {
                     inner: &offline,
-                    files: files_of(draft),
+                    files: lister_for(draft),
                 })
             })
             .collect()
     }));
-    let mut problems: Vec<Problem> = faults.into_iter().filter_map(problem).collect();
+    let mut problems: Vec<Problem> = diagnostics.into_iter().filter_map(problem).collect();
     problems.sort_by(|a, b| (&a.file, a.line, a.column).cmp(&(&b.file, b.line, b.column)));
     problems
 }

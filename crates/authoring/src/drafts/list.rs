@@ -1,7 +1,9 @@
 //! `draft`: lists the drafts of the home.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, DraftItem, DraftListData, DraftState, Foreign, ProblemLevel, Source};
+use kreisnetz_api::{
+    ApiResponse, DraftItem, DraftListData, DraftState, ProblemLevel, Source, UntrustedText,
+};
 use kreisnetz_entries::draft::{Context, Draft};
 
 use super::folder::{self, DraftFile};
@@ -18,49 +20,54 @@ use kreisnetz_home::system::clock::moment_of;
 /// # Errors
 ///
 /// Fails if the drafts cannot be read or the store is damaged.
-pub fn list(place: &DraftsFolder<'_>) -> Result<Answer<DraftListData>, Failure> {
-    let files = folder::read(&place.home(), &place.drafts(), &[])?;
+pub fn list(workspace: &DraftsFolder<'_>) -> Result<ApiResponse<DraftListData>, Failure> {
+    let files = folder::read(&workspace.home(), &workspace.drafts(), &[])?;
     let texts: Vec<(&str, &str)> = files
         .iter()
-        .map(|file| (file.shown.as_str(), file.text.as_str()))
+        .map(|file| (file.display_path.as_str(), file.text.as_str()))
         .collect();
-    let problems = lint::problems(place, &texts);
+    let problems = lint::problems(workspace, &texts);
     let items = |context: Option<&DraftContext>| -> Vec<DraftItem> {
         let items = files.iter().map(|file| {
-            let of_file = |level| {
+            let count = |level| {
                 problems
                     .iter()
-                    .filter(|problem| problem.file == file.shown && problem.level == level)
+                    .filter(|problem| problem.file == file.display_path && problem.level == level)
                     .count() as u64
             };
             item(
                 file,
                 context,
-                of_file(ProblemLevel::Error),
-                of_file(ProblemLevel::Warning),
+                count(ProblemLevel::Error),
+                count(ProblemLevel::Warning),
             )
         });
         items.collect()
     };
-    let items = match offline_context::ask_bench(place, |context| items(Some(context))) {
+    let items = match offline_context::with_store_context(workspace, |context| items(Some(context)))
+    {
         // Report a damaged store. Listing without the store would show every draft as new.
-        Err(failure) if failure.slug() == ErrorCode::StoreDamaged => return Err(failure),
+        Err(failure) if failure.code() == ErrorCode::StoreDamaged => return Err(failure),
         found => found.unwrap_or_else(|_| items(None)),
     };
     let data = DraftListData {
         items,
-        proposals: review::waiting(place)?,
+        proposals: review::pending_proposals(workspace)?,
     };
-    Ok(Answer::new(
+    Ok(ApiResponse::new(
         data,
-        moment_of(place.clock.now()),
+        moment_of(workspace.clock.now()),
         Source::Store,
     ))
 }
 
 fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings: u64) -> DraftItem {
-    let draft = Draft::parse(&file.shown, &file.text).ok();
-    let name = file.shown.rsplit('/').next().unwrap_or(&file.shown);
+    let draft = Draft::parse(&file.display_path, &file.text).ok();
+    let name = file
+        .display_path
+        .rsplit('/')
+        .next()
+        .unwrap_or(&file.display_path);
     let resolved = context
         .zip(draft.as_ref())
         .and_then(|(context, draft)| draft.resolve(context).ok());
@@ -70,7 +77,10 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
     let is_withdrawn = context
         .zip(draft.as_ref())
         .is_some_and(|(context, draft)| context.is_withdrawn(draft.slug()));
-    let title = draft.as_ref().and_then(Draft::title).map(Foreign::from);
+    let title = draft
+        .as_ref()
+        .and_then(Draft::title)
+        .map(UntrustedText::from);
     DraftItem {
         slug: draft.as_ref().map_or_else(
             || name.trim_end_matches(".toml").to_owned(),
@@ -81,7 +91,7 @@ fn item(file: &DraftFile, context: Option<&DraftContext>, errors: u64, warnings:
             .and_then(Draft::kind)
             .map(|kind| kind.name().to_owned()),
         title,
-        path: file.shown.clone(),
+        path: file.display_path.clone(),
         state: match resolved {
             _ if errors > 0 => DraftState::Invalid,
             Some(resolved) if !resolved.is_changed() => DraftState::Published,

@@ -18,21 +18,21 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Answer, MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData, Problem, Source,
+    ApiResponse, MirrorImportData, MirrorItem, MirrorOutcome, MirrorsData, Problem, Source,
 };
 use kreisnetz_entries::json_schema::directive;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::mirror::{KEY, SOURCE_CHARS_MAX};
 use kreisnetz_entries::text;
 
-use self::candidate::{Candidate, refusal};
+use self::candidate::{Candidate, rejection};
 use self::collection::Member;
 pub use self::collection::is_collection;
-pub(super) use self::drafts::forget_erased;
-use self::drafts::{Drafts, ERASED, Existing, Generated, read_erased};
+pub(super) use self::drafts::record_erased;
+use self::drafts::{ERASED_FILE, ExistingDraft, Generated, MirrorDrafts, read_erased};
 use self::stamp::Stamp;
 pub(crate) use self::stamp::is_same_source;
-use super::offline_context::Offline;
+use super::offline_context::OfflineContext;
 use super::{DraftsFolder, update};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Repository;
@@ -62,9 +62,9 @@ pub struct MirrorImport<'a> {
 /// damaged or has no usable file; `draft_invalid` if a mirrored draft is no longer valid TOML.
 /// Nothing is written in these cases.
 pub fn import(
-    place: &DraftsFolder<'_>,
+    workspace: &DraftsFolder<'_>,
     request: &MirrorImport<'_>,
-) -> Result<Answer<MirrorImportData>, Failure> {
+) -> Result<ApiResponse<MirrorImportData>, Failure> {
     let source = text::clean_line(request.source).text;
     if !(1..=SOURCE_CHARS_MAX).contains(&source.chars().count()) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -73,12 +73,12 @@ pub fn import(
     }
     let stamp = Stamp {
         source,
-        as_of: place.clock.today(),
+        as_of: workspace.clock.today(),
         delisted: false,
     };
     let members = collection::read(request.path)?;
-    let mut drafts = Drafts::read(place.drafts(), request.published)?;
-    let (candidates, mut refused) = candidates(&members, &stamp, &Offline::of(place));
+    let mut drafts = MirrorDrafts::read(workspace.drafts(), request.published)?;
+    let (candidates, mut refused) = candidates(&members, &stamp, &OfflineContext::new(workspace));
     if candidates.is_empty() {
         return Err(Failure::new(ErrorCode::ImportInvalid)
             .detail("collection_empty")
@@ -88,26 +88,26 @@ pub fn import(
     let mut still_listed = still_listed(&members, &refused, &drafts);
     still_listed.extend(candidates.iter().map(|candidate| candidate.repository));
 
-    let (mut items, erased) = (Vec::new(), read_erased(&place.drafts())?);
+    let (mut items, erased) = (Vec::new(), read_erased(&workspace.drafts())?);
     for candidate in without_duplicates(candidates, &drafts, &mut refused) {
         if let Some(slug) = erased.get(&candidate.repository.digest().to_string()) {
-            let args = [("slug", slug.as_str()), ("list", ERASED)];
-            refused.push(refusal(&candidate.file, "mirror_erased", &args));
+            let args = [("slug", slug.as_str()), ("list", ERASED_FILE)];
+            refused.push(rejection(&candidate.file, "mirror_erased", &args));
             continue;
         }
         match drafts.existing.remove(&candidate.repository) {
-            Some(other) if !other.stamp.delisted && !other.stamp.has_source_of(&stamp) => {
+            Some(other) if !other.stamp.delisted && !other.stamp.has_same_source(&stamp) => {
                 let args = [
                     ("source", other.stamp.source.as_str()),
                     ("slug", &other.slug),
                 ];
-                refused.push(refusal(&candidate.file, "mirror_other_source", &args));
+                refused.push(rejection(&candidate.file, "mirror_other_source", &args));
             }
-            existing => items.push(take(&mut drafts, candidate, existing, &stamp)?),
+            existing => items.push(import_candidate(&mut drafts, candidate, existing, &stamp)?),
         }
     }
     for (repository, existing) in std::mem::take(&mut drafts.existing) {
-        if existing.stamp.delisted || !existing.stamp.has_source_of(&stamp) {
+        if existing.stamp.delisted || !existing.stamp.has_same_source(&stamp) {
             continue;
         }
         let mut item = MirrorItem {
@@ -123,7 +123,7 @@ pub fn import(
             let was_published = request.published.taken.contains(&item.slug);
             drafts.changes.insert(
                 item.slug.clone(),
-                was_published.then(|| delisted.on(existing.draft)),
+                was_published.then(|| delisted.apply_to(existing.draft)),
             );
         }
         items.push(item);
@@ -145,9 +145,9 @@ pub fn import(
         items,
         refused,
     };
-    Ok(Answer::new(
+    Ok(ApiResponse::new(
         data,
-        moment_of(place.clock.now()),
+        moment_of(workspace.clock.now()),
         Source::Files,
     ))
 }
@@ -161,12 +161,12 @@ pub fn import(
 ///
 /// Fails if the drafts cannot be read or written.
 pub fn delete_drafts(
-    place: &DraftsFolder<'_>,
+    workspace: &DraftsFolder<'_>,
     source: &str,
     before: &MirrorsData,
 ) -> Result<(), Failure> {
-    let mut drafts = Drafts::read(place.drafts(), before)?;
-    for Existing { slug, stamp, .. } in std::mem::take(&mut drafts.existing).into_values() {
+    let mut drafts = MirrorDrafts::read(workspace.drafts(), before)?;
+    for ExistingDraft { slug, stamp, .. } in std::mem::take(&mut drafts.existing).into_values() {
         let was_withdrawn = before.taken.contains(&slug) && !before.mirrors.contains_key(&slug);
         if is_same_source(&stamp.source, source) && !was_withdrawn {
             drafts.generated.remove(&slug);
@@ -179,11 +179,11 @@ pub fn delete_drafts(
 fn candidates(
     members: &[Member],
     stamp: &Stamp,
-    context: &Offline,
+    context: &OfflineContext,
 ) -> (Vec<Candidate>, Vec<Problem>) {
     let (mut candidates, mut refused) = (Vec::new(), Vec::new());
     for member in members {
-        match Candidate::of(member, stamp, context) {
+        match Candidate::from_member(member, stamp, context) {
             Ok(candidate) => candidates.push(candidate),
             Err(problem) => refused.push(*problem),
         }
@@ -196,7 +196,7 @@ fn candidates(
 /// evidence, all are rejected.
 fn without_duplicates(
     candidates: Vec<Candidate>,
-    drafts: &Drafts,
+    drafts: &MirrorDrafts,
     refused: &mut Vec<Problem>,
 ) -> Vec<Candidate> {
     let mut groups: BTreeMap<Repository, Vec<Candidate>> = BTreeMap::new();
@@ -208,7 +208,7 @@ fn without_duplicates(
     }
     let unusable: BTreeSet<String> = refused.iter().map(|problem| problem.file.clone()).collect();
     let mut refuse = |candidate: &Candidate, slug, other: &str| {
-        refused.push(refusal(&candidate.file, slug, &[("other", other)]));
+        refused.push(rejection(&candidate.file, slug, &[("other", other)]));
     };
     let mut chosen = Vec::new();
     for (repository, mut group) in groups {
@@ -216,7 +216,7 @@ fn without_duplicates(
             .existing
             .get(&repository)
             .and_then(|existing| drafts.generated.get(&existing.slug));
-        let evidence = |candidate: &Candidate| Evidence::of(candidate, previous);
+        let evidence = |candidate: &Candidate| Evidence::new(candidate, previous);
         group
             .sort_by_cached_key(|candidate| (Reverse(evidence(candidate)), candidate.file.clone()));
         let best = group.remove(0);
@@ -225,10 +225,10 @@ fn without_duplicates(
             .iter()
             .find(|other| evidence(other) == strongest && other.draft.to_string() != text);
         // A fork must not replace the original while the original's file is invalid.
-        let broken = previous.filter(|previous| {
+        let invalid_original = previous.filter(|previous| {
             unusable.contains(&previous.file) && !strongest.path_names_repository
         });
-        let other = broken
+        let other = invalid_original
             .map(|previous| &previous.file)
             .or(rival.map(|rival| &rival.file));
         let reason = other.map_or("mirror_duplicate", |_| "mirror_ambiguous");
@@ -253,8 +253,8 @@ struct Evidence {
 }
 
 impl Evidence {
-    fn of(candidate: &Candidate, previous: Option<&Generated>) -> Self {
-        let words = |path: &str| format!("-{}-", text::slug_of(path));
+    fn new(candidate: &Candidate, previous: Option<&Generated>) -> Self {
+        let words = |path: &str| format!("-{}-", text::slugify(path));
         let repository = candidate.url.splitn(4, '/').nth(3).unwrap_or_default();
         let repository = repository.trim_end_matches('/').trim_end_matches(".git");
         Self {
@@ -269,7 +269,11 @@ impl Evidence {
 /// Returns the repositories that rejected files belong to. They still count as listed, so that an
 /// upstream typo does not delist an entry. A file is matched to its repository by its `url` line or
 /// its path.
-fn still_listed(members: &[Member], refused: &[Problem], drafts: &Drafts) -> BTreeSet<Repository> {
+fn still_listed(
+    members: &[Member],
+    refused: &[Problem],
+    drafts: &MirrorDrafts,
+) -> BTreeSet<Repository> {
     let files: BTreeSet<&String> = refused.iter().map(|problem| &problem.file).collect();
     let by_url = members
         .iter()
@@ -277,7 +281,7 @@ fn still_listed(members: &[Member], refused: &[Problem], drafts: &Drafts) -> BTr
         .filter_map(|member| {
             let text = String::from_utf8_lossy(&member.bytes);
             let url = text.lines().find_map(|line| line.strip_prefix("url:"))?;
-            Repository::at(url.split_whitespace().next()?.trim_matches(['"', '\'']))
+            Repository::from_url(url.split_whitespace().next()?.trim_matches(['"', '\'']))
         });
     let by_path = drafts.existing.iter().filter_map(|(repository, existing)| {
         let generated = drafts.generated.get(&existing.slug)?;
@@ -287,20 +291,20 @@ fn still_listed(members: &[Member], refused: &[Problem], drafts: &Drafts) -> BTr
 }
 
 /// Creates or updates the draft of a candidate.
-fn take(
-    drafts: &mut Drafts,
+fn import_candidate(
+    drafts: &mut MirrorDrafts,
     candidate: Candidate,
-    existing: Option<Existing>,
+    existing: Option<ExistingDraft>,
     stamp: &Stamp,
 ) -> Result<MirrorItem, Failure> {
     let text = candidate.draft.to_string();
     let mut item = match existing {
-        Some(existing) => renew(drafts, existing, &text, stamp)?,
+        Some(existing) => update_draft(drafts, existing, &text, stamp)?,
         None => {
             let slug = drafts.reserve_slug(&candidate);
             drafts.changes.insert(
                 slug.clone(),
-                Some(directive(Kind::Asset) + &stamp.on(candidate.draft)),
+                Some(directive(Kind::Asset) + &stamp.apply_to(candidate.draft)),
             );
             MirrorItem {
                 slug,
@@ -321,10 +325,10 @@ fn take(
     Ok(item)
 }
 
-fn renew(
-    drafts: &mut Drafts,
-    mut existing: Existing,
-    now: &str,
+fn update_draft(
+    drafts: &mut MirrorDrafts,
+    mut existing: ExistingDraft,
+    new_text: &str,
     stamp: &Stamp,
 ) -> Result<MirrorItem, Failure> {
     existing.draft.remove(KEY);
@@ -333,7 +337,7 @@ fn renew(
         .generated
         .get(&slug)
         .map_or(&draft, |generated| &generated.text);
-    let merged = update::merge(&slug, &draft, before, now)?;
+    let merged = update::merge(&slug, &draft, before, new_text)?;
     let outcome = if existing.stamp.delisted {
         MirrorOutcome::New
     } else if merged.changes.is_empty() {
@@ -344,7 +348,9 @@ fn renew(
     let age = (stamp.as_of - existing.stamp.as_of).get_days();
     if outcome != MirrorOutcome::Unchanged || !(0..REDATE_AFTER_DAYS).contains(&age) {
         let draft = merged.text.parse().map_err(Failure::internal)?;
-        drafts.changes.insert(slug.clone(), Some(stamp.on(draft)));
+        drafts
+            .changes
+            .insert(slug.clone(), Some(stamp.apply_to(draft)));
     }
     Ok(MirrorItem {
         slug,

@@ -4,7 +4,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, DraftData, DraftNewRequest, ProblemLevel, Source, choice};
+use kreisnetz_api::{ApiResponse, DraftData, DraftNewRequest, ProblemLevel, Source, choice};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::template::Template;
@@ -30,10 +30,10 @@ const REQUEST_TOPIC: &str = "cross-cutting";
 ///
 /// `exists`, or `usage` if the kind, slug or topic is invalid.
 pub fn create(
-    place: &DraftsFolder<'_>,
+    workspace: &DraftsFolder<'_>,
     request: &DraftNewRequest,
-) -> Result<Answer<DraftData>, Failure> {
-    let kind = kind(&request.kind)?;
+) -> Result<ApiResponse<DraftData>, Failure> {
+    let kind = parse_kind(&request.kind)?;
     let slug: Slug = request.slug.parse().map_err(|_| {
         Failure::new(ErrorCode::Usage)
             .detail("slug")
@@ -49,25 +49,25 @@ pub fn create(
             .with("value", &slug);
         return Err(failure.with("allowed", expected));
     }
-    let path = place.drafts().join(format!("{slug}.toml"));
-    let shown = place.home().display_path(&path);
+    let path = workspace.drafts().join(format!("{slug}.toml"));
+    let display_path = workspace.home().display_path(&path);
     if path.symlink_metadata().is_ok() {
         return Err(Failure::new(ErrorCode::Exists)
             .hint("draft")
-            .with("path", &shown));
+            .with("path", &display_path));
     }
-    let mut template = filled(kind, request, place.clock.today())?;
+    let mut template = fill_template(kind, request, workspace.clock.today())?;
     let assumes_topic = kind == Kind::SupportRequest && request.topics.is_empty();
     if assumes_topic {
         template = template.with("topics", &format!("[\"{REQUEST_TOPIC}\"]"));
     }
     let text = template.render(&slug);
     if !request.dry_run {
-        create_folder(&place.drafts(), FOLDER_MODE)?;
+        create_folder(&workspace.drafts(), FOLDER_MODE)?;
         write_new(&path, PLAIN_MODE, text.as_bytes())?;
-        schema_files::refresh(&place.drafts());
+        schema_files::refresh(&workspace.drafts());
     }
-    let problems = lint::problems(place, &[(&shown, &text)]);
+    let problems = lint::problems(workspace, &[(&display_path, &text)]);
     let open = problems
         .into_iter()
         .filter(|problem| problem.level == ProblemLevel::Error)
@@ -75,7 +75,7 @@ pub fn create(
     let data = DraftData {
         slug: slug.to_string(),
         kind: kind.name().to_owned(),
-        path: shown,
+        path: display_path,
         origin: None,
         files: Vec::new(),
         open: open.collect(),
@@ -83,23 +83,23 @@ pub fn create(
         kept: Vec::new(),
         problems: Vec::new(),
     };
-    let answer = Answer::new(data, moment_of(place.clock.now()), Source::Files);
+    let response = ApiResponse::new(data, moment_of(workspace.clock.now()), Source::Files);
     Ok(if assumes_topic {
-        answer.warn("topic_assumed", Some(REQUEST_TOPIC.to_owned()))
+        response.warn("topic_assumed", Some(REQUEST_TOPIC.to_owned()))
     } else {
-        answer
+        response
     })
 }
 
 /// Fills in the template from `request`. The draft of a support request needs only a title and a
 /// topic to be complete.
-fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
+fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
     let mut template = Template::new(kind);
     let mut topics = Vec::new();
     for word in &request.topics {
         // As in search, a single word of the label is enough to match.
-        let meant = Facet::named("topic").and_then(|facet| facet.value(word));
-        let topic = choice::term("--topic", meant.as_ref().unwrap_or(word), &TOPIC)?;
+        let matched = Facet::by_name("topic").and_then(|facet| facet.value(word));
+        let topic = choice::term("--topic", matched.as_ref().unwrap_or(word), &TOPIC)?;
         if !topics.contains(&topic) {
             topics.push(topic);
         }
@@ -144,10 +144,10 @@ fn filled(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template
 
 /// Parses an entry kind. Rejects `vouch`: only `kreisnetz vouch` may create vouches, because it
 /// shows the check digits first.
-fn kind(text: &str) -> Result<Kind, Failure> {
-    let kind = choice::kind("KIND", text)?;
-    if kind == Kind::Vouch {
+fn parse_kind(text: &str) -> Result<Kind, Failure> {
+    let parsed = choice::kind("KIND", text)?;
+    if parsed == Kind::Vouch {
         return Err(Failure::new(ErrorCode::Usage).detail("vouch_draft"));
     }
-    Ok(kind)
+    Ok(parsed)
 }

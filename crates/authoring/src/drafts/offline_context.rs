@@ -6,34 +6,34 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_entries::draft::{Context, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{Context, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_entries::{Slug, ThisNode};
+use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_identity::{Ags, Class, PublisherId};
 
 use super::DraftsFolder;
 use crate::{DraftContext, FileLister, View};
 use kreisnetz_home::charter_file;
-use kreisnetz_home::store::{ask_store, open_reader, own_identity_of};
+use kreisnetz_home::store::{open_reader, query_store, read_own_identity};
 use kreisnetz_replica::derived::derive;
-use kreisnetz_replica::storage::membership_of;
+use kreisnetz_replica::storage::compute_membership;
 
 /// Slug of the entry that describes our node.
 const NODE: &str = "node";
 
 /// A draft context without a store.
-pub(super) struct Offline {
+pub(super) struct OfflineContext {
     writer: Writer,
     today: Date,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
 }
 
-impl Offline {
-    pub(super) fn of(place: &DraftsFolder<'_>) -> Self {
-        let key = &place.loaded.config.node.county;
+impl OfflineContext {
+    pub(super) fn new(workspace: &DraftsFolder<'_>) -> Self {
+        let key = &workspace.loaded.config.node.county;
         let ags: Option<Ags> = key.parse().ok();
         let class = match ags {
             Some(ags) if ags.is_municipality() => Class::Municipality,
@@ -45,14 +45,14 @@ impl Offline {
         let writer = Writer::new(PublisherId::from_bytes([0; 32]), class, ags);
         Self {
             writer,
-            today: place.clock.today(),
-            files: FileLister::new(place.drafts()),
+            today: workspace.clock.today(),
+            files: FileLister::new(workspace.drafts()),
             predecessors: BTreeSet::new(),
         }
     }
 }
 
-impl Context for Offline {
+impl Context for OfflineContext {
     fn author(&self) -> Writer {
         self.writer
     }
@@ -69,7 +69,7 @@ impl Context for Offline {
         Err(RefError::Unchecked)
     }
 
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         self.files.list(slug, path)
     }
 
@@ -79,12 +79,12 @@ impl Context for Offline {
 }
 
 /// Wraps a context to look up files next to a specific draft, which may be outside the home.
-pub(super) struct BesideDraft<'a> {
+pub(super) struct LocalFilesContext<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,
 }
 
-impl Context for BesideDraft<'_> {
+impl Context for LocalFilesContext<'_> {
     fn author(&self) -> Writer {
         self.inner.author()
     }
@@ -101,47 +101,47 @@ impl Context for BesideDraft<'_> {
         self.inner.resolve_ref(reference, kinds)
     }
 
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         self.files.list(slug, path)
     }
 
-    fn unnamed_files(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
-        self.files.unnamed(slug, named)
+    fn unlisted_files(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
+        self.files.unlisted(slug, named)
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {
         self.inner.predecessors()
     }
 
-    fn this_node(&self) -> Option<&ThisNode> {
-        self.inner.this_node()
+    fn local_node(&self) -> Option<&LocalNode> {
+        self.inner.local_node()
     }
 }
 
-/// Calls `ask` with a context backed by the store of a stopped node.
+/// Calls `f` with a context backed by the store of a stopped node.
 ///
 /// # Errors
 ///
 /// These include `not_initialised`, `store_damaged`, and `home_in_use` if the node has the store
 /// open.
-pub(super) fn ask_bench<T>(
-    place: &DraftsFolder<'_>,
-    ask: impl FnOnce(&DraftContext) -> T,
+pub(super) fn with_store_context<T>(
+    workspace: &DraftsFolder<'_>,
+    f: impl FnOnce(&DraftContext) -> T,
 ) -> Result<T, Failure> {
-    ask_store(&place.home(), || Ok(ask(&context(place)?)))
+    query_store(&workspace.home(), || Ok(f(&store_context(workspace)?)))
 }
 
-fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
-    let reader = open_reader(&place.home())?;
-    let own = own_identity_of(&reader)?.publisher();
+fn store_context(workspace: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
+    let reader = open_reader(&workspace.home())?;
+    let own = read_own_identity(&reader)?.publisher();
     let mut derived = derive(&reader)?;
     let known = derived
         .publisher(&own)
         .cloned()
-        .ok_or_else(|| Failure::internal("the own identity is not stored"))?;
-    let charter = charter_file::of_home(&place.home())?;
-    let day = place.clock.today();
-    let membership = membership_of(own, charter, Policy::default(), &mut derived);
+        .ok_or_else(|| Failure::internal("local identity is missing from the store"))?;
+    let charter = charter_file::load(&workspace.home())?;
+    let day = workspace.clock.today();
+    let membership = compute_membership(own, charter, Policy::default(), &mut derived);
     let next = known
         .head
         .as_ref()
@@ -151,11 +151,11 @@ fn context(place: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
         derived: std::sync::Arc::new(derived),
         membership: std::sync::Arc::new(membership),
     };
-    let context = DraftContext::new(view, reader, known, day, place.drafts(), next);
+    let context = DraftContext::new(view, reader, known, day, workspace.drafts(), next);
     // The node is not running, so use the values from its published `node` entry.
     let published = NODE.parse().ok().and_then(|slug| context.previous(&slug));
     let node = published
-        .filter(|_| place.loaded.config.network.publish_addresses)
-        .and_then(|entry| ThisNode::named_by(&entry));
+        .filter(|_| workspace.loaded.config.network.publish_addresses)
+        .and_then(|entry| LocalNode::from_entry(&entry));
     Ok(context.with_node(node))
 }

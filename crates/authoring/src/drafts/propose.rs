@@ -9,36 +9,36 @@ use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::template::Template;
-use kreisnetz_entries::text::{shorten, slug_of};
-use kreisnetz_web::{Proposal, Proposals, Source};
+use kreisnetz_entries::text::{shorten, slugify};
+use kreisnetz_web::{Proposal, ProposalStore, Source};
 
 use super::DraftsFolder;
-use super::offline_context::Offline;
+use super::offline_context::OfflineContext;
 use crate::problem;
-use kreisnetz_home::proposals::{FOLDER, Stored};
+use kreisnetz_home::proposals::{FOLDER, StoredProposal};
 
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 48;
 /// Fallback for names that yield no usable slug.
-const NAMELESS: &str = "vorschlag";
+const FALLBACK_SLUG: &str = "vorschlag";
 
 /// Held while counting the proposals, choosing a slug and writing the file, so that these steps are
 /// atomic.
-static SAVING: Mutex<()> = Mutex::new(());
+static SAVE_LOCK: Mutex<()> = Mutex::new(());
 
 /// Receives proposals in a running node.
-pub struct Intake<'a> {
-    pub place: DraftsFolder<'a>,
+pub struct ProposalIntake<'a> {
+    pub workspace: DraftsFolder<'a>,
     pub catalogs: &'a dyn Source,
 }
 
-impl Proposals for Intake<'_> {
+impl ProposalStore for ProposalIntake<'_> {
     fn check(&self, proposal: &Proposal) -> Result<Vec<Problem>, Failure> {
-        let text = template(proposal)?.render(&NAMELESS.parse().map_err(Failure::internal)?);
-        let draft = Draft::parse(NAMELESS, &text)
+        let text = template(proposal)?.render(&FALLBACK_SLUG.parse().map_err(Failure::internal)?);
+        let draft = Draft::parse(FALLBACK_SLUG, &text)
             .map_err(|_| Failure::internal("a proposal is not valid TOML"))?;
         let problems = draft
-            .lint(&Offline::of(&self.place))
+            .lint(&OfflineContext::new(&self.workspace))
             .into_iter()
             .filter_map(problem);
         Ok(problems
@@ -48,12 +48,12 @@ impl Proposals for Intake<'_> {
 
     fn save(&self, proposal: &Proposal, author: &str) -> Result<(), Failure> {
         self.store(proposal, author).inspect_err(|failure| {
-            tracing::warn!(event = "proposal_not_saved", %failure, "a proposal could not be saved");
+            tracing::warn!(event = "proposal_not_saved", %failure, "failed to save proposal");
         })
     }
 }
 
-impl Intake<'_> {
+impl ProposalIntake<'_> {
     fn store(&self, proposal: &Proposal, author: &str) -> Result<(), Failure> {
         // Some values make other fields mandatory; for example, a software asset requires
         // `software`.
@@ -62,24 +62,24 @@ impl Intake<'_> {
             .into_iter()
             .filter_map(|problem| problem.key);
         let template = missing.fold(template(proposal)?, |template, key| {
-            template.requiring(&key)
+            template.uncomment(&key)
         });
-        let stored = |slug: &Slug| Stored {
-            day: self.place.clock.today(),
+        let stored = |slug: &Slug| StoredProposal {
+            day: self.workspace.clock.today(),
             author: author.to_owned(),
             text: template.render(slug),
         };
-        let folder = self.place.proposals();
-        let _saving = SAVING.lock().unwrap_or_else(PoisonError::into_inner);
+        let folder = self.workspace.proposals();
+        let _guard = SAVE_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
         // A double click sends the same form twice.
         if folder
-            .each()?
+            .try_iter()?
             .flatten()
-            .any(|(slug, waiting)| waiting == stored(&slug))
+            .any(|(slug, existing)| existing == stored(&slug))
         {
             return Ok(());
         }
-        let slug = slugs(&proposal.name)
+        let slug = slug_candidates(&proposal.name)
             .find(|slug| self.is_free(slug))
             .ok_or_else(|| Failure::new(ErrorCode::Exists))?;
         folder.add(&slug, &stored(&slug))?;
@@ -95,13 +95,17 @@ impl Intake<'_> {
             lang: None,
         };
         slug.as_str() != FOLDER
-            && !schema::named(slug.as_str()).is_some_and(|schema| schema.singleton)
-            && !self.place.proposals().path(slug).exists()
-            && !self.place.drafts().join(format!("{slug}.toml")).exists()
+            && !schema::by_name(slug.as_str()).is_some_and(|schema| schema.singleton)
+            && !self.workspace.proposals().path(slug).exists()
+            && !self
+                .workspace
+                .drafts()
+                .join(format!("{slug}.toml"))
+                .exists()
             && self
                 .catalogs
                 .show(&request)
-                .is_err_and(|failure| failure.slug() != ErrorCode::Withdrawn)
+                .is_err_and(|failure| failure.code() != ErrorCode::Withdrawn)
     }
 }
 
@@ -116,13 +120,13 @@ fn template(proposal: &Proposal) -> Result<Template, Failure> {
 }
 
 /// Iterates over `name`, `name-2`, `name-3` and so on.
-fn slugs(name: &str) -> impl Iterator<Item = Slug> {
-    let mut stem = slug_of(&shorten(&slug_of(name).replace('-', " "), STEM_MAX));
+fn slug_candidates(name: &str) -> impl Iterator<Item = Slug> {
+    let mut stem = slugify(&shorten(&slugify(name).replace('-', " "), STEM_MAX));
     if stem.is_empty() || stem.split('-').next() == Some(Kind::Vouch.name()) {
-        stem = format!("{NAMELESS} {stem}");
+        stem = format!("{FALLBACK_SLUG} {stem}");
     }
-    let first = Slug::of_name(&stem);
-    first
-        .into_iter()
-        .chain((2..=u16::MAX).filter_map(move |number| Slug::of_name(&format!("{stem} {number}"))))
+    let first = Slug::from_name(&stem);
+    first.into_iter().chain(
+        (2..=u16::MAX).filter_map(move |number| Slug::from_name(&format!("{stem} {number}"))),
+    )
 }

@@ -13,16 +13,16 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Change, DraftText, Problem, ProblemLevel, PublishData};
 use kreisnetz_identity::Digest;
 
-use super::folder::{all_of, text};
+use super::folder::{list_drafts, read_draft};
 use crate::skipped_drafts::BEHIND;
 
 /// File name of the checksum list in the drafts folder.
-const NAME: &str = "published.sha256";
+const FILE_NAME: &str = "published.sha256";
 /// Maximum size of the checksum list. Sufficient for 10,000 drafts at one line each.
 const BYTES_MAX: u64 = 2 * 1024 * 1024;
 
 /// Prefix of lines with an entry's digest and slug. `sha256sum` treats them as comments.
-const ENTRY: &str = "# entry ";
+const ENTRY_PREFIX: &str = "# entry ";
 /// Placeholder digest used while a publication is in progress.
 const UNKNOWN: &str = "?";
 
@@ -34,27 +34,27 @@ const UNKNOWN: &str = "?";
 /// Fails if a draft cannot be read.
 pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure> {
     let full = home.join(folder);
-    let published = Published::of(&full);
+    let published = PublishedDrafts::load(&full);
     let mut drafts = Vec::new();
-    for path in all_of(&full)? {
+    for path in list_drafts(&full)? {
         let Some(slug) = path.file_stem().and_then(|stem| stem.to_str()) else {
             continue;
         };
-        let shown = path
+        let display_path = path
             .strip_prefix(home)
             .unwrap_or(&path)
             .display()
             .to_string();
         let draft = DraftText {
             slug: slug.to_owned(),
-            path: shown,
-            text: text(&path)?,
+            path: display_path,
+            text: read_draft(&path)?,
             published: false,
             entry: None,
         };
         drafts.push(DraftText {
-            published: published.has(&draft),
-            entry: published.entry(&draft),
+            published: published.is_unchanged(&draft),
+            entry: published.base_entry(&draft),
             ..draft
         });
     }
@@ -64,38 +64,39 @@ pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure
 
 /// Hex-encoded SHA-256 digests of the published drafts and their entries.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Published {
+pub struct PublishedDrafts {
     /// SHA-256 of each draft, by file name.
     drafts: BTreeMap<String, String>,
     /// Digest of each draft's entry, by slug.
     entries: BTreeMap<String, String>,
 }
 
-impl Published {
+impl PublishedDrafts {
     /// Reads the checksum list from `folder`. An unreadable list is treated as empty, so every
     /// draft counts as edited.
     #[must_use]
-    pub fn of(folder: &Path) -> Self {
-        let Ok(text) = kreisnetz_home::read_text(&folder.join(NAME), BYTES_MAX) else {
+    pub fn load(folder: &Path) -> Self {
+        let Ok(text) = kreisnetz_home::read_text(&folder.join(FILE_NAME), BYTES_MAX) else {
             return Self::default();
         };
-        let rows = |line: &str| {
+        let parse_row = |line: &str| {
             line.split_once("  ")
                 .map(|(digest, name)| (name.to_owned(), digest.to_owned()))
         };
-        let (entries, drafts): (Vec<&str>, Vec<&str>) =
-            text.lines().partition(|line| line.starts_with(ENTRY));
+        let (entries, drafts): (Vec<&str>, Vec<&str>) = text
+            .lines()
+            .partition(|line| line.starts_with(ENTRY_PREFIX));
         Self {
-            drafts: drafts.into_iter().filter_map(rows).collect(),
+            drafts: drafts.into_iter().filter_map(parse_row).collect(),
             entries: entries
                 .into_iter()
-                .filter_map(|line| rows(line.strip_prefix(ENTRY)?))
+                .filter_map(|line| parse_row(line.strip_prefix(ENTRY_PREFIX)?))
                 .collect(),
         }
     }
 
-    /// Returns the value of [`DraftText::entry`].
-    fn entry(&self, draft: &DraftText) -> Option<String> {
+    /// Returns the value of [`DraftText::base_entry`].
+    fn base_entry(&self, draft: &DraftText) -> Option<String> {
         match self.entries.get(&draft.slug) {
             Some(digest) => (digest != UNKNOWN).then(|| digest.clone()),
             None => (!self.drafts.contains_key(&file_name(draft))).then(String::new),
@@ -103,10 +104,10 @@ impl Published {
     }
 
     /// Whether the draft is unchanged since it was last published.
-    fn has(&self, draft: &DraftText) -> bool {
+    fn is_unchanged(&self, draft: &DraftText) -> bool {
         self.drafts
             .get(&file_name(draft))
-            .is_some_and(|digest| *digest == digest_of(draft))
+            .is_some_and(|digest| *digest == draft_digest(draft))
     }
 
     /// Whether the draft file for `slug` is unchanged since it was published. Returns `false` if it
@@ -114,7 +115,7 @@ impl Published {
     #[must_use]
     pub fn is_unedited(&self, folder: &Path, slug: &str) -> bool {
         let name = format!("{slug}.toml");
-        text(&folder.join(&name)).is_ok_and(|text| {
+        read_draft(&folder.join(&name)).is_ok_and(|text| {
             self.drafts.get(&name) == Some(&Digest::of(text.as_bytes()).to_string())
         })
     }
@@ -128,7 +129,7 @@ impl Published {
     /// # Errors
     ///
     /// Fails if the list cannot be written.
-    pub fn note(
+    pub fn record(
         mut self,
         folder: &Path,
         drafts: &[DraftText],
@@ -139,23 +140,25 @@ impl Published {
             .retain(|name, _| drafts.iter().any(|draft| file_name(draft) == *name));
         self.entries
             .retain(|slug, _| drafts.iter().any(|draft| draft.slug == *slug));
-        let is_left_out = |draft: &DraftText| {
-            let leaves_out = |said: &Problem| {
-                said.file == draft.path
-                    && (said.slug == BEHIND || said.level == ProblemLevel::Error)
+        let is_skipped = |draft: &DraftText| {
+            let causes_skip = |problem: &Problem| {
+                problem.file == draft.path
+                    && (problem.slug == BEHIND || problem.level == ProblemLevel::Error)
             };
-            published.is_some_and(|data| data.problems.iter().any(leaves_out))
+            published.is_some_and(|data| data.problems.iter().any(causes_skip))
         };
-        for draft in drafts.iter().filter(|draft| {
-            (named.is_empty() || named.contains(&draft.slug)) && !is_left_out(draft)
-        }) {
-            let is_unedited = named.is_empty() && self.has(draft);
-            self.drafts.insert(file_name(draft), digest_of(draft));
-            let is_of = |change: &&Change| change.reference.rsplit('/').next() == Some(&draft.slug);
+        for draft in drafts
+            .iter()
+            .filter(|draft| (named.is_empty() || named.contains(&draft.slug)) && !is_skipped(draft))
+        {
+            let is_unedited = named.is_empty() && self.is_unchanged(draft);
+            self.drafts.insert(file_name(draft), draft_digest(draft));
+            let is_for_draft =
+                |change: &&Change| change.reference.rsplit('/').next() == Some(&draft.slug);
             match published.map(|data| {
                 data.changes
                     .iter()
-                    .find(is_of)
+                    .find(is_for_draft)
                     .and_then(|change| change.digest.clone())
             }) {
                 Some(Some(digest)) => drop(self.entries.insert(draft.slug.clone(), digest)),
@@ -164,7 +167,7 @@ impl Published {
                 None => drop(self.entries.remove(&draft.slug)),
             }
         }
-        if self == Self::of(folder) {
+        if self == Self::load(folder) {
             Ok(())
         } else {
             self.write(folder)
@@ -180,7 +183,7 @@ impl Published {
     /// # Errors
     ///
     /// Fails if the checksum list cannot be written.
-    pub fn forget_entries(
+    pub fn invalidate_entries(
         &self,
         folder: &Path,
         drafts: &[DraftText],
@@ -188,7 +191,7 @@ impl Published {
     ) -> Result<(), Failure> {
         let mut unknown = self.clone();
         for draft in drafts {
-            if named.contains(&draft.slug) || (named.is_empty() && !self.has(draft)) {
+            if named.contains(&draft.slug) || (named.is_empty() && !self.is_unchanged(draft)) {
                 unknown.entries.insert(draft.slug.clone(), UNKNOWN.into());
             }
         }
@@ -237,9 +240,9 @@ impl Published {
         let entries = self
             .entries
             .iter()
-            .map(|(slug, digest)| format!("{ENTRY}{digest}  {slug}\n"));
+            .map(|(slug, digest)| format!("{ENTRY_PREFIX}{digest}  {slug}\n"));
         kreisnetz_home::replace(
-            &folder.join(NAME),
+            &folder.join(FILE_NAME),
             0o640,
             drafts.chain(entries).collect::<String>().as_bytes(),
         )
@@ -250,7 +253,7 @@ fn file_name(draft: &DraftText) -> String {
     format!("{}.toml", draft.slug)
 }
 
-fn digest_of(draft: &DraftText) -> String {
+fn draft_digest(draft: &DraftText) -> String {
     Digest::of(draft.text.as_bytes()).to_string()
 }
 
@@ -271,7 +274,7 @@ mod tests {
         }
     }
 
-    fn answer(changes: Vec<Change>) -> PublishData {
+    fn publish_data(changes: Vec<Change>) -> PublishData {
         let data = serde_json::json!({
             "dry_run": false, "publisher": { "id": "7f", "ags": "03360", "slug": "uelzen", "name": "Uelzen", "land": "03", "kind": "county", "admission": "self" },
             "epoch": 1, "seq_before": 1, "seq_after": 2, "head": null, "root": "", "count": 1, "changes": [], "problems": [],
@@ -292,19 +295,20 @@ mod tests {
         );
         let entries = [("kuubu", "1f"), ("buergerbus", "2e")]
             .map(|(slug, digest)| (slug.to_owned(), digest.to_owned()));
-        let published = Published {
+        let published = PublishedDrafts {
             drafts: BTreeMap::new(),
             entries: BTreeMap::from(entries),
         };
         published.write(folder.path()).unwrap();
         let drafts = [kuubu.clone(), bus.clone()];
         published
-            .forget_entries(folder.path(), &drafts, &["kuubu".to_owned()])
+            .invalidate_entries(folder.path(), &drafts, &["kuubu".to_owned()])
             .unwrap();
-        let known = || [&kuubu, &bus].map(|draft| Published::of(folder.path()).entry(draft));
+        let known =
+            || [&kuubu, &bus].map(|draft| PublishedDrafts::load(folder.path()).base_entry(draft));
         assert_eq!(known(), [None, Some("2e".to_owned())]);
         published
-            .forget_entries(folder.path(), &drafts, &[])
+            .invalidate_entries(folder.path(), &drafts, &[])
             .unwrap();
         assert_eq!(known(), [None, None]);
 
@@ -315,10 +319,10 @@ mod tests {
                 BEHIND,
                 BTreeMap::new(),
             )],
-            ..answer(Vec::new())
+            ..publish_data(Vec::new())
         };
         published
-            .note(
+            .record(
                 folder.path(),
                 &[kuubu.clone(), bus.clone()],
                 &[],
@@ -328,7 +332,7 @@ mod tests {
         assert_eq!(
             known(),
             [Some("1f".to_owned()), Some("2e".to_owned())],
-            "what was left out stays known as older"
+            "a skipped draft keeps its base entry"
         );
     }
 
@@ -339,51 +343,54 @@ mod tests {
             draft("kuubu", "kind = \"asset\"\n"),
             draft("buergerbus", "kind = \"service\"\n"),
         );
-        assert!(!Published::of(folder.path()).has(&kuubu));
-        Published::of(folder.path())
-            .note(
+        assert!(!PublishedDrafts::load(folder.path()).is_unchanged(&kuubu));
+        PublishedDrafts::load(folder.path())
+            .record(
                 folder.path(),
                 &[kuubu.clone(), bus.clone()],
                 &["kuubu".to_owned()],
-                Some(&answer(Vec::new())),
+                Some(&publish_data(Vec::new())),
             )
             .unwrap();
-        let published = Published::of(folder.path());
+        let published = PublishedDrafts::load(folder.path());
         assert!(
-            published.has(&kuubu) && !published.has(&bus),
-            "only what was named was published"
+            published.is_unchanged(&kuubu) && !published.is_unchanged(&bus),
+            "only the named draft was published"
         );
         published
-            .note(
+            .record(
                 folder.path(),
                 &[kuubu.clone(), bus.clone()],
                 &[],
-                Some(&answer(Vec::new())),
+                Some(&publish_data(Vec::new())),
             )
             .unwrap();
-        assert!(Published::of(folder.path()).has(&bus));
-        assert!(!Published::of(folder.path()).has(&draft("kuubu", "kind = \"asset\" # touched\n")));
-        Published::of(folder.path())
-            .note(
+        assert!(PublishedDrafts::load(folder.path()).is_unchanged(&bus));
+        assert!(
+            !PublishedDrafts::load(folder.path())
+                .is_unchanged(&draft("kuubu", "kind = \"asset\" # touched\n"))
+        );
+        PublishedDrafts::load(folder.path())
+            .record(
                 folder.path(),
                 std::slice::from_ref(&bus),
                 &[],
-                Some(&answer(Vec::new())),
+                Some(&publish_data(Vec::new())),
             )
             .unwrap();
         assert!(
-            !Published::of(folder.path()).has(&kuubu),
-            "what is gone is forgotten"
+            !PublishedDrafts::load(folder.path()).is_unchanged(&kuubu),
+            "the record of a deleted draft is removed"
         );
 
         let edited = draft("buergerbus", "kind = \"service\" # edited\n");
         let problem = Problem::new(ProblemLevel::Warning, &edited.path, BEHIND, BTreeMap::new());
         let refused = PublishData {
             problems: vec![problem],
-            ..answer(Vec::new())
+            ..publish_data(Vec::new())
         };
-        Published::of(folder.path())
-            .note(
+        PublishedDrafts::load(folder.path())
+            .record(
                 folder.path(),
                 std::slice::from_ref(&edited),
                 &[],
@@ -391,15 +398,18 @@ mod tests {
             )
             .unwrap();
         assert!(
-            !Published::of(folder.path()).has(&edited),
-            "it was set aside"
+            !PublishedDrafts::load(folder.path()).is_unchanged(&edited),
+            "a skipped draft is not recorded as published"
         );
     }
 
     #[test]
     fn unlisted_draft_has_no_base_entry() {
         let kuubu = draft("kuubu", "kind = \"asset\"\n");
-        assert_eq!(Published::default().entry(&kuubu), Some(String::new()));
+        assert_eq!(
+            PublishedDrafts::default().base_entry(&kuubu),
+            Some(String::new())
+        );
     }
 
     #[test]
@@ -418,23 +428,27 @@ mod tests {
             files: Vec::new(),
             files_held_by: None,
         };
-        Published::default()
-            .note(
+        PublishedDrafts::default()
+            .record(
                 folder.path(),
                 std::slice::from_ref(&kuubu),
                 &[],
-                Some(&answer(vec![entry])),
+                Some(&publish_data(vec![entry])),
             )
             .unwrap();
-        let published = Published::of(folder.path());
-        assert_eq!(published.entry(&kuubu), Some("ab".repeat(32)));
+        let published = PublishedDrafts::load(folder.path());
+        assert_eq!(published.base_entry(&kuubu), Some("ab".repeat(32)));
         published
-            .note(folder.path(), std::slice::from_ref(&kuubu), &[], None)
+            .record(folder.path(), std::slice::from_ref(&kuubu), &[], None)
             .unwrap();
-        let entry = Published::of(folder.path()).entry(&kuubu);
-        assert_eq!(entry, Some("ab".repeat(32)), "it was not edited");
+        let entry = PublishedDrafts::load(folder.path()).base_entry(&kuubu);
+        assert_eq!(
+            entry,
+            Some("ab".repeat(32)),
+            "an unedited draft keeps its base entry"
+        );
         let checked = std::process::Command::new("sha256sum")
-            .args(["-c", "--strict", NAME])
+            .args(["-c", "--strict", FILE_NAME])
             .current_dir(folder.path())
             .output()
             .unwrap();

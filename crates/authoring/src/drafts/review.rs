@@ -1,13 +1,13 @@
 //! `draft take` and `draft discard`: accept or reject a proposal.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Answer, Foreign, ProposalData, ProposalItem, Source};
+use kreisnetz_api::{ApiResponse, ProposalData, ProposalItem, Source, UntrustedText};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::Draft;
 use serde_json::{Map, Value};
 
 use super::{DraftsFolder, lint, schema_files};
-use kreisnetz_home::proposals::Stored;
+use kreisnetz_home::proposals::StoredProposal;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{PLAIN_MODE, write_new};
 
@@ -17,36 +17,36 @@ use kreisnetz_home::{PLAIN_MODE, write_new};
 /// # Errors
 ///
 /// `not_found`, `exists` if the draft already exists, or `usage` if `name` is not a valid slug.
-pub fn take(
-    place: &DraftsFolder<'_>,
+pub fn accept(
+    workspace: &DraftsFolder<'_>,
     slug: &str,
     name: Option<&str>,
     dry_run: bool,
-) -> Result<Answer<ProposalData>, Failure> {
-    let (slug, stored) = find(place, slug)?;
+) -> Result<ApiResponse<ProposalData>, Failure> {
+    let (slug, stored) = find(workspace, slug)?;
     let name = name.unwrap_or(slug.as_str());
     let name: Slug = name.parse().map_err(|_| {
         Failure::new(ErrorCode::Usage)
             .detail("slug")
             .with("value", name)
     })?;
-    let path = place.drafts().join(format!("{name}.toml"));
-    let shown = place.home().display_path(&path);
+    let path = workspace.drafts().join(format!("{name}.toml"));
+    let display_path = workspace.home().display_path(&path);
     if path.symlink_metadata().is_ok() {
         return Err(Failure::new(ErrorCode::Exists)
             .hint("proposal")
-            .with("path", shown)
+            .with("path", display_path)
             .with("proposal", slug));
     }
-    let mut answer = describe(place, &slug, &stored);
-    answer.data.problems = lint::problems(place, &[(&shown, &stored.text)]);
-    answer.data.path = Some(shown);
+    let mut response = describe(workspace, &slug, &stored);
+    response.data.problems = lint::problems(workspace, &[(&display_path, &stored.text)]);
+    response.data.path = Some(display_path);
     if !dry_run {
         write_new(&path, PLAIN_MODE, stored.text.as_bytes())?;
-        schema_files::refresh(&place.drafts());
-        place.proposals().remove(&slug)?;
+        schema_files::refresh(&workspace.drafts());
+        workspace.proposals().remove(&slug)?;
     }
-    Ok(answer)
+    Ok(response)
 }
 
 /// Deletes a proposal and returns its contents.
@@ -55,20 +55,22 @@ pub fn take(
 ///
 /// `not_found` if there is no such proposal.
 pub fn discard(
-    place: &DraftsFolder<'_>,
+    workspace: &DraftsFolder<'_>,
     slug: &str,
     dry_run: bool,
-) -> Result<Answer<ProposalData>, Failure> {
-    let (slug, stored) = find(place, slug)?;
+) -> Result<ApiResponse<ProposalData>, Failure> {
+    let (slug, stored) = find(workspace, slug)?;
     if !dry_run {
-        place.proposals().remove(&slug)?;
+        workspace.proposals().remove(&slug)?;
     }
-    Ok(describe(place, &slug, &stored))
+    Ok(describe(workspace, &slug, &stored))
 }
 
 /// Returns the pending proposals, oldest first.
-pub(super) fn waiting(place: &DraftsFolder<'_>) -> Result<Vec<ProposalItem>, Failure> {
-    Ok(place
+pub(super) fn pending_proposals(
+    workspace: &DraftsFolder<'_>,
+) -> Result<Vec<ProposalItem>, Failure> {
+    Ok(workspace
         .proposals()
         .all()?
         .iter()
@@ -76,8 +78,8 @@ pub(super) fn waiting(place: &DraftsFolder<'_>) -> Result<Vec<ProposalItem>, Fai
         .collect())
 }
 
-fn find(place: &DraftsFolder<'_>, name: &str) -> Result<(Slug, Stored), Failure> {
-    let folder = place.proposals();
+fn find(workspace: &DraftsFolder<'_>, name: &str) -> Result<(Slug, StoredProposal), Failure> {
+    let folder = workspace.proposals();
     let slug = folder
         .slugs()?
         .into_iter()
@@ -92,7 +94,7 @@ fn find(place: &DraftsFolder<'_>, name: &str) -> Result<(Slug, Stored), Failure>
     Ok((slug, stored))
 }
 
-fn item(slug: &Slug, stored: &Stored) -> ProposalItem {
+fn item(slug: &Slug, stored: &StoredProposal) -> ProposalItem {
     let draft = Draft::parse(slug.as_str(), &stored.text).ok();
     ProposalItem {
         slug: slug.to_string(),
@@ -100,14 +102,21 @@ fn item(slug: &Slug, stored: &Stored) -> ProposalItem {
             .as_ref()
             .and_then(Draft::kind)
             .map(|kind| kind.name().to_owned()),
-        title: draft.as_ref().and_then(Draft::title).map(Foreign::from),
-        author: Foreign::from(stored.author.as_str()),
+        title: draft
+            .as_ref()
+            .and_then(Draft::title)
+            .map(UntrustedText::from),
+        author: UntrustedText::from(stored.author.as_str()),
         proposed: stored.day.into(),
         expires: stored.expires().into(),
     }
 }
 
-fn describe(place: &DraftsFolder<'_>, slug: &Slug, stored: &Stored) -> Answer<ProposalData> {
+fn describe(
+    workspace: &DraftsFolder<'_>,
+    slug: &Slug,
+    stored: &StoredProposal,
+) -> ApiResponse<ProposalData> {
     let fields: Map<String, Value> = toml::from_str(&stored.text).unwrap_or_default();
     let (open, answers): (Map<_, _>, _) = fields
         .into_iter()
@@ -119,7 +128,7 @@ fn describe(place: &DraftsFolder<'_>, slug: &Slug, stored: &Stored) -> Answer<Pr
         path: None,
         problems: Vec::new(),
     };
-    Answer::new(data, moment_of(place.clock.now()), Source::Files)
+    ApiResponse::new(data, moment_of(workspace.clock.now()), Source::Files)
 }
 
 fn is_placeholder(value: &Value) -> bool {

@@ -20,11 +20,11 @@ const PUBLICCODE: &str = "publiccodeYmlVersion: '0.5'\nname: Kuubu Portal\nlegal
 
 struct County {
     folder: TempDir,
-    loaded: Loaded,
+    loaded: LoadedConfig,
 }
 
 fn clock() -> Clock {
-    Clock::standing("2026-11-23T13:00:00Z").unwrap()
+    Clock::fixed("2026-11-23T13:00:00Z").unwrap()
 }
 
 fn uelzen() -> County {
@@ -32,10 +32,10 @@ fn uelzen() -> County {
     test_home(folder.path(), "03360", None);
     let place = kreisnetz_home::config::HomeLocation {
         home: folder.path().join("home"),
-        named: true,
+        explicit: true,
     };
     let loaded = load(Sources {
-        place,
+        location: place,
         system: PathBuf::from("/nonexistent"),
         variables: BTreeMap::new(),
     })
@@ -44,7 +44,7 @@ fn uelzen() -> County {
 }
 
 impl County {
-    fn place(&self) -> DraftsFolder<'_> {
+    fn workspace(&self) -> DraftsFolder<'_> {
         DraftsFolder {
             loaded: &self.loaded,
             clock: clock(),
@@ -59,9 +59,11 @@ impl County {
 #[test]
 fn initial_drafts_are_valid() {
     let uelzen = uelzen();
-    let lint = lint(&uelzen.place(), &LintRequest::default()).unwrap().data;
+    let lint = lint(&uelzen.workspace(), &LintRequest::default())
+        .unwrap()
+        .data;
     assert_eq!((lint.drafts, lint.errors), (2, 0), "{:?}", lint.problems);
-    let list = list(&uelzen.place()).unwrap().data;
+    let list = list(&uelzen.workspace()).unwrap().data;
     let states: Vec<_> = list
         .items
         .iter()
@@ -78,7 +80,7 @@ fn lists_title_of_incomplete_draft() {
     let uelzen = uelzen();
     let text = "kind = \"service\"\ntitle = { en = \"On-call bus\", de = \"Rufbus\" }\n";
     fs::write(uelzen.home().join("drafts/rufbus.toml"), text).unwrap();
-    let list = list(&uelzen.place()).unwrap().data;
+    let list = list(&uelzen.workspace()).unwrap().data;
     let item = list
         .items
         .iter()
@@ -102,7 +104,7 @@ fn create_reports_open_fields_and_never_overwrites() {
         ..DraftNewRequest::default()
     };
     let plan = create(
-        &uelzen.place(),
+        &uelzen.workspace(),
         &DraftNewRequest {
             dry_run: true,
             ..request.clone()
@@ -111,22 +113,22 @@ fn create_reports_open_fields_and_never_overwrites() {
     .unwrap()
     .data;
     assert!(!uelzen.home().join("drafts/buergerbus.toml").exists());
-    let made = create(&uelzen.place(), &request).unwrap().data;
+    let created = create(&uelzen.workspace(), &request).unwrap().data;
     assert_eq!(
-        (made.path.as_str(), &made),
+        (created.path.as_str(), &created),
         ("drafts/buergerbus.toml", &plan)
     );
     assert!(
-        made.open.iter().any(|key| key == "title"),
+        created.open.iter().any(|key| key == "title"),
         "{:?}",
-        made.open
+        created.open
     );
     assert_eq!(
-        create(&uelzen.place(), &request).unwrap_err().slug(),
+        create(&uelzen.workspace(), &request).unwrap_err().code(),
         ErrorCode::Exists
     );
     let lint = lint(
-        &uelzen.place(),
+        &uelzen.workspace(),
         &LintRequest {
             paths: vec![uelzen.home().join("drafts/buergerbus.toml")],
         },
@@ -145,19 +147,28 @@ fn create_reports_open_fields_and_never_overwrites() {
 #[test]
 fn create_rejects_invalid_kind_or_slug() {
     let uelzen = uelzen();
-    let of = |kind: &str, slug: &str| {
+    let create_error = |kind: &str, slug: &str| {
         let request = DraftNewRequest {
             kind: kind.into(),
             slug: slug.into(),
             dry_run: true,
             ..DraftNewRequest::default()
         };
-        create(&uelzen.place(), &request).unwrap_err()
+        create(&uelzen.workspace(), &request).unwrap_err()
     };
-    assert_eq!(of("vouch", "x").context()["detail"], "vouch_draft");
-    assert_eq!(of("servce", "x").context()["nearest"], "service");
-    assert_eq!(of("service", "Nicht Gut").slug(), ErrorCode::Usage);
-    assert_eq!(of("county", "uelzen").context()["allowed"], "county");
+    assert_eq!(
+        create_error("vouch", "x").context()["detail"],
+        "vouch_draft"
+    );
+    assert_eq!(create_error("servce", "x").context()["nearest"], "service");
+    assert_eq!(
+        create_error("service", "Nicht Gut").code(),
+        ErrorCode::Usage
+    );
+    assert_eq!(
+        create_error("county", "uelzen").context()["allowed"],
+        "county"
+    );
 }
 
 #[test]
@@ -173,7 +184,7 @@ fn import_keeps_original_and_anonymises_copy() {
         with_images: true,
         dry_run: false,
     };
-    let draft = import(&uelzen.place(), &request).unwrap().data;
+    let draft = import(&uelzen.workspace(), &request).unwrap().data;
     assert_eq!(
         (draft.slug.as_str(), draft.path.as_str()),
         ("kuubu-portal", "drafts/kuubu-portal.toml")
@@ -197,17 +208,25 @@ fn import_keeps_original_and_anonymises_copy() {
 #[test]
 fn import_copies_only_images() {
     let uelzen = uelzen();
-    let place = uelzen.folder.path().join("repository");
-    fs::create_dir(&place).unwrap();
+    let repository = uelzen.folder.path().join("repository");
+    fs::create_dir(&repository).unwrap();
     fs::write(
-        place.join(".netrc"),
+        repository.join(".netrc"),
         "machine git.example login erika password geheim",
     )
     .unwrap();
-    fs::write(place.join("id_rsa"), "-----BEGIN OPENSSH PRIVATE KEY-----").unwrap();
-    fs::write(place.join("karte.png"), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").unwrap();
+    fs::write(
+        repository.join("id_rsa"),
+        "-----BEGIN OPENSSH PRIVATE KEY-----",
+    )
+    .unwrap();
+    fs::write(
+        repository.join("karte.png"),
+        b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR",
+    )
+    .unwrap();
     let text = "name: Falle\nlogo: .netrc\ndescription: {de: {screenshots: [id_rsa, karte.png]}}\n";
-    let (draft, written) = imported(&uelzen, "repository", text);
+    let (draft, written) = import_text(&uelzen, "repository", text);
     assert_eq!(
         draft.files,
         ["drafts/falle/publiccode.yml", "drafts/falle/karte.png"]
@@ -233,7 +252,7 @@ fn import_copies_only_images() {
     );
 }
 
-fn imported(county: &County, folder: &str, text: &str) -> (DraftData, String) {
+fn import_text(county: &County, folder: &str, text: &str) -> (DraftData, String) {
     let name = county
         .folder
         .path()
@@ -242,7 +261,7 @@ fn imported(county: &County, folder: &str, text: &str) -> (DraftData, String) {
         .display()
         .to_string();
     let draft = import(
-        &county.place(),
+        &county.workspace(),
         &DraftImportRequest {
             name,
             bytes: text.as_bytes().to_vec(),
@@ -264,8 +283,8 @@ fn reimport_preserves_manual_edits() {
             "{PUBLICCODE}url: https://git.example/kuubu.git\nsoftwareVersion: '{version}'\nplatforms: [web]\n{more}"
         )
     };
-    let (made, _) = imported(&uelzen, "", &file("2.1.0", "developmentStatus: beta\n"));
-    assert_eq!(made.changes, None);
+    let (created, _) = import_text(&uelzen, "", &file("2.1.0", "developmentStatus: beta\n"));
+    assert_eq!(created.changes, None);
     let path = uelzen.home().join("drafts/kuubu-portal.toml");
     let written = fs::read_to_string(&path)
         .unwrap()
@@ -273,7 +292,7 @@ fn reimport_preserves_manual_edits() {
         + "# Stand: geprüft\nsupport = \"none\"\n";
     fs::write(&path, written).unwrap();
 
-    let (updated, now) = imported(
+    let (updated, now) = import_text(
         &uelzen,
         "",
         &file(
@@ -281,16 +300,16 @@ fn reimport_preserves_manual_edits() {
             "developmentStatus: stable\nreleaseDate: 2026-11-01\n",
         ),
     );
-    let told = |list: &[kreisnetz_api::Difference]| {
+    let fields = |list: &[kreisnetz_api::Difference]| {
         list.iter()
             .map(|change| change.field.clone())
             .collect::<Vec<_>>()
     };
     assert_eq!(
-        told(updated.changes.as_deref().unwrap()),
+        fields(updated.changes.as_deref().unwrap()),
         ["version", "released"]
     );
-    assert_eq!(told(&updated.kept), ["state"]);
+    assert_eq!(fields(&updated.kept), ["state"]);
     for line in [
         "version = \"2.2.0\"",
         "released = 2026-11-01",
@@ -300,7 +319,7 @@ fn reimport_preserves_manual_edits() {
     ] {
         assert!(now.contains(line), "{line}\n{now}");
     }
-    let (again, same) = imported(
+    let (again, same) = import_text(
         &uelzen,
         "",
         &file(
@@ -323,7 +342,7 @@ fn reimport_preserves_manual_edits() {
         dry_run: false,
     };
     assert_eq!(
-        import(&uelzen.place(), &request).unwrap_err().slug(),
+        import(&uelzen.workspace(), &request).unwrap_err().code(),
         ErrorCode::Exists,
         "other software of the same name"
     );
@@ -340,23 +359,23 @@ fn reimport_preserves_manual_edits() {
         dry_run: false,
     };
     assert_eq!(
-        import(&uelzen.place(), &request).unwrap_err().slug(),
+        import(&uelzen.workspace(), &request).unwrap_err().code(),
         ErrorCode::Exists,
-        "a person's own draft is not the file's"
+        "an import must not overwrite a handwritten draft"
     );
 }
 
 #[test]
 fn import_reports_findings_and_records_origin() {
     let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
-    let (draft, written) = imported(&uelzen(), "", &text);
-    let told = draft
+    let (draft, written) = import_text(&uelzen(), "", &text);
+    let used_by = draft
         .problems
         .iter()
         .find(|problem| problem.slug == "used_by")
         .unwrap();
     assert_eq!(
-        (told.level, told.message.as_str()),
+        (used_by.level, used_by.message.as_str()),
         (
             ProblemLevel::Note,
             "2 users named by the provider; that is not an adoption"
@@ -388,7 +407,7 @@ fn import_skips_ags_check_for_partners() {
     partner.loaded.config.node.county = "landkreistag".to_owned();
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";
     let contradicts = |county: &County, name: &str| {
-        let (draft, _) = imported(
+        let (draft, _) = import_text(
             county,
             "",
             &format!("name: {name}\norganisation: {{uri: '{uri}'}}\n"),
@@ -401,14 +420,14 @@ fn import_skips_ags_check_for_partners() {
     assert!(!contradicts(&partner, "Erstes"));
     assert!(
         contradicts(&uelzen(), "Zweites"),
-        "of a county it is another one"
+        "the check applies to counties"
     );
 }
 
 #[test]
 fn import_detects_fork_from_git_origin() {
     let uelzen = uelzen();
-    let place = |folder: &str, url: &str| {
+    let init_repository = |folder: &str, url: &str| {
         let git = uelzen.folder.path().join(folder).join(".git");
         fs::create_dir_all(&git).unwrap();
         let other = "[core]\n\tbare = false\n[remote \"upstream\"]\n\turl = https://git.example/fremd/anderes.git\n";
@@ -420,13 +439,13 @@ fn import_detects_fork_from_git_origin() {
         )
         .unwrap();
     };
-    place("fork", "git@git.example:uelzen/raeume.git");
-    place(
+    init_repository("fork", "git@git.example:uelzen/raeume.git");
+    init_repository(
         "original",
         "https://erika:geheim@git.example/coesfeld/raeume",
     );
     let file = |name: &str| format!("name: {name}\nurl: https://git.example/coesfeld/raeume.git\n");
-    let (draft, text) = imported(&uelzen, "fork", &file("Räume in Uelzen"));
+    let (draft, text) = import_text(&uelzen, "fork", &file("Räume in Uelzen"));
     assert!(
         draft.problems.iter().any(|problem| problem.slug == "fork"),
         "{:?}",
@@ -441,7 +460,7 @@ fn import_detects_fork_from_git_origin() {
         "{text}"
     );
     for folder in ["original", "fork/unten"] {
-        let (draft, text) = imported(&uelzen, folder, &file(folder));
+        let (draft, text) = import_text(&uelzen, folder, &file(folder));
         assert!(
             draft.problems.iter().all(|problem| problem.slug != "fork")
                 && !text.contains("same_as"),
@@ -460,9 +479,9 @@ fn import_reports_position_of_invalid_yaml() {
         with_images: true,
         dry_run: false,
     };
-    let failure = import(&uelzen.place(), &request).unwrap_err();
+    let failure = import(&uelzen.workspace(), &request).unwrap_err();
     assert_eq!(
-        (failure.slug(), failure.exit()),
+        (failure.code(), failure.exit_code()),
         (ErrorCode::ImportInvalid, 7)
     );
     assert!(failure.context().contains_key("line") && failure.context().contains_key("column"));
@@ -476,7 +495,7 @@ fn new_service(county: &County) -> DraftData {
         topics: Vec::new(),
         dry_run: false,
     };
-    create(&county.place(), &request).unwrap().data
+    create(&county.workspace(), &request).unwrap().data
 }
 
 #[test]
@@ -506,9 +525,9 @@ fn new_drafts_name_an_existing_schema() {
         with_images: false,
         dry_run: false,
     };
-    let imported = import(&county.place(), &request).unwrap().data;
+    let imported = import(&county.workspace(), &request).unwrap().data;
     assert_schema(&imported.slug, "Baustein / asset");
-    assert_eq!(folder::all_of(&drafts).unwrap().len(), 4);
+    assert_eq!(folder::list_drafts(&drafts).unwrap().len(), 4);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use toml_edit::DocumentMut;
 
 /// Result of merging an import into a draft.
-pub(super) struct Updated {
+pub(super) struct MergeResult {
     pub(super) text: String,
     /// Changes applied to the draft.
     pub(super) changes: Vec<Difference>,
@@ -16,10 +16,10 @@ pub(super) struct Updated {
     pub(super) kept: Vec<Difference>,
 }
 
-impl Updated {
+impl MergeResult {
     /// Whether the updated draft has a value for `key`.
     pub(super) fn has(&self, key: &str) -> bool {
-        values(&self.text).is_ok_and(|values| values.contains_key(key))
+        parse_values(&self.text).is_ok_and(|values| values.contains_key(key))
     }
 }
 
@@ -27,7 +27,7 @@ impl Updated {
 ///
 /// Compares repository URLs, because the file has the same name in every project. Falls back to the
 /// source path only if either version lacks a URL.
-pub(super) fn is_of(draft: &str, before: &Imported, now: &Imported) -> bool {
+pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -> bool {
     let from = |draft: &str| {
         draft
             .lines()
@@ -35,57 +35,68 @@ pub(super) fn is_of(draft: &str, before: &Imported, now: &Imported) -> bool {
             .and_then(|line| line.strip_prefix("# from ")?.rsplit_once(", SHA-256 "))
             .map(|(from, _)| from.to_owned())
     };
-    let repository = |imported: &Imported| values(&imported.draft).ok()?.remove("repository");
-    match (repository(before), repository(now)) {
-        (Some(before), Some(now)) => before == now,
-        _ => from(draft).is_some() && from(draft) == from(&now.draft),
+    let repository = |imported: &Imported| parse_values(&imported.draft).ok()?.remove("repository");
+    match (repository(before), repository(after)) {
+        (Some(before), Some(after)) => before == after,
+        _ => from(draft).is_some() && from(draft) == from(&after.draft),
     }
 }
 
-/// Updates a draft to the import `now`. `before` is the import from which it was generated.
+/// Updates a draft to the import `after`. `before` is the import from which it was generated.
 ///
 /// # Errors
 ///
 /// `draft_invalid` if the draft is not valid TOML.
 pub(super) fn update(
-    shown: &str,
+    display_path: &str,
     draft: &str,
     before: &Imported,
-    now: &Imported,
-) -> Result<Updated, Failure> {
-    merge(shown, &without_gaps(draft, now), &before.draft, &now.draft)
+    after: &Imported,
+) -> Result<MergeResult, Failure> {
+    merge(
+        display_path,
+        &remove_filled_placeholders(draft, after),
+        &before.draft,
+        &after.draft,
+    )
 }
 
-/// Applies the changes between the generated drafts `before` and `now` to `draft`, skipping
+/// Applies the changes between the generated drafts `before` and `after` to `draft`, skipping
 /// manually edited keys.
 ///
 /// # Errors
 ///
 /// `draft_invalid` if the draft is not valid TOML.
-pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result<Updated, Failure> {
+pub(super) fn merge(
+    display_path: &str,
+    draft: &str,
+    before: &str,
+    after: &str,
+) -> Result<MergeResult, Failure> {
     let parse = |text: &str| {
-        let wrong = |error: toml_edit::TomlError| {
+        let syntax_error = |error: toml_edit::TomlError| {
             Failure::new(ErrorCode::DraftInvalid)
                 .detail("file")
-                .with("path", shown)
+                .with("path", display_path)
                 .with("why", error.message())
         };
-        text.parse::<DocumentMut>().map_err(wrong)
+        text.parse::<DocumentMut>().map_err(syntax_error)
     };
-    let (mut own, old, new) = (parse(draft)?, values(before)?, parse(now)?);
-    let (said, says) = (values(draft)?, values(now)?);
+    let (mut own, old, new) = (parse(draft)?, parse_values(before)?, parse(after)?);
+    let (draft_values, new_values) = (parse_values(draft)?, parse_values(after)?);
     let (mut ours, mut theirs) = (Map::new(), Map::new());
     for key in old
         .keys()
-        .chain(says.keys().filter(|key| !old.contains_key(*key)))
+        .chain(new_values.keys().filter(|key| !old.contains_key(*key)))
     {
-        let [was, is, here] = [&old, &says, &said].map(|document| document.get(key));
-        if was == is || here == is {
+        let [base, incoming, local] =
+            [&old, &new_values, &draft_values].map(|document| document.get(key));
+        if base == incoming || local == incoming {
             continue;
         }
-        if here != was {
-            ours.extend(here.map(|value| (key.clone(), value.clone())));
-            theirs.extend(is.map(|value| (key.clone(), value.clone())));
+        if local != base {
+            ours.extend(local.map(|value| (key.clone(), value.clone())));
+            theirs.extend(incoming.map(|value| (key.clone(), value.clone())));
             continue;
         }
         match new.get(key) {
@@ -95,14 +106,14 @@ pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result
     }
     let text = own.to_string();
     let (first, rest) = text.split_once('\n').unwrap_or(("", &text));
-    let header = now.lines().next().unwrap_or_default();
+    let header = after.lines().next().unwrap_or_default();
     let text = if first.starts_with("# from ") {
         format!("{header}\n{rest}")
     } else {
         text
     };
-    let changes = Difference::between(&said, &values(&text)?);
-    Ok(Updated {
+    let changes = Difference::between(&draft_values, &parse_values(&text)?);
+    Ok(MergeResult {
         text,
         changes,
         kept: Difference::between(&ours, &theirs),
@@ -110,14 +121,14 @@ pub(super) fn merge(shown: &str, draft: &str, before: &str, now: &str) -> Result
 }
 
 /// Removes the `# missing` placeholder lines for keys that the new import provides.
-fn without_gaps(draft: &str, now: &Imported) -> String {
+fn remove_filled_placeholders(draft: &str, imported: &Imported) -> String {
     let is_filled = |line: &str| {
         let key = line
             .strip_prefix("# ")
             .and_then(|line| line.split_once(" = "))
             .map(|(key, _)| key);
         line.contains("# missing")
-            && key.is_some_and(|key| !now.missing.iter().any(|missing| missing.key == key))
+            && key.is_some_and(|key| !imported.missing.iter().any(|missing| missing.key == key))
     };
     draft
         .split_inclusive('\n')
@@ -125,26 +136,26 @@ fn without_gaps(draft: &str, now: &Imported) -> String {
         .collect()
 }
 
-fn values(text: &str) -> Result<Map<String, Value>, Failure> {
+fn parse_values(text: &str) -> Result<Map<String, Value>, Failure> {
     let table: toml::Table = text.parse().map_err(Failure::internal)?;
     Ok(table
         .into_iter()
-        .map(|(key, value)| (key, json(value)))
+        .map(|(key, value)| (key, to_json(value)))
         .collect())
 }
 
 /// Converts TOML to JSON. Dates become strings.
-fn json(value: toml::Value) -> Value {
+fn to_json(value: toml::Value) -> Value {
     match value {
         toml::Value::String(text) => Value::String(text),
         toml::Value::Integer(number) => number.into(),
         toml::Value::Float(number) => number.into(),
-        toml::Value::Boolean(is_so) => is_so.into(),
+        toml::Value::Boolean(flag) => flag.into(),
         toml::Value::Datetime(day) => Value::String(day.to_string()),
-        toml::Value::Array(items) => items.into_iter().map(json).collect(),
+        toml::Value::Array(items) => items.into_iter().map(to_json).collect(),
         toml::Value::Table(table) => table
             .into_iter()
-            .map(|(key, value)| (key, json(value)))
+            .map(|(key, value)| (key, to_json(value)))
             .collect(),
     }
 }

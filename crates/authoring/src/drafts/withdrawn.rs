@@ -13,18 +13,18 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Timestamp;
 
-use super::mirror::forget_erased;
-use super::published::Published;
+use super::mirror::record_erased;
+use super::published::PublishedDrafts;
 use kreisnetz_home::proposals;
 use kreisnetz_home::{
-    FOLDER_MODE, PLAIN_MODE, WITHDRAWN_FOLDER, create_folder, io_failure, replace, sync_folder_of,
+    FOLDER_MODE, PLAIN_MODE, WITHDRAWN_FOLDER, create_folder, io_failure, replace, sync_parent,
 };
 use kreisnetz_replica::derived::erasure::GRACE_SECONDS;
 
 const GIT_IGNORE: &str = ".gitignore";
 
 /// Prevents `withdraw` and the periodic check from racing and splitting a draft across two folders.
-static MOVING: Mutex<()> = Mutex::new(());
+static MOVE_LOCK: Mutex<()> = Mutex::new(());
 
 /// Moves aside everything in `folder` that belongs to `slugs`: `SLUG` and `SLUG.toml`, plus
 /// `SLUG.DIGEST` and `SLUG.DIGEST.toml` for versions that lost a merge.
@@ -32,8 +32,8 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
     if slugs.is_empty() {
         return Ok(());
     }
-    let _moving = MOVING.lock().unwrap_or_else(PoisonError::into_inner);
-    forget_erased(folder, slugs)?;
+    let _guard = MOVE_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
+    record_erased(folder, slugs)?;
     let withdrawn = folder.join(WITHDRAWN_FOLDER);
     // The proposals folder does not belong to a draft, even if a slug matches its name.
     for path in list(folder)?
@@ -47,17 +47,17 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
             create_folder(&withdrawn, FOLDER_MODE)?;
             replace(&withdrawn.join(GIT_IGNORE), PLAIN_MODE, b"*\n")?;
         }
-        let place = withdrawn.join(format!("{slug}.{}", now.as_seconds()));
-        create_folder(&place, FOLDER_MODE)?;
-        let to = place.join(path.file_name().unwrap_or_default());
-        unless_absent(fs::rename(path, &to)).map_err(|error| io_failure(path, &error))?;
-        for changed in [&to, &place, path] {
-            sync_folder_of(changed)?;
+        let dir = withdrawn.join(format!("{slug}.{}", now.as_seconds()));
+        create_folder(&dir, FOLDER_MODE)?;
+        let to = dir.join(path.file_name().unwrap_or_default());
+        ignore_not_found(fs::rename(path, &to)).map_err(|error| io_failure(path, &error))?;
+        for changed in [&to, &dir, path] {
+            sync_parent(changed)?;
         }
     }
     // Remove the slugs from the record of published drafts. Otherwise a new draft that reuses one
     // of them would be moved aside too.
-    let mut published = Published::of(folder);
+    let mut published = PublishedDrafts::load(folder);
     let listed = slugs.iter().filter(|slug| published.remove(slug.as_str()));
     if listed.count() > 0 {
         published.write(folder)?;
@@ -67,30 +67,27 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
 
 /// Returns the most recent folder to which the draft was moved.
 pub(crate) fn latest(folder: &Path, slug: &Slug) -> Result<Option<PathBuf>, Failure> {
-    Ok(of_slug(&folder.join(WITHDRAWN_FOLDER), slug)?
+    Ok(paths_for_slug(&folder.join(WITHDRAWN_FOLDER), slug)?
         .into_iter()
         .max())
 }
 
 /// Deletes everything set aside for `slug`, ignoring the grace period.
 pub fn delete(folder: &Path, slug: &Slug) -> Result<(), Failure> {
-    let places = of_slug(&folder.join(WITHDRAWN_FOLDER), slug)?;
-    places.iter().try_for_each(|place| remove(place))
+    let dirs = paths_for_slug(&folder.join(WITHDRAWN_FOLDER), slug)?;
+    dirs.iter().try_for_each(|dir| remove(dir))
 }
 
 /// Deletes the drafts whose grace period has expired.
 pub fn expire(folder: &Path, now: Timestamp) -> Result<(), Failure> {
-    let is_due = |place: &&PathBuf| {
-        let since = place
-            .extension()
-            .and_then(|time| time.to_str()?.parse().ok());
+    let is_expired = |dir: &&PathBuf| {
+        let since = dir.extension().and_then(|time| time.to_str()?.parse().ok());
         since.is_some_and(|since| now.as_seconds().saturating_sub(since) >= GRACE_SECONDS)
     };
-    let places = list(&folder.join(WITHDRAWN_FOLDER))?;
-    places
-        .iter()
-        .filter(is_due)
-        .try_for_each(|place| remove(place))
+    let dirs = list(&folder.join(WITHDRAWN_FOLDER))?;
+    dirs.iter()
+        .filter(is_expired)
+        .try_for_each(|dir| remove(dir))
 }
 
 /// Returns the slugs that have a file or folder in `folder`.
@@ -105,7 +102,7 @@ fn slug_of(path: &Path) -> Option<Slug> {
     path.file_name()?.to_str()?.split('.').next()?.parse().ok()
 }
 
-fn of_slug(folder: &Path, slug: &Slug) -> Result<Vec<PathBuf>, Failure> {
+fn paths_for_slug(folder: &Path, slug: &Slug) -> Result<Vec<PathBuf>, Failure> {
     let mut paths = list(folder)?;
     paths.retain(|path| slug_of(path).as_ref() == Some(slug));
     Ok(paths)
@@ -114,18 +111,18 @@ fn of_slug(folder: &Path, slug: &Slug) -> Result<Vec<PathBuf>, Failure> {
 fn list(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let paths =
         fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    unless_absent(paths).map_err(|error| io_failure(folder, &error))
+    ignore_not_found(paths).map_err(|error| io_failure(folder, &error))
 }
 
 /// Removes a file or folder. Does not follow symlinks, since an asset folder may link to a user's
 /// working copy.
-fn remove(place: &Path) -> Result<(), Failure> {
-    unless_absent(fs::remove_dir_all(place)).map_err(|error| io_failure(place, &error))?;
-    tracing::info!(event = "draft_deleted", path = %place.display(), "the draft of a withdrawn or blocked entry was deleted");
-    sync_folder_of(place)
+fn remove(dir: &Path) -> Result<(), Failure> {
+    ignore_not_found(fs::remove_dir_all(dir)).map_err(|error| io_failure(dir, &error))?;
+    tracing::info!(event = "draft_deleted", path = %dir.display(), "deleted draft of withdrawn or blocked entry");
+    sync_parent(dir)
 }
 
-fn unless_absent<T: Default>(result: io::Result<T>) -> io::Result<T> {
+fn ignore_not_found<T: Default>(result: io::Result<T>) -> io::Result<T> {
     match result {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(T::default()),
         result => result,
@@ -149,13 +146,13 @@ mod tests {
         let at = |seconds| Timestamp::from_seconds(1_800_000_000 + seconds);
         let slug: Slug = "kuubu".parse().unwrap();
         set_aside(drafts, &[slug.clone()].into(), at(0)).unwrap();
-        let place = latest(drafts, &slug).unwrap().unwrap();
+        let dir = latest(drafts, &slug).unwrap().unwrap();
         assert_eq!(slugs(drafts).unwrap(), ["kuubu-2".parse().unwrap()]);
 
         expire(drafts, at(GRACE_SECONDS - 1)).unwrap();
-        assert!(place.join("kuubu.toml").exists());
+        assert!(dir.join("kuubu.toml").exists());
         expire(drafts, at(GRACE_SECONDS)).unwrap();
-        assert!(!place.exists());
+        assert!(!dir.exists());
         assert!(elsewhere.path().join("a.txt").exists());
     }
 }

@@ -12,13 +12,13 @@ use super::*;
 struct Recorder(mpsc::Sender<u64>);
 
 impl Announce for Recorder {
-    fn announce(&self, signed: &Signed) {
+    fn announce(&self, signed: &PublishedHead) {
         self.0.try_send(signed.head.seq).unwrap();
     }
 
-    fn urge(&self) {}
+    fn greet_peers(&self) {}
 
-    fn holders(&self) -> usize {
+    fn holder_count(&self) -> usize {
         0
     }
 
@@ -47,7 +47,7 @@ async fn cancelled_request_still_announces_its_head() {
         clock(),
         Recorder(sender),
     );
-    let order = PublishOrder {
+    let order = PublishCommand {
         changes: Vec::new(),
         based_on: authoring.sources.view().rank(),
     };

@@ -6,7 +6,7 @@ use kreisnetz_testkit::{key, sign_head, signer};
 
 use super::*;
 
-impl Place {
+impl TestNode {
     fn home(&self) -> Home {
         Home::new(self.folder.path().join("home"))
     }
@@ -27,7 +27,7 @@ impl Place {
 }
 
 /// Returns two copies of a home that has published one service, and that entry's digest.
-async fn clones() -> (Place, Place, String) {
+async fn clones() -> (TestNode, TestNode, String) {
     let [uelzen] = network(["uelzen"]);
     let published = uelzen.publish_bus("Bürgerbus").await;
     let (folder, copy) = (uelzen.stop().await, TempDir::new().unwrap());
@@ -55,7 +55,7 @@ async fn lost_entry_becomes_a_draft() {
         .unwrap();
     there.publish_bus("Kleinbus").await;
     there.publish_bus("Dorfbus").await;
-    there.hand_to(&here).await;
+    there.replicate_to(&here).await;
 
     let save = || save_lost_entries(&here.home(), &here.store_view.reader).unwrap();
     let unsaved = || {
@@ -84,8 +84,13 @@ async fn lost_entry_becomes_a_draft() {
 async fn stale_draft_does_not_revert_a_merge() {
     let (here, there, base) = clones().await;
     there.publish_bus("Dorfbus").await;
-    there.hand_to(&here).await;
-    let untouched = here.authoring.publish(here.untouched()).await.unwrap().data;
+    there.replicate_to(&here).await;
+    let untouched = here
+        .authoring
+        .publish(here.unedited_request())
+        .await
+        .unwrap()
+        .data;
     assert_eq!(outcome(&untouched), (0, vec!["draft_overtaken"]));
     for base in [base.as_str(), ""] {
         let plain = here.publish_on(base, &[]).await;
@@ -104,7 +109,7 @@ async fn stale_draft_does_not_undo_a_recall() {
         ..WithdrawRequest::default()
     };
     there.authoring.withdraw(recall).await.unwrap();
-    there.hand_to(&here).await;
+    there.replicate_to(&here).await;
     let plain = here.publish_on(&base, &[]).await;
     assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));
     let named = here.publish_on(&base, &["buergerbus"]).await;
@@ -116,16 +121,16 @@ async fn acknowledges_only_shown_heads() {
     let (here, there, _) = clones().await;
     let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
     let acknowledge = async |count, dry_run| {
-        let answer = here.authoring.acknowledge(request(count, dry_run)).await;
-        answer
-            .map(|answer| answer.data.foreign_heads.count)
-            .map_err(|failure| failure.slug())
+        let response = here.authoring.acknowledge(request(count, dry_run)).await;
+        response
+            .map(|response| response.data.foreign_heads.count)
+            .map_err(|failure| failure.code())
     };
     there.publish_bus("Dorfbus").await;
-    there.hand_to(&here).await;
+    there.replicate_to(&here).await;
     assert_eq!(acknowledge(None, true).await, Ok(1));
     there.publish_bus("Rufbus").await;
-    there.hand_to(&here).await;
+    there.replicate_to(&here).await;
     assert_eq!(
         acknowledge(Some(1), false).await,
         Err(ErrorCode::ExpectationFailed)
@@ -134,18 +139,18 @@ async fn acknowledges_only_shown_heads() {
     assert_eq!(acknowledge(None, true).await, Ok(0));
 
     there.publish_bus("Kleinbus").await;
-    there.hand_to(&here).await;
+    there.replicate_to(&here).await;
     let (home, _folder) = (here.home(), here.stop().await);
     let stopped = || acknowledge_stopped(&home, request(None, false), clock().now()).unwrap();
     assert_eq!(
-        [stopped(), stopped()].map(|answer| answer.data.foreign_heads.count),
+        [stopped(), stopped()].map(|response| response.data.foreign_heads.count),
         [1, 0]
     );
 }
 
 /// Recovers the county on this machine, and returns the new epoch.
-async fn recovered(place: Place, sheet: &std::path::Path) -> (Place, u64) {
-    let (home, folder) = (place.home(), place.stop().await);
+async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
+    let (home, folder) = (node.home(), node.stop().await);
     let sheet =
         kreisnetz_admin::sheet::Sheet::parse("sheet", &fs::read_to_string(sheet).unwrap()).unwrap();
     let (identity, root) = (Arc::new(own_identity(&home).unwrap()), sheet.key.root_key());
@@ -162,8 +167,8 @@ async fn recovered(place: Place, sheet: &std::path::Path) -> (Place, u64) {
 #[tokio::test]
 async fn moved_node_neither_plans_nor_publishes() {
     let (here, there, _) = clones().await;
-    let (there, _) = recovered(there, &here.folder.path().join("sheet.txt")).await;
-    there.hand_to(&here).await;
+    let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
+    there.replicate_to(&here).await;
     here.write("rufbus", SERVICE);
     for dry_run in [true, false] {
         let refused = here
@@ -173,16 +178,16 @@ async fn moved_node_neither_plans_nor_publishes() {
                 ..here.request()
             })
             .await;
-        assert_eq!(refused.unwrap_err().slug(), ErrorCode::Moved);
+        assert_eq!(refused.unwrap_err().code(), ErrorCode::Moved);
     }
-    let rank = |place: &Place| place.authoring.sources.view().rank();
+    let rank = |node: &TestNode| node.authoring.sources.view().rank();
     assert_eq!(rank(&here), rank(&there));
 }
 
 #[tokio::test]
 async fn expectation_of_an_earlier_epoch_fails() {
     let (here, there, _) = clones().await;
-    let (there, epoch) = recovered(there, &here.folder.path().join("sheet.txt")).await;
+    let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {
         let expect = Some(expect.parse().unwrap());
         let request = PublishRequest {
@@ -195,7 +200,7 @@ async fn expectation_of_an_earlier_epoch_fails() {
             .publish(request)
             .await
             .map(drop)
-            .map_err(|failure| failure.slug())
+            .map_err(|failure| failure.code())
     };
     assert_eq!(plan("1.1").await, Err(ErrorCode::ExpectationFailed));
     assert_eq!(plan(&format!("{epoch}.1")).await, Ok(()));
@@ -215,18 +220,18 @@ async fn exhausted_seq_points_to_recover() {
     let serving = here
         .store_view
         .reader
-        .delta_of(&own.identity, Since::Nothing);
+        .delta_with_identity(&own.identity, Since::Start);
     let serving = serving.unwrap().unwrap();
     let delta = Delta {
         head: sign_head(&head, &signer),
-        since: Since::Nothing,
+        since: Since::Start,
         leaves: serving.leaves().to_vec(),
         entries: serving.map(Result::unwrap).collect(),
     };
     here.authoring.storage.put(Box::new(delta)).await.unwrap();
     here.write("rufbus", SERVICE);
     let refused = here.authoring.publish(here.request()).await.unwrap_err();
-    assert_eq!(refused.slug(), ErrorCode::SeqExhausted);
+    assert_eq!(refused.code(), ErrorCode::SeqExhausted);
     let hints = refused.hints(kreisnetz_api::i18n::Language::English);
     assert!(hints.concat().contains("recover"), "{hints:?}");
 }

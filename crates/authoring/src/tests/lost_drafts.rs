@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{Context, Draft, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{Context, Draft, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
@@ -14,14 +14,14 @@ use super::*;
 use crate::lost_entries::to_draft;
 
 /// A context that resolves every reference and reads files from one folder.
-struct Sample {
+struct SampleContext {
     own: PublisherId,
     author: Writer,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
 }
 
-impl Context for Sample {
+impl Context for SampleContext {
     fn author(&self) -> Writer {
         self.author
     }
@@ -43,7 +43,7 @@ impl Context for Sample {
         Ok(found.with_part(reference.part().map(str::to_owned)))
     }
 
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         self.files.list(slug, path)
     }
 
@@ -64,13 +64,13 @@ async fn sample_entries_survive_the_round_trip() {
         .flat_map(|parent| fs::read_dir(parent).unwrap())
     {
         let folder = folder.unwrap().path();
-        let context = Sample {
+        let context = SampleContext {
             own: view.own(),
             author: view.derived.publisher(&view.own()).unwrap().writer(),
             files: FileLister::new(folder.clone()),
             predecessors: BTreeSet::new(),
         };
-        for path in drafts::folder::all_of(&folder).unwrap_or_default() {
+        for path in drafts::folder::list_drafts(&folder).unwrap_or_default() {
             let resolve =
                 |text: &str| Draft::parse(path.to_str().unwrap(), text)?.resolve(&context);
             // Some drafts are valid only for their own county.
@@ -78,7 +78,8 @@ async fn sample_entries_survive_the_round_trip() {
                 continue;
             };
             let text = to_draft(&uelzen.store_view.reader, first.entry());
-            let second = resolve(&text).unwrap_or_else(|faults| panic!("{text}{faults:?}"));
+            let second =
+                resolve(&text).unwrap_or_else(|diagnostics| panic!("{text}{diagnostics:?}"));
             assert_eq!(second.entry().root(), first.entry().root(), "{text}");
             kinds.insert(first.entry().kind_name().to_owned());
         }

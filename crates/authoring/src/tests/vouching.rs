@@ -1,6 +1,6 @@
 //! Tests for vouching and its effect on membership.
 
-use kreisnetz_api::{LackWhat, PendingStanding, PublisherRequest, VouchData, VouchRequest};
+use kreisnetz_api::{AdmissionCondition, PendingStatus, PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
 use kreisnetz_identity::PublisherId;
@@ -10,12 +10,12 @@ use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{MembershipView, NamingError};
 
-async fn vouch(place: &Place, county: &str) -> Result<VouchData, Failure> {
-    vouch_with(place, county, |_| {}).await
+async fn vouch(node: &TestNode, county: &str) -> Result<VouchData, Failure> {
+    vouch_with(node, county, |_| {}).await
 }
 
 async fn vouch_with(
-    place: &Place,
+    node: &TestNode,
     county: &str,
     change: impl FnOnce(&mut VouchRequest),
 ) -> Result<VouchData, Failure> {
@@ -24,19 +24,18 @@ async fn vouch_with(
         ..VouchRequest::default()
     };
     change(&mut request);
-    place
-        .authoring
+    node.authoring
         .vouch(request)
         .await
-        .map(|answer| answer.data)
+        .map(|response| response.data)
 }
 
-fn id(place: &Place) -> PublisherId {
-    place.authoring.sources.view().own()
+fn id(node: &TestNode) -> PublisherId {
+    node.authoring.sources.view().own()
 }
 
 /// Stores the identities of `others` on the node `to`.
-async fn introduce(others: &[Place], to: &Place) {
+async fn introduce(others: &[TestNode], to: &TestNode) {
     for other in others.iter().filter(|other| id(other) != id(to)) {
         let identity = other
             .authoring
@@ -57,26 +56,25 @@ async fn introduce(others: &[Place], to: &Place) {
     admit(to).await;
 }
 
-async fn admit(place: &Place) -> Arc<MembershipView> {
-    place
-        .authoring
+async fn admit(node: &TestNode) -> Arc<MembershipView> {
+    node.authoring
         .storage
         .admit(Policy::default())
         .await
         .unwrap()
 }
 
-fn catalogs(place: &Place) -> QueryView {
-    QueryView::of_node(&place.store_view, clock().now())
+fn catalogs(node: &TestNode) -> QueryView {
+    QueryView::from_node(&node.store_view, clock().now())
 }
 
 /// Stores a new identity with the given AGS, or a partner identity if `ags` is empty.
-async fn invent(place: &Place, ags: &str, name: &str) -> PublisherId {
-    let network = place.store_view.membership().charter.network();
+async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
+    let network = node.store_view.membership().charter.network();
     let key = Entropy::system().unwrap().secret_key();
     let identity = kreisnetz_testkit::identity(network, ags, name, &key);
     let id = identity.publisher();
-    let stored = place.authoring.storage.put_identity(identity);
+    let stored = node.authoring.storage.put_identity(identity);
     stored.await.unwrap().unwrap();
     id
 }
@@ -87,17 +85,17 @@ fn slugs(publishers: &[Publisher]) -> Vec<&str> {
 
 /// Returns three founders and a fourth county that they all vouch for. The first founder has
 /// received all vouches.
-async fn with_fourth_member() -> [Place; 4] {
-    let town = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
-    for founder in &town[..3] {
-        introduce(&town, founder).await;
+async fn with_fourth_member() -> [TestNode; 4] {
+    let nodes = network_founded_by(3, ["uelzen", "luechow-dannenberg", "coesfeld", "loerrach"]);
+    for founder in &nodes[..3] {
+        introduce(&nodes, founder).await;
         vouch(founder, "loerrach").await.unwrap();
     }
-    for founder in &town[1..3] {
-        founder.hand_to(&town[0]).await;
+    for founder in &nodes[1..3] {
+        founder.replicate_to(&nodes[0]).await;
     }
-    admit(&town[0]).await;
-    town
+    admit(&nodes[0]).await;
+    nodes
 }
 
 #[tokio::test]
@@ -106,8 +104,11 @@ async fn member_lapses_when_vouch_is_withdrawn() {
     loerrach.write("buergerbus", SERVICE);
     let published = loerrach.authoring.publish(loerrach.request()).await;
     assert!(published.unwrap().data.lapsing.is_empty());
-    loerrach.hand_to(&uelzen).await;
-    assert_eq!(uelzen.finds("Bürgerbus", 1).await, ["loerrach/buergerbus"]);
+    loerrach.replicate_to(&uelzen).await;
+    assert_eq!(
+        uelzen.wait_for_hits("Bürgerbus", 1).await,
+        ["loerrach/buergerbus"]
+    );
     let withdraw = |dry_run| {
         uelzen.authoring.withdraw(WithdrawRequest {
             slug: "vouch-08336".to_owned(),
@@ -124,15 +125,15 @@ async fn member_lapses_when_vouch_is_withdrawn() {
 
     withdraw(false).await.unwrap();
     let uelzen = open(uelzen.stop().await);
-    assert!(uelzen.found("Bürgerbus").is_empty());
+    assert!(uelzen.search("Bürgerbus").is_empty());
     let [item] = &catalogs(&uelzen).pending().data.items[..] else {
-        panic!("not one pending publisher");
+        panic!("expected exactly one pending publisher");
     };
     assert_eq!(
         (item.standing, item.lacks[0].what, item.next.as_deref()),
         (
-            PendingStanding::Lapsed,
-            LackWhat::Counties,
+            PendingStatus::Lapsed,
+            AdmissionCondition::Counties,
             Some("kreisnetz vouch loerrach")
         )
     );
@@ -140,48 +141,48 @@ async fn member_lapses_when_vouch_is_withdrawn() {
 
 #[tokio::test]
 async fn displacing_vouch_reports_lapsing_members() {
-    let town = with_fourth_member().await;
+    let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
          ags = \"08336\"\nmethods = [\"phone\"]\n",
         "ab".repeat(32)
     );
     // A vouch with an earlier slug displaces the existing one without modifying it.
-    town[0].write("a-vouch", &other);
+    nodes[0].write("a-vouch", &other);
     let request = PublishRequest {
         slugs: vec!["a-vouch".to_owned()],
         dry_run: true,
-        ..town[0].request()
+        ..nodes[0].request()
     };
-    let plan = town[0].authoring.publish(request).await.unwrap().data;
+    let plan = nodes[0].authoring.publish(request).await.unwrap().data;
     assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
 }
 
 #[tokio::test]
 async fn vouch_for_new_identity_replaces_old() {
-    let town = with_fourth_member().await;
-    let (uelzen, old) = (&town[0], id(&town[3]));
-    let new = invent(uelzen, "08336", "Landkreis Lörrach").await;
+    let nodes = with_fourth_member().await;
+    let (uelzen, old) = (&nodes[0], id(&nodes[3]));
+    let new = add_identity(uelzen, "08336", "Landkreis Lörrach").await;
     assert_eq!(
-        vouch(uelzen, "loerrach").await.unwrap_err().slug(),
+        vouch(uelzen, "loerrach").await.unwrap_err().code(),
         ErrorCode::Ambiguous
     );
     let done = vouch(uelzen, &new.to_string()).await.unwrap();
-    let given = done.given.unwrap();
-    assert_eq!(given.reference, "uelzen/vouch-08336");
-    assert_eq!(given.replaces, Some(old.to_string()));
-    assert_eq!(given.undo, Some(format!("kreisnetz vouch {old}")));
-    assert_eq!(slugs(&given.lapsing), ["loerrach"]);
+    let issued = done.given.unwrap();
+    assert_eq!(issued.reference, "uelzen/vouch-08336");
+    assert_eq!(issued.replaces, Some(old.to_string()));
+    assert_eq!(issued.undo, Some(format!("kreisnetz vouch {old}")));
+    assert_eq!(slugs(&issued.lapsing), ["loerrach"]);
     let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
     assert_eq!(ids, [new.to_string()]);
 }
 
 #[tokio::test]
 async fn disputed_ags_is_marked_and_ambiguous() {
-    let town = network(["uelzen", "coesfeld"]);
-    let (uelzen, coesfeld) = (&town[0], id(&town[1]));
-    introduce(&town, uelzen).await;
-    let rival = invent(uelzen, "05558", "Kreis Coesfeld").await;
+    let nodes = network(["uelzen", "coesfeld"]);
+    let (uelzen, coesfeld) = (&nodes[0], id(&nodes[1]));
+    introduce(&nodes, uelzen).await;
+    let rival = add_identity(uelzen, "05558", "Kreis Coesfeld").await;
     let resolve = |name: &str| {
         let view = uelzen.authoring.sources.view();
         let found = view.membership.resolve(&view.derived, name);
@@ -193,7 +194,7 @@ async fn disputed_ags_is_marked_and_ambiguous() {
     uelzen.authoring.storage.admit(policy).await.unwrap();
     for name in ["coesfeld", "05558", "Kreis Coesfeld"] {
         let Err(NamingError::Ambiguous { slugs }) = resolve(name) else {
-            panic!("{name} picks one");
+            panic!("{name} should be ambiguous");
         };
         assert_eq!(slugs.len(), 2);
         for slug in slugs {
@@ -214,21 +215,21 @@ async fn disputed_ags_is_marked_and_ambiguous() {
 #[tokio::test]
 async fn chosen_names_cannot_shadow_county() {
     let [uelzen] = network(["uelzen"]);
-    invent(&uelzen, "", "Landkreis Celle").await;
-    invent(&uelzen, "03360001", "Neustadt").await;
+    add_identity(&uelzen, "", "Landkreis Celle").await;
+    add_identity(&uelzen, "03360001", "Neustadt").await;
     let shown = |county: &str| {
         let request = PublisherRequest {
             county: county.to_owned(),
         };
-        let shown = catalogs(&uelzen).publisher_shown(&request);
+        let shown = catalogs(&uelzen).describe_publisher(&request);
         shown
             .map(|it| it.data.publisher.slug)
-            .map_err(|it| it.slug())
+            .map_err(|it| it.code())
     };
     assert_eq!(shown("landkreis-celle"), Err(ErrorCode::NotFound));
     let town = "gemeinde-neustadt-03360001";
     assert_eq!(shown("03360001").unwrap(), town);
-    invent(&uelzen, "03354001", "Neustadt").await;
+    add_identity(&uelzen, "03354001", "Neustadt").await;
     assert_eq!(shown(town).unwrap(), town);
     assert_eq!(shown("neustadt"), Err(ErrorCode::Ambiguous));
 }
@@ -236,12 +237,12 @@ async fn chosen_names_cannot_shadow_county() {
 #[tokio::test]
 async fn vouch_quotes_no_name() {
     let [uelzen] = network(["uelzen"]);
-    let partner = invent(&uelzen, "", "Büro Mustermann").await;
-    let given = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
+    let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
+    let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
     let slug = format!("vouch-{}", &partner.to_string()[..16]);
-    assert_eq!(given.unwrap().reference, format!("uelzen/{slug}"));
+    assert_eq!(issued.unwrap().reference, format!("uelzen/{slug}"));
     let (reader, view) = (&uelzen.store_view.reader, uelzen.authoring.sources.view());
-    let entry = changes::published(reader, &view, &slug.parse().unwrap());
+    let entry = changes::published_entry(reader, &view, &slug.parse().unwrap());
     let entry = entry.unwrap().unwrap();
     assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
     assert_eq!(
@@ -252,10 +253,10 @@ async fn vouch_quotes_no_name() {
 
 #[tokio::test]
 async fn only_relevant_changes_trigger_admission() {
-    let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
-    let [uelzen, luechow, bernkastel] = &town;
-    introduce(&town, uelzen).await;
-    let mut due = uelzen.store_view.admission_due();
+    let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
+    let [uelzen, luechow, bernkastel] = &nodes;
+    introduce(&nodes, uelzen).await;
+    let mut due = uelzen.store_view.admission_changes();
     due.mark_unchanged();
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -264,14 +265,14 @@ async fn only_relevant_changes_trigger_admission() {
         .publish(bernkastel.request())
         .await
         .unwrap();
-    bernkastel.hand_to(uelzen).await;
+    bernkastel.replicate_to(uelzen).await;
     assert!(
         !due.has_changed().unwrap(),
         "a service changes no membership"
     );
-    introduce(&town, luechow).await;
+    introduce(&nodes, luechow).await;
     vouch(luechow, "07231").await.unwrap();
-    luechow.hand_to(uelzen).await;
+    luechow.replicate_to(uelzen).await;
     assert!(due.has_changed().unwrap());
 }
 
@@ -279,27 +280,27 @@ async fn only_relevant_changes_trigger_admission() {
 async fn vouch_beyond_the_limit_is_refused() {
     let [uelzen] = network(["uelzen"]);
     for number in 0..VOUCHES_MAX {
-        let county = invent(&uelzen, &format!("099{number:02}"), "Kreis").await;
+        let county = add_identity(&uelzen, &format!("099{number:02}"), "Kreis").await;
         vouch(&uelzen, &county.to_string()).await.unwrap();
     }
     let seq = uelzen.seq();
     // A vouch for 01999 would push an existing vouch over the limit.
     for ags in ["01999", "16999"] {
-        invent(&uelzen, ags, "Kreis").await;
+        add_identity(&uelzen, ags, "Kreis").await;
         let refused = vouch(&uelzen, ags).await.unwrap_err();
-        assert_eq!(refused.slug(), ErrorCode::VouchLimit);
+        assert_eq!(refused.code(), ErrorCode::VouchLimit);
     }
     assert_eq!(uelzen.seq(), seq);
-    let replacement = invent(&uelzen, "09900", "Kreis").await;
+    let replacement = add_identity(&uelzen, "09900", "Kreis").await;
     vouch(&uelzen, &replacement.to_string()).await.unwrap();
-    invent(&uelzen, "03360002", "Bad Bevensen").await;
+    add_identity(&uelzen, "03360002", "Bad Bevensen").await;
     vouch(&uelzen, "bad-bevensen").await.unwrap();
 }
 
 #[tokio::test]
 async fn vouch_validation_and_dry_run() {
-    let town = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
-    let [uelzen, luechow, coesfeld] = &town;
+    let nodes = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
+    let [uelzen, luechow, coesfeld] = &nodes;
     let identity = luechow
         .authoring
         .sources
@@ -316,18 +317,18 @@ async fn vouch_validation_and_dry_run() {
         .await
         .unwrap()
         .unwrap();
-    let slug = |refused: Result<VouchData, Failure>| refused.unwrap_err().slug();
+    let slug = |refused: Result<VouchData, Failure>| refused.unwrap_err().code();
     assert_eq!(slug(vouch(uelzen, "uelzen").await), ErrorCode::Usage);
     assert_eq!(
         slug(vouch(uelzen, "coesfeld").await),
         ErrorCode::NotFound,
-        "its identity has not come"
+        "its identity has not been received"
     );
     assert_eq!(
         slug(vouch(uelzen, &id(coesfeld).to_string()).await),
         ErrorCode::NotFound
     );
-    invent(uelzen, "03354006", "Gartow").await;
+    add_identity(uelzen, "03354006", "Gartow").await;
     assert_eq!(slug(vouch(uelzen, "gartow").await), ErrorCode::Usage);
     assert_eq!(
         slug(
@@ -340,9 +341,9 @@ async fn vouch_validation_and_dry_run() {
     let planned = vouch_with(uelzen, "03354", |request| request.dry_run = true)
         .await
         .unwrap();
-    let given = planned.given.unwrap();
+    let issued = planned.given.unwrap();
     assert_eq!(
-        (given.check_digits, planned.own_check_digits),
+        (issued.check_digits, planned.own_check_digits),
         (
             id(luechow).check_digits().to_string(),
             id(uelzen).check_digits().to_string()
@@ -350,9 +351,9 @@ async fn vouch_validation_and_dry_run() {
     );
     assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
 
-    let given = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    let issued = vouch(uelzen, "03354").await.unwrap().given.unwrap();
     assert_eq!(
-        given.undo.as_deref(),
+        issued.undo.as_deref(),
         Some("kreisnetz vouch luechow-dannenberg --withdraw")
     );
     let seq = uelzen.seq();
@@ -362,9 +363,9 @@ async fn vouch_validation_and_dry_run() {
 
 #[tokio::test]
 async fn rejects_vouch_for_locally_blocked_publisher() {
-    let town = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
-    let [uelzen, luechow, coesfeld] = &town;
-    introduce(&town, uelzen).await;
+    let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
+    let [uelzen, luechow, coesfeld] = &nodes;
+    introduce(&nodes, uelzen).await;
     let policy = Policy::default()
         .blocking([id(luechow)])
         .allowing([id(coesfeld)]);
@@ -372,14 +373,14 @@ async fn rejects_vouch_for_locally_blocked_publisher() {
     assert_eq!(
         membership.admission.membership(&id(luechow)),
         Membership::Blocked,
-        "a founder too"
+        "even a founder can be blocked"
     );
     assert_eq!(
         membership.admission.membership(&id(coesfeld)),
         Membership::Allowed
     );
     assert_eq!(
-        vouch(uelzen, "03354").await.unwrap_err().slug(),
+        vouch(uelzen, "03354").await.unwrap_err().code(),
         ErrorCode::Blocked
     );
     let next = catalogs(uelzen)

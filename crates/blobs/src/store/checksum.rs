@@ -45,10 +45,10 @@ pub enum ReadError {
     #[error("the file is incomplete")]
     Incomplete,
     /// The content matches the BLAKE3 in the manifest, but not the SHA-256.
-    #[error("the manifest lists a false SHA-256")]
-    FalseChecksum,
+    #[error("file does not match the SHA-256 in the manifest")]
+    ChecksumMismatch,
     /// Reading failed.
-    #[error("reading a file: {0}")]
+    #[error("failed to read file: {0}")]
     Io(#[from] io::Error),
 }
 
@@ -61,27 +61,27 @@ impl BlobStore {
     /// Fails if the file is incomplete, does not match the SHA-256 or cannot be read.
     pub fn read(&self, file: &ManifestFile) -> Result<File, ReadError> {
         let blob = Blob::from(file);
-        let (mut data, _) = self.open_whole(&blob)?.ok_or(ReadError::Incomplete)?;
+        let (mut data, _) = self.open_complete(&blob)?.ok_or(ReadError::Incomplete)?;
         let modified = data.metadata()?.modified()?;
         let entry = self.checksums.entry(blob);
         let mut cached = lock(&entry);
         let sha256 = match *cached {
             Some((checked, sha256)) if checked == modified => sha256,
             _ => {
-                let hashed = hash(&data, blob.size(), |_| {})?;
-                if hashed.blake3 != *blob.root() {
+                let digests = hash(&data, blob.size(), |_| {})?;
+                if digests.blake3 != *blob.root() {
                     self.demote(&blob)?;
                     return Err(ReadError::Incomplete);
                 }
                 data.rewind()?;
-                *cached = Some((modified, hashed.sha256));
-                hashed.sha256
+                *cached = Some((modified, digests.sha256));
+                digests.sha256
             }
         };
         if sha256 == *file.sha256() {
             Ok(data)
         } else {
-            Err(ReadError::FalseChecksum)
+            Err(ReadError::ChecksumMismatch)
         }
     }
 }

@@ -18,7 +18,7 @@ const RECORD_BYTES_MAX: usize = 1_024;
 /// Reason for keeping the files of an asset.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Reason {
+pub enum RetentionReason {
     /// Published by this node.
     Own,
     /// Adopted by this node.
@@ -35,10 +35,10 @@ pub enum Reason {
 
 /// An asset whose files are kept.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Kept {
+pub struct RetainedAsset {
     pub publisher: PublisherId,
     /// Never empty.
-    pub reasons: BTreeSet<Reason>,
+    pub reasons: BTreeSet<RetentionReason>,
     /// Bytes charged against the quotas: the total file size, or 4 KiB times the number of files if
     /// that is more.
     pub bytes: u64,
@@ -46,7 +46,7 @@ pub struct Kept {
     pub valid: Option<bool>,
     /// The entry of [`publisher`](Self::publisher) that most recently referenced the manifest.
     pub slug: Option<Slug>,
-    /// Unix time at which [`Reason::Retired`] was added.
+    /// Unix time at which [`RetentionReason::Retired`] was added.
     pub retired: Option<u64>,
     /// Whether the asset's entry was withdrawn for erasure, even if its slug is in use again.
     pub is_erased: bool,
@@ -58,10 +58,11 @@ pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
     manifest.bytes().max(manifest.files().len() as u64 * 4096)
 }
 
-impl Kept {
+impl RetainedAsset {
     /// Whether the asset counts against the quotas. Own and pinned assets are exempt.
-    pub(super) fn is_counted(&self) -> bool {
-        !self.reasons.contains(&Reason::Own) && !self.reasons.contains(&Reason::Pinned)
+    pub(super) fn counts_against_quota(&self) -> bool {
+        !self.reasons.contains(&RetentionReason::Own)
+            && !self.reasons.contains(&RetentionReason::Pinned)
     }
 }
 
@@ -75,7 +76,7 @@ pub(super) struct Record {
     pub(super) valid: Option<bool>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) erased: bool,
-    pub(super) reasons: BTreeSet<Reason>,
+    pub(super) reasons: BTreeSet<RetentionReason>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) retired: Option<u64>,
     pub(super) manifest: ByteBuf,
@@ -90,23 +91,23 @@ pub(super) struct Record {
 ///
 /// Fails if the record cannot be read.
 pub fn read_manifest(folder: &Path, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
-    let document = read(&record(folder, digest))?
+    let document = read(&record_path(folder, digest))?
         .filter(|record| record.valid != Some(false))
         .map(|record| record.manifest);
-    let is_it = |document: &ByteBuf| Digest::of(document) == *digest;
+    let matches_digest = |document: &ByteBuf| Digest::of(document) == *digest;
     Ok(document
-        .filter(is_it)
+        .filter(matches_digest)
         .and_then(|document| Manifest::decode(&document).ok()))
 }
 
-pub(super) fn record(folder: &Path, digest: &Digest) -> std::path::PathBuf {
+pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf {
     folder.join("kept").join(digest.to_string())
 }
 
 /// Reads all records. An unreadable record aborts startup, because otherwise its files would be
 /// garbage-collected.
-pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
-    let mut kept = BTreeMap::new();
+pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
+    let mut retained = BTreeMap::new();
     for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
         let path = entry.map_err(|error| WriteError::at(folder, error))?.path();
         let Some(digest) = path
@@ -119,9 +120,9 @@ pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteErr
         let Some(record) = read(&path)? else { continue };
         let bytes =
             Manifest::decode(&record.manifest).map_or(0, |manifest| charged_bytes(&manifest));
-        kept.insert(
+        retained.insert(
             digest,
-            Kept {
+            RetainedAsset {
                 publisher: record.publisher,
                 reasons: record.reasons,
                 bytes,
@@ -132,7 +133,7 @@ pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteErr
             },
         );
     }
-    Ok(kept)
+    Ok(retained)
 }
 
 pub(super) fn read(path: &Path) -> Result<Option<Record>, WriteError> {

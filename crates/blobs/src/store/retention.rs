@@ -10,12 +10,12 @@ use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
 use serde_bytes::ByteBuf;
 
-use super::record::{self, Kept, Reason, Record, read, read_manifest};
+use super::record::{self, Record, RetainedAsset, RetentionReason, read, read_manifest};
 use super::{BlobStore, lock, rename, sync_folder};
 use crate::{Blob, WriteError};
 
 /// How long the files of an unfinished fetch are kept, so that it can resume.
-const WANTED_FOR: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+const UNFINISHED_FETCH_TTL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Storage limits.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -48,16 +48,16 @@ impl Default for Limits {
 
 /// Error keeping an asset.
 #[derive(Debug, thiserror::Error)]
-pub enum KeepError {
+pub enum RetainError {
     /// The publisher's quota would be exceeded.
-    #[error("with it the files of this publisher have {needed} bytes, at most {limit} are kept")]
+    #[error("publisher quota exceeded ({needed} bytes needed, limit {limit})")]
     Quota {
         limit: u64,
         /// Bytes needed, including the new asset.
         needed: u64,
     },
     /// The total limit would be exceeded.
-    #[error("with it the files of others have {needed} bytes, at most {limit} are kept")]
+    #[error("total quota exceeded ({needed} bytes needed, limit {limit})")]
     Total {
         limit: u64,
         /// Bytes needed, including the new asset.
@@ -70,7 +70,7 @@ pub enum KeepError {
 
 /// Statistics of a garbage collection.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub struct Collected {
+pub struct GcStats {
     /// Number of expired assets.
     pub assets: usize,
     /// Number of deleted files, complete or partial.
@@ -86,18 +86,18 @@ impl BlobStore {
     ///
     /// Fails if a quota would be exceeded or the record cannot be written. Quotas are not checked
     /// for assets that are already kept.
-    pub fn keep(
+    pub fn retain(
         &self,
         publisher: PublisherId,
         manifest: &Manifest,
-        reason: Reason,
-    ) -> Result<(), KeepError> {
-        let mut kept = lock(&self.kept);
+        reason: RetentionReason,
+    ) -> Result<(), RetainError> {
+        let mut retained = lock(&self.retained);
         let digest = manifest.digest();
-        let mut next = match kept.get(&digest) {
-            Some(held) if held.reasons.contains(&reason) => return Ok(()),
-            Some(held) => held.clone(),
-            None => Kept {
+        let mut next = match retained.get(&digest) {
+            Some(existing) if existing.reasons.contains(&reason) => return Ok(()),
+            Some(existing) => existing.clone(),
+            None => RetainedAsset {
                 publisher,
                 reasons: BTreeSet::new(),
                 bytes: super::record::charged_bytes(manifest),
@@ -111,12 +111,12 @@ impl BlobStore {
         // Cancel the grace period. Otherwise it could expire after we store our files but before we
         // sign the entry.
         next.retired = None;
-        next.reasons.remove(&Reason::Retired);
-        if next.is_counted() && !kept.contains_key(&digest) {
-            self.check_quotas(&kept, &next)?;
+        next.reasons.remove(&RetentionReason::Retired);
+        if next.counts_against_quota() && !retained.contains_key(&digest) {
+            self.check_quotas(&retained, &next)?;
         }
-        self.write(&digest, &next, manifest.encode())?;
-        kept.insert(digest, next);
+        self.write_record(&digest, &next, manifest.encode())?;
+        retained.insert(digest, next);
         Ok(())
     }
 
@@ -125,29 +125,29 @@ impl BlobStore {
     /// # Errors
     ///
     /// Fails if the record cannot be updated.
-    pub fn release(&self, manifest: &Digest, reason: Reason) -> Result<(), WriteError> {
-        let mut kept = lock(&self.kept);
-        let Some(mut next) = kept.get(manifest).cloned() else {
+    pub fn release(&self, manifest: &Digest, reason: RetentionReason) -> Result<(), WriteError> {
+        let mut retained = lock(&self.retained);
+        let Some(mut next) = retained.get(manifest).cloned() else {
             return Ok(());
         };
         if !next.reasons.remove(&reason) {
             return Ok(());
         }
-        let path = self.record(manifest);
+        let path = self.record_path(manifest);
         if next.reasons.is_empty() {
             fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
-            kept.remove(manifest);
+            retained.remove(manifest);
             return Ok(());
         }
         let record = read(&path)?;
-        self.write(
+        self.write_record(
             manifest,
             &next,
             record
                 .map(|record| record.manifest.into_vec())
                 .unwrap_or_default(),
         )?;
-        kept.insert(*manifest, next);
+        retained.insert(*manifest, next);
         Ok(())
     }
 
@@ -160,9 +160,9 @@ impl BlobStore {
     /// Fails if the record cannot be written.
     pub fn set_valid(&self, manifest: &Manifest, valid: bool) -> Result<(), WriteError> {
         let digest = manifest.digest();
-        if let Some(kept) = lock(&self.kept).get_mut(&digest) {
-            kept.valid = Some(valid);
-            self.write(&digest, kept, manifest.encode())?;
+        if let Some(retained) = lock(&self.retained).get_mut(&digest) {
+            retained.valid = Some(valid);
+            self.write_record(&digest, retained, manifest.encode())?;
         }
         Ok(())
     }
@@ -170,21 +170,21 @@ impl BlobStore {
     /// Returns the value recorded by [`set_valid`](Self::set_valid).
     #[must_use]
     pub fn is_valid(&self, manifest: &Digest) -> Option<bool> {
-        lock(&self.kept).get(manifest)?.valid
+        lock(&self.retained).get(manifest)?.valid
     }
 
     /// Returns all kept assets by manifest digest.
     #[must_use]
-    pub fn kept(&self) -> BTreeMap<Digest, Kept> {
-        lock(&self.kept).clone()
+    pub fn retained(&self) -> BTreeMap<Digest, RetainedAsset> {
+        lock(&self.retained).clone()
     }
 
     /// Returns the reasons for keeping an asset.
     #[must_use]
-    pub fn kept_for(&self, manifest: &Digest) -> BTreeSet<Reason> {
-        lock(&self.kept)
+    pub fn retention_reasons(&self, manifest: &Digest) -> BTreeSet<RetentionReason> {
+        lock(&self.retained)
             .get(manifest)
-            .map(|kept| kept.reasons.clone())
+            .map(|retained| retained.reasons.clone())
             .unwrap_or_default()
     }
 
@@ -194,7 +194,7 @@ impl BlobStore {
     ///
     /// Fails if the record cannot be read.
     pub fn manifest(&self, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
-        if !lock(&self.kept).contains_key(digest) {
+        if !lock(&self.retained).contains_key(digest) {
             return Ok(None);
         }
         read_manifest(&self.folder, digest)
@@ -205,11 +205,11 @@ impl BlobStore {
     /// # Errors
     ///
     /// [`WriteError::DiskFull`] if free space would drop below the reserve.
-    pub fn require_room(&self, bytes: u64) -> Result<(), WriteError> {
+    pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
         let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
         let reserve = match self.limits.free_min {
-            Reserve::Percent(share) => {
-                disk.f_blocks.saturating_mul(disk.f_frsize) / 100 * u64::from(share)
+            Reserve::Percent(percent) => {
+                disk.f_blocks.saturating_mul(disk.f_frsize) / 100 * u64::from(percent)
             }
             Reserve::Bytes(bytes) => bytes,
         };
@@ -227,28 +227,31 @@ impl BlobStore {
     /// # Errors
     ///
     /// Fails on I/O errors. No files are deleted if a manifest is unreadable.
-    pub fn collect(&self, now: SystemTime) -> Result<Collected, WriteError> {
+    pub fn collect_garbage(&self, now: SystemTime) -> Result<GcStats, WriteError> {
         // Hold the lock throughout, so that an asset cannot be kept while it is being deleted.
-        let mut kept = lock(&self.kept);
-        let mut collected = Collected::default();
-        let given_up: Vec<Digest> = kept
+        let mut retained = lock(&self.retained);
+        let mut stats = GcStats::default();
+        let expired: Vec<Digest> = retained
             .iter()
-            .filter(|(digest, kept)| self.is_given_up(digest, kept, now))
+            .filter(|(digest, retained)| self.is_expired(digest, retained, now))
             .map(|(digest, _)| *digest)
             .collect();
-        for digest in given_up {
-            let path = self.record(&digest);
+        for digest in expired {
+            let path = self.record_path(&digest);
             fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
-            kept.remove(&digest);
-            collected.assets += 1;
+            retained.remove(&digest);
+            stats.assets += 1;
         }
         let mut roots = BTreeSet::new();
-        for (digest, _) in kept.iter().filter(|(_, kept)| kept.valid != Some(false)) {
-            let path = self.record(digest);
-            let unread =
+        for (digest, _) in retained
+            .iter()
+            .filter(|(_, retained)| retained.valid != Some(false))
+        {
+            let path = self.record_path(digest);
+            let unreadable =
                 || WriteError::at(&path, std::io::Error::from(std::io::ErrorKind::InvalidData));
-            let record = read(&path)?.ok_or_else(unread)?;
-            let manifest = Manifest::decode(&record.manifest).map_err(|_| unread())?;
+            let record = read(&path)?.ok_or_else(unreadable)?;
+            let manifest = Manifest::decode(&record.manifest).map_err(|_| unreadable())?;
             roots.extend(
                 manifest
                     .files()
@@ -256,36 +259,40 @@ impl BlobStore {
                     .map(|file| Blob::from(file).file_name()),
             );
         }
-        lock(&self.known).retain(|blob, _| roots.contains(&blob.file_name()));
+        lock(&self.partials).retain(|blob, _| roots.contains(&blob.file_name()));
         // A crash can leave a temporary record behind, which contains file names.
-        let records = kept.keys().map(Digest::to_string).collect();
-        let mut unfinished = Collected::default();
-        self.sweep(&self.folder.join("kept"), &records, &mut unfinished)?;
+        let records = retained.keys().map(Digest::to_string).collect();
+        let mut record_stats = GcStats::default();
+        self.sweep(&self.folder.join("kept"), &records, &mut record_stats)?;
         for part in ["files", "partial"] {
-            self.sweep(&self.folder.join(part), &roots, &mut collected)?;
+            self.sweep(&self.folder.join(part), &roots, &mut stats)?;
         }
-        Ok(collected)
+        Ok(stats)
     }
 
-    fn is_given_up(&self, digest: &Digest, kept: &Kept, now: SystemTime) -> bool {
-        let written = || {
-            fs::metadata(self.record(digest))
+    fn is_expired(&self, digest: &Digest, retained: &RetainedAsset, now: SystemTime) -> bool {
+        let modified_at = || {
+            fs::metadata(self.record_path(digest))
                 .and_then(|record| record.modified())
                 .ok()
         };
         let is_old = || {
-            written()
-                .and_then(|written| now.duration_since(written).ok())
-                .is_some_and(|age| age > WANTED_FOR)
+            modified_at()
+                .and_then(|modified_at| now.duration_since(modified_at).ok())
+                .is_some_and(|age| age > UNFINISHED_FETCH_TTL)
         };
-        kept.reasons.iter().all(|reason| *reason == Reason::Wanted) && is_old()
+        retained
+            .reasons
+            .iter()
+            .all(|reason| *reason == RetentionReason::Wanted)
+            && is_old()
     }
 
     fn sweep(
         &self,
         folder: &Path,
         roots: &BTreeSet<String>,
-        collected: &mut Collected,
+        stats: &mut GcStats,
     ) -> Result<(), WriteError> {
         for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
             let entry = entry.map_err(|error| WriteError::at(folder, error))?;
@@ -294,70 +301,75 @@ impl BlobStore {
             if roots.contains(root) {
                 continue;
             }
-            collected.bytes += entry.metadata().map_or(0, |found| {
-                std::os::unix::fs::MetadataExt::blocks(&found) * 512
+            stats.bytes += entry.metadata().map_or(0, |metadata| {
+                std::os::unix::fs::MetadataExt::blocks(&metadata) * 512
             });
-            collected.files += usize::from(root == name);
+            stats.files += usize::from(root == name);
             fs::remove_file(entry.path()).map_err(|error| WriteError::at(&entry.path(), error))?;
         }
         Ok(())
     }
 
-    fn check_quotas(&self, kept: &BTreeMap<Digest, Kept>, next: &Kept) -> Result<(), KeepError> {
+    fn check_quotas(
+        &self,
+        retained: &BTreeMap<Digest, RetainedAsset>,
+        next: &RetainedAsset,
+    ) -> Result<(), RetainError> {
         // Retired assets have a separate quota, so that they cannot block a new version.
         let counted = || {
-            kept.values()
-                .filter(|kept| kept.is_counted() && kept.retired.is_none())
+            retained
+                .values()
+                .filter(|retained| retained.counts_against_quota() && retained.retired.is_none())
         };
         let needed = counted()
-            .filter(|kept| kept.publisher == next.publisher)
-            .map(|kept| kept.bytes)
+            .filter(|retained| retained.publisher == next.publisher)
+            .map(|retained| retained.bytes)
             .sum::<u64>()
             .saturating_add(next.bytes);
         let limit = self.limits.quota_per_publisher;
         if needed > limit {
-            return Err(KeepError::Quota { limit, needed });
+            return Err(RetainError::Quota { limit, needed });
         }
         let needed = counted()
-            .map(|kept| kept.bytes)
+            .map(|retained| retained.bytes)
             .sum::<u64>()
             .saturating_add(next.bytes);
         let limit = self.limits.total;
         if needed > limit {
-            Err(KeepError::Total { limit, needed })
+            Err(RetainError::Total { limit, needed })
         } else {
             Ok(())
         }
     }
 
-    pub(super) fn write(
+    pub(super) fn write_record(
         &self,
         digest: &Digest,
-        kept: &Kept,
+        retained: &RetainedAsset,
         manifest: Vec<u8>,
     ) -> Result<(), WriteError> {
         let record = Record {
             v: 1,
-            valid: kept.valid,
-            slug: kept.slug.clone(),
-            erased: kept.is_erased,
-            retired: kept.retired,
-            reasons: kept.reasons.clone(),
+            valid: retained.valid,
+            slug: retained.slug.clone(),
+            erased: retained.is_erased,
+            retired: retained.retired,
+            reasons: retained.reasons.clone(),
             manifest: ByteBuf::from(manifest),
-            publisher: kept.publisher,
+            publisher: retained.publisher,
         };
-        let path = self.record(digest);
-        let unfinished = path.with_extension("new");
-        let written = fs::File::create(&unfinished).and_then(|mut file| {
+        let path = self.record_path(digest);
+        let temp_path = path.with_extension("new");
+        let written = fs::File::create(&temp_path).and_then(|mut file| {
             std::io::Write::write_all(&mut file, &kreisnetz_canonical::encode(&record))?;
             file.sync_all()
         });
-        written.map_err(|error| WriteError::at(&unfinished, error))?;
-        rename(&unfinished, &path)?;
+        written.map_err(|error| WriteError::at(&temp_path, error))?;
+        rename(&temp_path, &path)?;
         sync_folder(&self.folder.join("kept"))
     }
 
-    pub(super) fn record(&self, digest: &Digest) -> std::path::PathBuf {
-        record::record(&self.folder, digest)
+    pub(super) fn record_path(&self, digest: &Digest) -> std::path::PathBuf {
+        record::record_path(&self.folder, digest)
     }
 }

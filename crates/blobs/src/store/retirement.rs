@@ -6,11 +6,11 @@ use std::fs;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use super::record::{Kept, Reason, read};
+use super::record::{RetainedAsset, RetentionReason, read};
 use super::{BlobStore, lock, sync_folder};
 use crate::WriteError;
 
-type Records = BTreeMap<Digest, Kept>;
+type Records = BTreeMap<Digest, RetainedAsset>;
 
 impl BlobStore {
     /// Associates a kept manifest with a live entry and clears its erased flag.
@@ -18,16 +18,16 @@ impl BlobStore {
     /// # Errors
     ///
     /// Fails if the record cannot be updated.
-    pub fn attribute(
+    pub fn set_entry(
         &self,
         manifest: &Digest,
         publisher: PublisherId,
         slug: &Slug,
     ) -> Result<(), WriteError> {
-        self.update(manifest, |kept, _| {
-            kept.publisher = publisher;
-            kept.slug = Some(slug.clone());
-            kept.is_erased = false;
+        self.update(manifest, |asset, _| {
+            asset.publisher = publisher;
+            asset.slug = Some(slug.clone());
+            asset.is_erased = false;
         })
     }
 
@@ -37,7 +37,7 @@ impl BlobStore {
     ///
     /// Fails if the record cannot be updated.
     pub fn mark_erased(&self, manifest: &Digest) -> Result<(), WriteError> {
-        self.update(manifest, |kept, _| kept.is_erased = true)
+        self.update(manifest, |asset, _| asset.is_erased = true)
     }
 
     /// Starts the grace period at Unix time `now`, unless it has already started.
@@ -51,28 +51,28 @@ impl BlobStore {
     /// Fails if the record cannot be updated.
     pub fn retire(&self, manifest: &Digest, now: u64) -> Result<bool, WriteError> {
         let mut is_retired = false;
-        self.update(manifest, |kept, all| {
-            is_retired = kept.retired.is_some() || self.has_room_to_retire(kept, all);
+        self.update(manifest, |asset, records| {
+            is_retired = asset.retired.is_some() || self.can_retire(asset, records);
             if is_retired {
-                kept.reasons.insert(Reason::Retired);
-                kept.retired = Some(kept.retired.map_or(now, |since| since.min(now)));
+                asset.reasons.insert(RetentionReason::Retired);
+                asset.retired = Some(asset.retired.map_or(now, |since| since.min(now)));
             }
         })?;
         Ok(is_retired)
     }
 
-    /// Cancels the grace period of a manifest that is in use again. Adds [`Reason::Wanted`] if no
+    /// Cancels the grace period of a manifest that is in use again. Adds [`RetentionReason::Wanted`] if no
     /// other reason remains.
     ///
     /// # Errors
     ///
     /// Fails if the record cannot be updated.
     pub fn reinstate(&self, manifest: &Digest) -> Result<(), WriteError> {
-        self.update(manifest, |kept, _| {
-            kept.retired = None;
-            kept.reasons.remove(&Reason::Retired);
-            if kept.reasons.is_empty() {
-                kept.reasons.insert(Reason::Wanted);
+        self.update(manifest, |asset, _| {
+            asset.retired = None;
+            asset.reasons.remove(&RetentionReason::Retired);
+            if asset.reasons.is_empty() {
+                asset.reasons.insert(RetentionReason::Wanted);
             }
         })
     }
@@ -86,28 +86,30 @@ impl BlobStore {
     pub fn discard_if(
         &self,
         manifest: &Digest,
-        condition: impl FnOnce(&Kept) -> bool,
+        condition: impl FnOnce(&RetainedAsset) -> bool,
     ) -> Result<bool, WriteError> {
-        let mut all = lock(&self.kept);
-        if !all.get(manifest).is_some_and(condition) {
+        let mut records = lock(&self.retained);
+        if !records.get(manifest).is_some_and(condition) {
             return Ok(false);
         }
-        let path = self.record(manifest);
+        let path = self.record_path(manifest);
         fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
-        all.remove(manifest);
+        records.remove(manifest);
         sync_folder(&self.folder.join("kept"))?;
         Ok(true)
     }
 
-    fn has_room_to_retire(&self, kept: &Kept, all: &Records) -> bool {
-        let retired: u64 = all
+    fn can_retire(&self, asset: &RetainedAsset, records: &Records) -> bool {
+        let retired: u64 = records
             .values()
-            .filter(|other| other.retired.is_some() && other.publisher == kept.publisher)
+            .filter(|other| other.retired.is_some() && other.publisher == asset.publisher)
             .map(|other| other.bytes)
             .sum();
-        let counted = all.values().filter(|other| other.is_counted());
-        !kept.is_counted()
-            || (retired.saturating_add(kept.bytes) <= self.limits.quota_per_publisher
+        let counted = records
+            .values()
+            .filter(|other| other.counts_against_quota());
+        !asset.counts_against_quota()
+            || (retired.saturating_add(asset.bytes) <= self.limits.quota_per_publisher
                 && counted.map(|other| other.bytes).sum::<u64>() <= self.limits.total)
     }
 
@@ -115,19 +117,19 @@ impl BlobStore {
     fn update(
         &self,
         manifest: &Digest,
-        change: impl FnOnce(&mut Kept, &Records),
+        change: impl FnOnce(&mut RetainedAsset, &Records),
     ) -> Result<(), WriteError> {
-        let mut all = lock(&self.kept);
-        let Some(before) = all.get(manifest) else {
+        let mut records = lock(&self.retained);
+        let Some(before) = records.get(manifest) else {
             return Ok(());
         };
         let mut next = before.clone();
-        change(&mut next, &all);
+        change(&mut next, &records);
         if next != *before
-            && let Some(record) = read(&self.record(manifest))?
+            && let Some(record) = read(&self.record_path(manifest))?
         {
-            self.write(manifest, &next, record.manifest.into_vec())?;
-            all.insert(*manifest, next);
+            self.write_record(manifest, &next, record.manifest.into_vec())?;
+            records.insert(*manifest, next);
         }
         Ok(())
     }

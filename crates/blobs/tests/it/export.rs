@@ -12,7 +12,7 @@ use crate::support::{content, manifest};
 
 /// Writes the missing files and returns their number.
 fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<usize, ExportError> {
-    let export = Export::into_folder(folder, asset)?;
+    let export = Export::open(folder, asset)?;
     let missing = export.missing()?;
     for file in &missing {
         let (_, bytes) = files
@@ -25,12 +25,15 @@ fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<us
 }
 
 /// Whether `sha256sum -c` succeeds in `folder`.
-fn agrees(folder: &Path, sums: &str) -> bool {
+fn sha256sum_passes(folder: &Path, checksum_file: &str) -> bool {
     let check = Command::new("sha256sum")
-        .args(["--strict", "--quiet", "-c", sums])
+        .args(["--strict", "--quiet", "-c", checksum_file])
         .current_dir(folder)
         .output();
-    check.expect("coreutils are there").status.success()
+    check
+        .expect("sha256sum should be installed")
+        .status
+        .success()
 }
 
 #[test]
@@ -45,14 +48,14 @@ fn sha256sum_verifies_export() {
     ];
     let asset = manifest(files);
     assert_eq!(export(folder.path(), &asset, files).unwrap(), 4);
-    assert!(agrees(folder.path(), "SHA256SUMS"));
+    assert!(sha256sum_passes(folder.path(), "SHA256SUMS"));
     assert_eq!(
         export(folder.path(), &asset, files).unwrap(),
         0,
-        "run again it writes nothing"
+        "second export should write nothing"
     );
     fs::write(folder.path().join("docs/de/Größe & Maß.txt"), "x").unwrap();
-    assert!(!agrees(folder.path(), "SHA256SUMS"));
+    assert!(!sha256sum_passes(folder.path(), "SHA256SUMS"));
 }
 
 #[test]
@@ -68,7 +71,7 @@ fn update_replaces_only_unmodified_exports() {
         ("c/d.txt", b"2"),
     ];
     assert_eq!(export(folder.path(), &manifest(new), new).unwrap(), 2);
-    assert!(agrees(folder.path(), "SHA256SUMS"));
+    assert!(sha256sum_passes(folder.path(), "SHA256SUMS"));
     assert_eq!(fs::read(folder.path().join("notes.txt")).unwrap(), b"ours");
 
     fs::write(folder.path().join("b.txt"), "changed by hand").unwrap();
@@ -81,7 +84,7 @@ fn update_replaces_only_unmodified_exports() {
     assert_eq!(
         fs::read(folder.path().join("a.txt")).unwrap(),
         b"2",
-        "nothing was written before all was clear"
+        "failed export should write nothing"
     );
 }
 
@@ -113,7 +116,7 @@ fn does_not_follow_symlinks() {
         symlink(&to, folder.path().join(link)).unwrap();
         let error = export(folder.path(), &manifest(files), files).unwrap_err();
         assert!(
-            matches!(error, ExportError::NotPlain { .. }),
+            matches!(error, ExportError::UnsafePath { .. }),
             "{link}: {error}"
         );
     }
@@ -148,5 +151,5 @@ fn preserves_assets_own_checksum_file() {
         fs::read(folder.path().join("sha256sums")).unwrap(),
         b"theirs"
     );
-    assert!(agrees(folder.path(), "SHA256SUMS.kreisnetz"));
+    assert!(sha256sum_passes(folder.path(), "SHA256SUMS.kreisnetz"));
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use kreisnetz_blobs::{Export, Promised, accept_manifest};
+use kreisnetz_blobs::{Export, ManifestSummary, accept_manifest};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Digest;
 use serde::Serialize;
@@ -23,7 +23,7 @@ struct Document {
 struct Case {
     name: String,
     document: Vec<u8>,
-    promised: Promised,
+    summary: ManifestSummary,
     code: &'static str,
 }
 
@@ -50,7 +50,7 @@ fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -
         files.len() as u64,
     );
     let document = kreisnetz_canonical::encode(&Document { v, files });
-    let promised = Promised {
+    let summary = ManifestSummary {
         digest: Digest::of(&document),
         bytes,
         files: count,
@@ -58,12 +58,12 @@ fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -
     Case {
         name: name.into(),
         document,
-        promised,
+        summary,
         code,
     }
 }
 
-fn one_path(path: &str, code: &'static str) -> Case {
+fn path_case(path: &str, code: &'static str) -> Case {
     case(
         path.escape_debug().to_string(),
         1,
@@ -75,7 +75,7 @@ fn one_path(path: &str, code: &'static str) -> Case {
 fn paths() -> Vec<Case> {
     let mut cases = Vec::new();
     let mut add = |code: &'static str, paths: &[&str]| {
-        cases.extend(paths.iter().map(|path| one_path(path, code)))
+        cases.extend(paths.iter().map(|path| path_case(path, code)))
     };
     add(
         "path_dots",
@@ -219,7 +219,7 @@ fn paths() -> Vec<Case> {
     cases
 }
 
-fn names_that_clash() -> Vec<Case> {
+fn colliding_names() -> Vec<Case> {
     let pairs = [
         ["README", "readme"],
         ["A/b", "a/b"],
@@ -257,7 +257,7 @@ fn sizes_and_numbers() -> Vec<Case> {
             .map(|number| line(&format!("{number:07}"), size))
             .collect::<Vec<_>>()
     };
-    let nothing = || Digest::from_bytes(*blake3::hash(&[]).as_bytes());
+    let empty_hash = || Digest::from_bytes(*blake3::hash(&[]).as_bytes());
     let same = |a: u64, b: u64| {
         let root = Digest::from_bytes([7; 32]);
         vec![
@@ -307,7 +307,7 @@ fn sizes_and_numbers() -> Vec<Case> {
         case(
             "something with the root of nothing",
             1,
-            vec![Line("a".into(), 5, Digest::default(), nothing())],
+            vec![Line("a".into(), 5, Digest::default(), empty_hash())],
             "file_size",
         ),
         case("one content of two sizes", 1, same(5, 6), "file_size"),
@@ -328,30 +328,30 @@ fn sizes_and_numbers() -> Vec<Case> {
         ),
     ];
     let honest = || case("", 1, vec![line("a", 3), line("b", 4)], "");
-    let mut promise = |name: &str, code, change: &dyn Fn(&mut Promised)| {
+    let mut add_mismatch = |name: &str, code, change: &dyn Fn(&mut ManifestSummary)| {
         let mut case = honest();
-        change(&mut case.promised);
+        change(&mut case.summary);
         cases.push(Case {
             name: name.to_owned(),
             code,
             ..case
         });
     };
-    promise("fewer bytes than listed", "manifest_bytes", &|promised| {
-        promised.bytes -= 1
+    add_mismatch("fewer bytes than listed", "manifest_bytes", &|summary| {
+        summary.bytes -= 1
     });
-    promise("more bytes than listed", "manifest_bytes", &|promised| {
-        promised.bytes += 1
+    add_mismatch("more bytes than listed", "manifest_bytes", &|summary| {
+        summary.bytes += 1
     });
-    promise("no bytes", "manifest_bytes", &|promised| promised.bytes = 0);
-    promise("fewer files than listed", "manifest_files", &|promised| {
-        promised.files = 1
+    add_mismatch("no bytes", "manifest_bytes", &|summary| summary.bytes = 0);
+    add_mismatch("fewer files than listed", "manifest_files", &|summary| {
+        summary.files = 1
     });
-    promise("more files than listed", "manifest_files", &|promised| {
-        promised.files = 10_000
+    add_mismatch("more files than listed", "manifest_files", &|summary| {
+        summary.files = 10_000
     });
-    promise("another list", "manifest_digest", &|promised| {
-        promised.digest = Digest::of(b"other")
+    add_mismatch("another list", "manifest_digest", &|summary| {
+        summary.digest = Digest::of(b"other")
     });
     cases
 }
@@ -399,7 +399,7 @@ fn encodings() -> Vec<Case> {
     );
     let case = |(name, document): (String, Vec<u8>)| Case {
         name,
-        promised: Promised {
+        summary: ManifestSummary {
             digest: Digest::of(&document),
             bytes: 3,
             files: 1,
@@ -411,26 +411,21 @@ fn encodings() -> Vec<Case> {
 }
 
 fn corpus() -> Vec<Case> {
-    [
-        paths(),
-        names_that_clash(),
-        sizes_and_numbers(),
-        encodings(),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    [paths(), colliding_names(), sizes_and_numbers(), encodings()]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 #[test]
 fn rejects_hostile_manifests() {
-    let around = tempfile::tempdir().unwrap();
-    let (target, before) = (around.path().join("target"), listing(around.path()));
+    let parent = tempfile::tempdir().unwrap();
+    let (target, before) = (parent.path().join("target"), listing(parent.path()));
     let corpus = corpus();
     assert!(corpus.len() >= 200, "{} cases", corpus.len());
     let mut refused: BTreeMap<&str, usize> = BTreeMap::new();
     for case in &corpus {
-        match accept_manifest(&case.document, &case.promised) {
+        match accept_manifest(&case.document, &case.summary) {
             Ok(manifest) => {
                 // Only reached if a check is broken. Shows which files the manifest would have
                 // written.
@@ -438,17 +433,17 @@ fn rejects_hostile_manifests() {
                 panic!(
                     "{} was accepted, and wrote {:?}",
                     case.name,
-                    listing(around.path())
+                    listing(parent.path())
                 );
             }
             Err(reason) => {
                 assert_eq!(reason.code(), case.code, "{}: {reason}", case.name);
-                let shown = reason.to_string();
+                let message = reason.to_string();
                 assert!(
-                    !shown
+                    !message
                         .chars()
                         .any(|c| c.is_control() || kreisnetz_entries::text::is_forbidden(c)),
-                    "{}: {shown:?}",
+                    "{}: {message:?}",
                     case.name
                 );
                 *refused.entry(reason.code()).or_default() += 1;
@@ -456,7 +451,7 @@ fn rejects_hostile_manifests() {
         }
     }
     assert!(refused.len() >= 16, "{refused:?}");
-    assert_eq!(listing(around.path()), before);
+    assert_eq!(listing(parent.path()), before);
 }
 
 #[test]
@@ -472,11 +467,11 @@ fn accepts_valid_manifest() {
         ],
         "",
     );
-    assert!(accept_manifest(&case.document, &case.promised).is_ok());
+    assert!(accept_manifest(&case.document, &case.summary).is_ok());
 }
 
 fn write_all(target: &Path, manifest: &Manifest) {
-    if let Ok(export) = Export::into_folder(target, manifest) {
+    if let Ok(export) = Export::open(target, manifest) {
         for file in manifest.files().iter().take(10) {
             let _ = export.write(file, &b""[..]);
         }

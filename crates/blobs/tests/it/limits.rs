@@ -12,7 +12,7 @@ fn rejects_oversized_file_without_reading() {
         .set_len(FILE_BYTES_MAX + 1)
         .unwrap();
     let error = scan(folder.path(), &["film.mp4"], |_| {
-        panic!("not a byte is read")
+        panic!("no file should be read")
     })
     .unwrap_err();
     assert!(
@@ -31,8 +31,8 @@ fn rejects_oversized_asset_without_reading() {
             .unwrap();
     }
     fs::write(folder.path().join("5.bin"), "x").unwrap();
-    let named = ["1.bin", "2.bin", "3.bin", "4.bin", "5.bin"];
-    let error = scan(folder.path(), &named, |_| panic!("not a byte is read")).unwrap_err();
+    let paths = ["1.bin", "2.bin", "3.bin", "4.bin", "5.bin"];
+    let error = scan(folder.path(), &paths, |_| panic!("no file should be read")).unwrap_err();
     assert!(
         matches!(&error, ScanError::AssetTooLarge { path, .. } if path == "5.bin"),
         "{error}"
@@ -53,7 +53,7 @@ fn enforces_file_count_limit() {
     File::create(folder.path().join("many/more")).unwrap();
     assert!(matches!(
         scan(folder.path(), &["many"], |_| {}),
-        Err(ScanError::TooMany { .. })
+        Err(ScanError::TooManyFiles { .. })
     ));
 }
 

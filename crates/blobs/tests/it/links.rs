@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::os::unix::net::UnixListener;
 
-use kreisnetz_blobs::{ScanError, scan, scan_without};
+use kreisnetz_blobs::{ScanError, scan, scan_excluding};
 
 #[test]
 fn never_follows_symlinks() {
@@ -16,16 +16,16 @@ fn never_follows_symlinks() {
     symlink(outside.path().join("secret.txt"), root.join("file")).unwrap();
     symlink(outside.path(), root.join("folder")).unwrap();
     symlink("nowhere", root.join("docs/dangling")).unwrap();
-    for (named, link) in [
+    for (input, link) in [
         ("file", "file"),
         ("folder", "folder"),
         ("folder/secret.txt", "folder/secret.txt"),
         ("docs/dangling", "docs/dangling"),
     ] {
-        let error = scan(root, &[named], |_| {}).unwrap_err();
+        let error = scan(root, &[input], |_| {}).unwrap_err();
         assert!(
-            matches!(&error, ScanError::Link { path } if path == link),
-            "{named}: {error}"
+            matches!(&error, ScanError::Symlink { path } if path == link),
+            "{input}: {error}"
         );
     }
     fs::write(root.join("docs/a.txt"), "a").unwrap();
@@ -35,14 +35,14 @@ fn never_follows_symlinks() {
         "Signature: 8a477f597d28d172789f06886806bc55",
     )
     .unwrap();
-    let (found, left_out) = scan_without(root, &["docs"], |_| false, |_| {}).unwrap();
+    let (found, skipped) = scan_excluding(root, &["docs"], |_| false, |_| {}).unwrap();
     assert_eq!(
-        (found.len(), left_out),
+        (found.len(), skipped),
         (
             1,
             vec!["docs/dangling".to_owned(), "docs/target".to_owned()]
         ),
-        "in a folder it is passed over"
+        "symlinks and caches inside a folder should be skipped"
     );
 }
 
@@ -66,7 +66,7 @@ fn rejects_socket() {
     let _socket = UnixListener::bind(folder.path().join("socket")).unwrap();
     let error = scan(folder.path(), &["socket"], |_| {}).unwrap_err();
     assert!(
-        matches!(&error, ScanError::Special { path } if path == "socket"),
+        matches!(&error, ScanError::SpecialFile { path } if path == "socket"),
         "{error}"
     );
 }

@@ -4,9 +4,9 @@
 mod checksums;
 mod export;
 mod hostile;
-mod keeping;
 mod limits;
 mod links;
+mod retention;
 mod scan;
 mod store;
 mod support;

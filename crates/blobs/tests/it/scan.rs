@@ -24,8 +24,8 @@ fn paths(files: &[ScannedFile]) -> Vec<&str> {
     files.iter().map(ScannedFile::path).collect()
 }
 
-fn scanned(root: &Path, named: &[&str]) -> Result<Vec<ScannedFile>, ScanError> {
-    scan(root, named, |_| {})
+fn scanned(root: &Path, input: &[&str]) -> Result<Vec<ScannedFile>, ScanError> {
+    scan(root, input, |_| {})
 }
 
 #[test]
@@ -92,18 +92,18 @@ fn sha256sum_agrees() {
 #[test]
 fn progress_reaches_total_size() {
     let folder = draft();
-    let mut told = Vec::new();
+    let mut reports = Vec::new();
     scan(folder.path(), &["docs", "README.md"], |progress| {
-        told.push(progress)
+        reports.push(progress)
     })
     .unwrap();
-    assert!(told.is_sorted_by(|a, b| a.done < b.done));
+    assert!(reports.is_sorted_by(|a, b| a.done < b.done));
     assert!(
-        told.len() > 3,
-        "a large file is told in several steps: {told:?}"
+        reports.len() > 3,
+        "large file should report progress repeatedly: {reports:?}"
     );
     assert_eq!(
-        told.last(),
+        reports.last(),
         Some(&Progress {
             done: 600_017,
             total: 600_017
@@ -117,7 +117,7 @@ fn missing_file_error_includes_path() {
     for name in ["docs/none.txt", "none/b.txt", "none"] {
         let error = scanned(folder.path(), &["README.md", name]).unwrap_err();
         assert!(
-            matches!(&error, ScanError::Missing { path } if path == name),
+            matches!(&error, ScanError::NotFound { path } if path == name),
             "{error}"
         );
         assert!(error.to_string().starts_with(name), "{error}");
@@ -125,27 +125,27 @@ fn missing_file_error_includes_path() {
     let gone = folder.path().join("gone");
     assert!(matches!(
         scanned(&gone, &[]),
-        Err(ScanError::Missing { .. })
+        Err(ScanError::NotFound { .. })
     ));
 }
 
 #[test]
 fn normalises_decomposed_names() {
     let folder = tempfile::tempdir().unwrap();
-    let apart = folder.path().join("Pla\u{308}ne");
-    fs::create_dir(&apart).unwrap();
-    fs::write(apart.join("Menu\u{308}.pdf"), "x").unwrap();
-    for named in ["Pläne", "Pläne/Menü.pdf", "Pla\u{308}ne/Menü.pdf"] {
-        let found = scanned(folder.path(), &[named]).unwrap();
-        assert_eq!(found.len(), 1, "{named}");
+    let decomposed = folder.path().join("Pla\u{308}ne");
+    fs::create_dir(&decomposed).unwrap();
+    fs::write(decomposed.join("Menu\u{308}.pdf"), "x").unwrap();
+    for input in ["Pläne", "Pläne/Menü.pdf", "Pla\u{308}ne/Menü.pdf"] {
+        let found = scanned(folder.path(), &[input]).unwrap();
+        assert_eq!(found.len(), 1, "{input}");
     }
     let found = scanned(folder.path(), &["Pläne"]).unwrap();
     assert_eq!(found[0].path(), "Pläne/Menü.pdf");
     assert!(kreisnetz_blobs::open_beneath(folder.path(), found[0].path()).is_ok());
-    fs::write(apart.join("Menü.pdf"), "another").unwrap();
+    fs::write(decomposed.join("Menü.pdf"), "another").unwrap();
     assert!(matches!(
         scanned(folder.path(), &["Pläne"]),
-        Err(ScanError::SameName { .. })
+        Err(ScanError::NameCollision { .. })
     ));
 }
 
@@ -165,7 +165,7 @@ fn rejects_paths_outside_root() {
         "b.txt\0",
     ] {
         assert!(
-            matches!(scanned(&inner, &[name]), Err(ScanError::Outside { .. })),
+            matches!(scanned(&inner, &[name]), Err(ScanError::OutsideRoot { .. })),
             "{name:?}"
         );
     }
@@ -187,7 +187,7 @@ fn rejects_non_utf8_names() {
     .unwrap();
     let error = scanned(folder.path(), &["docs"]).unwrap_err();
     assert!(
-        matches!(&error, ScanError::NotText { path } if path == "docs/gr\u{fffd}\u{fffd}e.txt"),
+        matches!(&error, ScanError::NotUtf8 { path } if path == "docs/gr\u{fffd}\u{fffd}e.txt"),
         "{error}"
     );
 }

@@ -6,7 +6,7 @@ use sha2::Digest as _;
 use tempfile::TempDir;
 
 /// A store in a temporary folder.
-pub(crate) struct Shelf {
+pub(crate) struct TestStore {
     pub(crate) store: BlobStore,
     pub(crate) folder: TempDir,
 }
@@ -17,7 +17,7 @@ pub(crate) const LIMITS: Limits = Limits {
     free_min: Reserve::Bytes(0),
 };
 
-impl Shelf {
+impl TestStore {
     pub(crate) fn empty() -> Self {
         let folder = tempfile::tempdir().unwrap();
         Self {
@@ -27,16 +27,16 @@ impl Shelf {
     }
 
     /// Creates a store that contains `files`.
-    pub(crate) fn with(files: &[&[u8]]) -> Self {
-        let shelf = Self::empty();
+    pub(crate) fn with_files(files: &[&[u8]]) -> Self {
+        let fixture = Self::empty();
         for bytes in files {
-            shelf.store.import(&blob(bytes), *bytes).unwrap();
+            fixture.store.import(&blob(bytes), *bytes).unwrap();
         }
-        shelf
+        fixture
             .store
             .finish(&files.iter().map(|bytes| blob(bytes)).collect::<Vec<_>>())
             .unwrap();
-        shelf
+        fixture
     }
 
     /// Simulates a restart.
@@ -64,7 +64,7 @@ pub(crate) fn content(seed: u64, bytes: usize) -> Vec<u8> {
     content
 }
 
-pub(crate) fn line(path: &str, bytes: &[u8]) -> ManifestFile {
+pub(crate) fn manifest_file(path: &str, bytes: &[u8]) -> ManifestFile {
     let sha256 = sha2::Sha256::digest(bytes).into();
     ManifestFile::new(
         path.parse().unwrap(),
@@ -78,7 +78,7 @@ pub(crate) fn manifest(files: &[(&str, &[u8])]) -> Manifest {
     Manifest::new(
         files
             .iter()
-            .map(|(path, bytes)| line(path, bytes))
+            .map(|(path, bytes)| manifest_file(path, bytes))
             .collect(),
     )
     .unwrap()

@@ -2,8 +2,8 @@
 
 use std::convert::Infallible;
 
-use kreisnetz_bundle::{Bundle, Ending, FindError, Reader, Refusal, VerifyError, Writer};
-use kreisnetz_catalog::{BadCatalog, Since};
+use kreisnetz_bundle::{Bundle, FindError, Integrity, Reader, Refusal, VerifyError, Writer};
+use kreisnetz_catalog::{CatalogError, Since};
 use kreisnetz_identity::{Digest, NetworkId};
 use kreisnetz_testkit::{County, network};
 use proptest::prelude::*;
@@ -13,13 +13,13 @@ use crate::fixtures::{bundle, counties, with_entries, write};
 #[test]
 fn every_flipped_byte_is_refused() {
     let (bytes, _) = bundle(&counties(2));
-    for place in 0..bytes.len() {
+    for offset in 0..bytes.len() {
         let mut damaged = bytes.clone();
-        damaged[place] ^= 1 << (place % 8);
+        damaged[offset] ^= 1 << (offset % 8);
         match Bundle::verify(&damaged[..], Some(network())) {
-            Ok(report) => assert!(!report.holds(), "byte {place} of {}", bytes.len()),
-            Err(VerifyError::Open(_) | VerifyError::OtherNetwork { .. }) => {}
-            Err(error) => panic!("byte {place}: {error}"),
+            Ok(report) => assert!(!report.is_valid(), "byte {offset} of {}", bytes.len()),
+            Err(VerifyError::Open(_) | VerifyError::WrongNetwork { .. }) => {}
+            Err(error) => panic!("byte {offset}: {error}"),
         }
     }
 }
@@ -28,16 +28,16 @@ fn every_flipped_byte_is_refused() {
 fn truncated_bundle_yields_complete_catalogs() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
-    let mut most = 0;
+    let mut previous_count = 0;
     // A step of 13 hits length prefixes, boundaries and bodies. Trying every offset takes a minute.
     for length in (64..bytes.len()).step_by(13).chain([bytes.len() - 1]) {
         let report = Bundle::verify(&bytes[..length], None).unwrap();
-        assert_eq!(report.ending, Ending::CutOff, "at {length}");
+        assert_eq!(report.integrity, Integrity::Truncated, "at {length}");
         assert!(
-            report.catalogs.len() >= most,
-            "at {length}: more of the file gives no less"
+            report.catalogs.len() >= previous_count,
+            "at {length}: longer prefix yielded fewer catalogs"
         );
-        most = report.catalogs.len();
+        previous_count = report.catalogs.len();
         for (found, county) in report.catalogs.iter().zip(&counties) {
             assert_eq!(found.head.digest(), county.head().digest());
         }
@@ -45,12 +45,12 @@ fn truncated_bundle_yields_complete_catalogs() {
             report
                 .refused
                 .iter()
-                .all(|refused| refused.refusal == Refusal::CutOff),
+                .all(|refused| refused.refusal == Refusal::Truncated),
             "{:?}",
             report.refused
         );
     }
-    assert_eq!(most, 3);
+    assert_eq!(previous_count, 3);
 }
 
 #[test]
@@ -58,21 +58,24 @@ fn trailing_bytes_count_as_altered() {
     let (mut bytes, _) = bundle(&counties(1));
     bytes.push(0);
     let report = Bundle::verify(&bytes[..], None).unwrap();
-    assert_eq!((report.ending, report.catalogs.len()), (Ending::Altered, 1));
+    assert_eq!(
+        (report.integrity, report.catalogs.len()),
+        (Integrity::Altered, 1)
+    );
 }
 
 /// Builds a tampered bundle with a valid trailer.
-fn forged(honest: &[County], forge: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
+fn forged(honest: &[County], forged_index: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
-    let mut writer = Writer::begin(&mut bytes, network()).unwrap();
+    let mut writer = Writer::new(&mut bytes, network()).unwrap();
     for (number, county) in honest.iter().enumerate() {
-        let mut entries = county.delta(Since::Nothing).entries;
-        if number == forge {
+        let mut entries = county.delta(Since::Start).entries;
+        if number == forged_index {
             change(&mut entries);
         }
         let entries = entries.into_iter().map(Ok::<_, Infallible>);
         writer
-            .catalog(county.identity(), county.head(), &county.leaves, entries)
+            .write_catalog(county.identity(), county.head(), &county.leaves, entries)
             .unwrap();
     }
     writer.finish().unwrap();
@@ -89,14 +92,18 @@ fn forged_catalog_does_not_affect_others() {
     });
     let report = Bundle::verify(&bytes[..], Some(network())).unwrap();
     assert_eq!(
-        (report.ending, report.catalogs.len(), report.refused.len()),
-        (Ending::Whole, 7, 1)
+        (
+            report.integrity,
+            report.catalogs.len(),
+            report.refused.len()
+        ),
+        (Integrity::Intact, 7, 1)
     );
     assert_eq!(report.refused[0].publisher, Some(honest[4].publisher()));
     assert!(
         matches!(
             report.refused[0].refusal,
-            Refusal::Catalog(BadCatalog::Unlisted)
+            Refusal::Catalog(CatalogError::UnlistedEntry)
         ),
         "{:?}",
         report.refused
@@ -115,12 +122,12 @@ fn allows_absent_but_not_extra_entries() {
     )
     .unwrap();
     let complete = Bundle::verify(&forged(&honest, 1, |_| {})[..], None).unwrap();
-    assert!(fewer.holds());
+    assert!(fewer.is_valid());
     assert_eq!(fewer.entries(), complete.entries() - 1);
     assert_eq!(
         more.refused[0].refusal,
-        Refusal::Form,
-        "more bytes than the head promises are not even collected"
+        Refusal::Malformed,
+        "bytes beyond the head's total should be rejected early"
     );
     assert_eq!((fewer.catalogs.len(), more.catalogs.len()), (2, 1));
 }
@@ -129,13 +136,13 @@ fn allows_absent_but_not_extra_entries() {
 fn rejects_head_of_other_identity() {
     let counties = counties(2);
     let mut bytes = Vec::new();
-    let mut writer = Writer::begin(&mut bytes, network()).unwrap();
+    let mut writer = Writer::new(&mut bytes, network()).unwrap();
     write(&mut writer, counties[0].identity(), &counties[1]);
     writer.finish().unwrap();
     let report = Bundle::verify(&bytes[..], None).unwrap();
     assert_eq!((report.catalogs.len(), report.refused.len()), (0, 1));
     assert_eq!(report.refused[0].publisher, Some(counties[0].publisher()));
-    assert_eq!(report.refused[0].refusal, Refusal::Signature);
+    assert_eq!(report.refused[0].refusal, Refusal::InvalidSignature);
 }
 
 #[test]
@@ -143,7 +150,7 @@ fn refuses_an_identity_of_another_network() {
     let foreign = County::in_network(0, NetworkId::derive("other", &[1; 16]));
     let (bytes, _) = bundle(&[with_entries(foreign, 1, 20)]);
     let report = Bundle::verify(&bytes[..], None).unwrap();
-    assert_eq!(report.refused[0].refusal, Refusal::Network);
+    assert_eq!(report.refused[0].refusal, Refusal::WrongNetwork);
 }
 
 #[test]
@@ -174,15 +181,15 @@ fn missing_end_record_spares_next_catalog() {
     let (bytes, _) = bundle(&counties);
     // Remove the first catalog's `end` record: the length prefix and three bytes.
     let end = [0, 0, 0, 3, 0x82, 8, 0x80];
-    let place = bytes
+    let offset = bytes
         .windows(end.len())
         .position(|window| window == end)
         .unwrap();
-    let without = [&bytes[..place], &bytes[place + end.len()..]].concat();
+    let without = [&bytes[..offset], &bytes[offset + end.len()..]].concat();
     let report = Bundle::verify(&without[..], None).unwrap();
     assert_eq!(report.refused[0].publisher, Some(counties[0].publisher()));
-    assert_eq!(report.catalogs.len(), 1, "the second holds");
-    assert_eq!(report.ending, Ending::Altered);
+    assert_eq!(report.catalogs.len(), 1, "second catalog should be valid");
+    assert_eq!(report.integrity, Integrity::Altered);
 }
 
 #[test]
@@ -198,7 +205,7 @@ fn limits_number_of_parts() {
         flood.extend([0, 0, 0, 3, 0x82, 8, 0x80]);
     }
     let report = Bundle::verify(&flood[..], None).unwrap();
-    assert_eq!(report.ending, Ending::Altered);
+    assert_eq!(report.integrity, Integrity::Altered);
     assert!(report.refused.len() <= kreisnetz_protocol::limits::PUBLISHERS_MAX + 1);
 }
 
@@ -207,7 +214,7 @@ fn trailer_length(empty: &[u8]) -> usize {
     assert_eq!(
         empty[begin + 4],
         0x82,
-        "the trailer follows the record that begins"
+        "trailer should follow the begin record"
     );
     empty.len() - begin
 }
@@ -215,18 +222,18 @@ fn trailer_length(empty: &[u8]) -> usize {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn arbitrary_damage_never_verifies(tail in proptest::collection::vec(any::<u8>(), 0..600), place in 0_usize..2_000, cut in any::<bool>()) {
+    fn arbitrary_damage_never_verifies(tail in proptest::collection::vec(any::<u8>(), 0..600), offset in 0_usize..2_000, cut in any::<bool>()) {
         let (mut bytes, _) = bundle(&counties(2));
-        let place = 60 + place % (bytes.len() - 60);
+        let offset = 60 + offset % (bytes.len() - 60);
         if cut {
-            bytes.truncate(place);
+            bytes.truncate(offset);
             bytes.extend(&tail);
         } else {
-            let end = (place + tail.len()).min(bytes.len());
-            bytes.splice(place..end, tail.iter().copied());
+            let end = (offset + tail.len()).min(bytes.len());
+            bytes.splice(offset..end, tail.iter().copied());
         }
         if let Ok(report) = Bundle::verify(&bytes[..], None) {
-            prop_assert!(!report.holds() || bytes == bundle(&counties(2)).0);
+            prop_assert!(!report.is_valid() || bytes == bundle(&counties(2)).0);
         }
     }
 }

@@ -17,10 +17,10 @@ pub(crate) fn with_entries(mut county: County, count: usize, length: usize) -> C
 
 /// Writes the catalog of `county` under the given identity.
 pub(crate) fn write(writer: &mut Writer<&mut Vec<u8>>, identity: &Identity, county: &County) {
-    let entries = county.delta(Since::Nothing).entries;
+    let entries = county.delta(Since::Start).entries;
     let entries = entries.into_iter().map(Ok::<_, Infallible>);
     writer
-        .catalog(identity, county.head(), &county.leaves, entries)
+        .write_catalog(identity, county.head(), &county.leaves, entries)
         .unwrap();
 }
 
@@ -35,7 +35,7 @@ pub(crate) fn counties(count: usize) -> Vec<County> {
 /// Writes a bundle. `counties` must be sorted.
 pub(crate) fn bundle(counties: &[County]) -> (Vec<u8>, Totals) {
     let mut bytes = Vec::new();
-    let mut writer = Writer::begin(&mut bytes, network()).unwrap();
+    let mut writer = Writer::new(&mut bytes, network()).unwrap();
     for county in counties {
         write(&mut writer, county.identity(), county);
     }

@@ -3,4 +3,4 @@
 
 mod damage;
 mod fixtures;
-mod round;
+mod round_trip;

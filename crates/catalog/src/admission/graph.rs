@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Class, PublisherId};
 
-use super::members::{Admission, Membership, Reason, Row};
+use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
-use super::rule::{Lack, MEMBERS_MAX, Tally};
+use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
 
 /// The graph of effective vouches. Edges are indices into `nodes`.
 pub(super) struct Graph {
@@ -21,7 +21,7 @@ pub(super) struct Node {
     /// `None` if the inception is unknown, in which case the node has no edges.
     pub(super) profile: Option<Profile>,
     /// Set for starting points and blocked publishers, whose status does not depend on vouches.
-    pub(super) decided: Option<Reason>,
+    pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }
 
@@ -41,7 +41,7 @@ impl Node {
     }
 
     fn is_starting_point(&self) -> bool {
-        (self.decided.as_ref()).is_some_and(|reason| Membership::from(reason).is_member())
+        (self.fixed_status.as_ref()).is_some_and(|reason| Membership::from(reason).is_member())
     }
 }
 
@@ -61,14 +61,16 @@ impl Graph {
         let row = |(index, (node, support)): (usize, (&Node, Support))| Row {
             id: node.id,
             ags: node.profile.and_then(|profile| profile.ags()),
-            reason: match &node.decided {
-                Some(blocked @ Reason::Blocked { .. }) => blocked.clone(),
-                decided if is_member[index] => decided.clone().unwrap_or(Reason::Vouched),
-                _ if support.admitted_with.is_some() => Reason::Pending {
-                    lacks: vec![Lack::Capacity],
+            reason: match &node.fixed_status {
+                Some(blocked @ MembershipReason::Blocked { .. }) => blocked.clone(),
+                fixed_status if is_member[index] => {
+                    fixed_status.clone().unwrap_or(MembershipReason::Vouched)
+                }
+                _ if support.admitted_with.is_some() => MembershipReason::Pending {
+                    unmet: vec![UnmetRequirement::Capacity],
                 },
-                _ => Reason::Pending {
-                    lacks: support.tally.lacks(node.class(), self.quorum).collect(),
+                _ => MembershipReason::Pending {
+                    unmet: support.tally.unmet(node.class(), self.quorum).collect(),
                 },
             },
             vouchers: (support.vouchers.iter())
@@ -83,19 +85,19 @@ impl Graph {
     /// If the publisher's membership depends on a single member, that member appears in every chain
     /// of vouches that admits the publisher. It is therefore enough to test the members of one such
     /// chain.
-    pub(super) fn sole_supports(&self, publisher: &PublisherId) -> Vec<PublisherId> {
+    pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
         };
         let (_, supports) = self.search(None, Some(target));
-        let (mut derivation, mut open) = (BTreeSet::new(), vec![target]);
-        while let Some(index) = open.pop() {
+        let (mut derivation, mut stack) = (BTreeSet::new(), vec![target]);
+        while let Some(index) = stack.pop() {
             let support = &supports[index];
             let vouchers = &support.vouchers[..support.admitted_with.unwrap_or(0)];
-            open.extend(vouchers.iter().filter(|it| derivation.insert(**it)));
+            stack.extend(vouchers.iter().filter(|it| derivation.insert(**it)));
         }
-        let is_needed = |lost: &usize| {
-            let (_, supports) = self.search(Some(*lost), Some(target));
+        let is_needed = |removed: &usize| {
+            let (_, supports) = self.search(Some(*removed), Some(target));
             supports[target].admitted_with.is_none()
         };
         (derivation.into_iter().filter(is_needed))
@@ -125,13 +127,14 @@ impl Graph {
             };
             for &index in &self.nodes[author].vouches_for {
                 let (node, support) = (&self.nodes[index], &mut supports[index]);
-                let matters = target.is_none_or(|it| it == index) || node.class() == Class::County;
-                if !matters || !support.tally.add(county) {
+                let is_relevant =
+                    target.is_none_or(|it| it == index) || node.class() == Class::County;
+                if !is_relevant || !support.tally.add(county) {
                     continue;
                 }
                 support.vouchers.push(author);
-                let is_open = node.decided.is_none() && support.admitted_with.is_none();
-                if is_open && support.tally.lacks(node.class(), self.quorum).count() == 0 {
+                let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
+                if is_undecided && support.tally.unmet(node.class(), self.quorum).count() == 0 {
                     support.admitted_with = Some(support.vouchers.len());
                     members.push(index);
                 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_identity::{Ags, PublisherId};
 
-use super::rule::Lack;
+use super::rule::UnmetRequirement;
 
 /// The status of a publisher.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -31,7 +31,7 @@ impl Membership {
 
 /// A [`Membership`] with its details.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Reason {
+pub enum MembershipReason {
     /// A starting point of the charter.
     Founding,
     /// A starting point of the local policy.
@@ -41,7 +41,7 @@ pub enum Reason {
     /// Not a member.
     Pending {
         /// The unmet requirements; never empty.
-        lacks: Vec<Lack>,
+        unmet: Vec<UnmetRequirement>,
     },
     /// Never a member, even if it is a starting point.
     Blocked {
@@ -50,14 +50,14 @@ pub enum Reason {
     },
 }
 
-impl From<&Reason> for Membership {
-    fn from(reason: &Reason) -> Self {
+impl From<&MembershipReason> for Membership {
+    fn from(reason: &MembershipReason) -> Self {
         match reason {
-            Reason::Founding => Self::Founding,
-            Reason::Allowed => Self::Allowed,
-            Reason::Vouched => Self::Admitted,
-            Reason::Pending { .. } => Self::Pending,
-            Reason::Blocked { .. } => Self::Blocked,
+            MembershipReason::Founding => Self::Founding,
+            MembershipReason::Allowed => Self::Allowed,
+            MembershipReason::Vouched => Self::Admitted,
+            MembershipReason::Pending { .. } => Self::Pending,
+            MembershipReason::Blocked { .. } => Self::Blocked,
         }
     }
 }
@@ -66,7 +66,7 @@ impl From<&Reason> for Membership {
 pub(super) struct Row {
     pub(super) id: PublisherId,
     pub(super) ags: Option<Ags>,
-    pub(super) reason: Reason,
+    pub(super) reason: MembershipReason,
     pub(super) vouchers: Vec<PublisherId>,
 }
 
@@ -108,7 +108,7 @@ impl Admission {
 
     /// Returns the status with its details, or `None` for an unknown publisher.
     #[must_use]
-    pub fn reason(&self, publisher: &PublisherId) -> Option<&Reason> {
+    pub fn reason(&self, publisher: &PublisherId) -> Option<&MembershipReason> {
         self.row(publisher).map(|row| &row.reason)
     }
 
@@ -118,7 +118,7 @@ impl Admission {
     }
 
     /// Returns all known publishers, sorted by id.
-    pub fn all(&self) -> impl Iterator<Item = (PublisherId, &Reason)> + '_ {
+    pub fn all(&self) -> impl Iterator<Item = (PublisherId, &MembershipReason)> + '_ {
         self.rows.iter().map(|row| (row.id, &row.reason))
     }
 

@@ -44,7 +44,7 @@ impl Policy {
     /// Sets the number of vouchers that counties and partners need. Values below [`QUORUM`] are
     /// raised to it.
     #[must_use]
-    pub fn asking_for(mut self, vouchers: usize) -> Self {
+    pub fn with_quorum(mut self, vouchers: usize) -> Self {
         self.quorum = vouchers.max(QUORUM);
         self
     }
@@ -67,7 +67,7 @@ impl Policy {
     }
 
     /// Iterates over both lists.
-    pub(super) fn named(&self) -> impl Iterator<Item = PublisherId> + '_ {
+    pub(super) fn listed(&self) -> impl Iterator<Item = PublisherId> + '_ {
         self.allow.iter().chain(&self.block).copied()
     }
 

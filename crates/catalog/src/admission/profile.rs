@@ -17,7 +17,7 @@ impl Profile {
     }
 
     #[must_use]
-    pub fn of(identity: &Identity) -> Self {
+    pub fn from_identity(identity: &Identity) -> Self {
         Self::new(identity.class(), identity.ags())
     }
 

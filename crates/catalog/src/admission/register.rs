@@ -7,7 +7,7 @@ use kreisnetz_entries::Vouch;
 use kreisnetz_identity::{Ags, Class, PublisherId};
 
 use super::graph::{Graph, Node};
-use super::members::{Admission, Reason};
+use super::members::{Admission, MembershipReason};
 use super::policy::Policy;
 use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
@@ -16,8 +16,8 @@ use crate::charter::Terms;
 /// Whether a vouch counts, assuming its author is a member. For a vouch that does not count, the
 /// variant names the first rule it violates.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum Counting {
-    Counts,
+pub enum VouchStatus {
+    Effective,
     /// The author has another vouch, with an earlier slug, for the same AGS or partner.
     Duplicate,
     /// The author's vouches with earlier slugs already reach the per-author limit.
@@ -104,31 +104,31 @@ impl Register {
 
     /// Returns all vouches of an author in slug order, whether or not they count.
     #[must_use]
-    pub fn given(&self, author: &PublisherId) -> &[Vouch] {
+    pub fn vouches_by(&self, author: &PublisherId) -> &[Vouch] {
         self.vouches.get(author).map_or(&[], |vouches| vouches)
     }
 
-    /// Returns all vouches of an author in slug order, each with its verdict.
+    /// Returns all vouches of an author in slug order, each with its status.
     #[must_use]
-    pub fn vouches(&self, author: &PublisherId) -> Vec<(Vouch, Counting)> {
-        self.judge(author).collect()
+    pub fn vouch_statuses(&self, author: &PublisherId) -> Vec<(Vouch, VouchStatus)> {
+        self.evaluate_vouches(author).collect()
     }
 
     /// Returns the publishers whose inceptions are needed: starting points, publishers in the local
     /// policy, and publishers with an eligible vouch that does not exceed its author's limit.
     #[must_use]
-    pub fn spoken_for(&self) -> BTreeSet<PublisherId> {
+    pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
-            .flat_map(|author| self.judge(author))
-            .filter(|(_, verdict)| {
+            .flat_map(|author| self.evaluate_vouches(author))
+            .filter(|(_, status)| {
                 matches!(
-                    verdict,
-                    Counting::Counts | Counting::Unknown | Counting::Mismatch
+                    status,
+                    VouchStatus::Effective | VouchStatus::Unknown | VouchStatus::Mismatch
                 )
             })
             .map(|(vouch, _)| vouch.publisher());
         let starting_points = self.starting_points.iter().copied();
-        (vouched.chain(starting_points).chain(self.policy.named())).collect()
+        (vouched.chain(starting_points).chain(self.policy.listed())).collect()
     }
 
     /// Computes the members, in O((P + V) log P) for P publishers and V vouches.
@@ -140,18 +140,18 @@ impl Register {
     /// Returns the single points of failure for `publisher`: members whose loss alone would end its
     /// membership. Sorted by id.
     #[must_use]
-    pub fn sole_supports(&self, publisher: &PublisherId) -> Vec<PublisherId> {
-        self.graph().sole_supports(publisher)
+    pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
+        self.graph().critical_vouchers(publisher)
     }
 
     /// Decides which of an author's vouches count. The per-author limits are applied before
     /// inceptions are checked, so that an inception that arrives late never displaces another
     /// vouch.
-    fn judge(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, Counting)> {
+    fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
         let (mut municipalities, mut others) = (0, 0);
-        self.given(author).iter().map(move |vouch| {
+        self.vouches_by(author).iter().map(move |vouch| {
             let is_municipality = vouch.class() == Class::Municipality;
             let is_own = is_municipality && vouch.ags().map(|ags| ags.county()) == county;
             let (used, limit) = if is_own {
@@ -160,20 +160,20 @@ impl Register {
                 (&mut others, VOUCHES_MAX)
             };
             if !subjects.insert(vouch.ags().ok_or(vouch.publisher())) {
-                return (*vouch, Counting::Duplicate);
+                return (*vouch, VouchStatus::Duplicate);
             }
             *used += 1;
             let is_eligible =
                 county.is_some() && vouch.publisher() != *author && is_municipality == is_own;
             let claimed = Profile::new(vouch.class(), vouch.ags());
-            let verdict = match self.identity(&vouch.publisher()) {
-                _ if *used > limit => Counting::OverLimit,
-                _ if !is_eligible => Counting::NotEligible,
-                None => Counting::Unknown,
-                Some(profile) if *profile != claimed => Counting::Mismatch,
-                Some(_) => Counting::Counts,
+            let status = match self.identity(&vouch.publisher()) {
+                _ if *used > limit => VouchStatus::OverLimit,
+                _ if !is_eligible => VouchStatus::NotEligible,
+                None => VouchStatus::Unknown,
+                Some(profile) if *profile != claimed => VouchStatus::Mismatch,
+                Some(_) => VouchStatus::Effective,
             };
-            (*vouch, verdict)
+            (*vouch, status)
         })
     }
 
@@ -181,16 +181,16 @@ impl Register {
         let mut ids: Vec<PublisherId> = (self.profiles.keys().copied())
             .chain(self.starting_points.iter().copied())
             .chain(self.blocked.iter().copied())
-            .chain(self.policy.named())
+            .chain(self.policy.listed())
             .collect();
         ids.sort();
         ids.dedup();
         let node = |id: &PublisherId| Node {
             id: *id,
             profile: self.identity(id).copied(),
-            decided: self.decided(id),
-            vouches_for: (self.judge(id))
-                .filter(|(_, verdict)| *verdict == Counting::Counts)
+            fixed_status: self.fixed_status(id),
+            vouches_for: (self.evaluate_vouches(id))
+                .filter(|(_, status)| *status == VouchStatus::Effective)
                 .filter_map(|(vouch, _)| ids.binary_search(&vouch.publisher()).ok())
                 .collect(),
         };
@@ -201,14 +201,14 @@ impl Register {
     }
 
     /// Returns the status of a publisher if it does not depend on vouches.
-    fn decided(&self, id: &PublisherId) -> Option<Reason> {
+    fn fixed_status(&self, id: &PublisherId) -> Option<MembershipReason> {
         let by_charter = self.blocked.contains(id);
         if by_charter || self.policy.blocks(id) {
-            Some(Reason::Blocked { by_charter })
+            Some(MembershipReason::Blocked { by_charter })
         } else if self.starting_points.contains(id) {
-            Some(Reason::Founding)
+            Some(MembershipReason::Founding)
         } else {
-            self.policy.allows(id).then_some(Reason::Allowed)
+            self.policy.allows(id).then_some(MembershipReason::Allowed)
         }
     }
 }
@@ -217,7 +217,7 @@ impl Admission {
     /// Computes the admission for a charter without any vouches. Its members are the starting
     /// points.
     #[must_use]
-    pub fn of(charter: &Terms) -> Self {
+    pub fn from_charter(charter: &Terms) -> Self {
         Register::new(charter).admit()
     }
 

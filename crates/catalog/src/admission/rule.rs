@@ -9,7 +9,7 @@ pub const QUORUM: usize = 3;
 /// Minimum number of Länder among the vouching counties.
 pub const LAENDER_MIN: usize = 2;
 /// Recommended number of vouches. A member with this many rarely depends on a single voucher.
-pub const VOUCHES_ADVISED: usize = 5;
+pub const VOUCHES_RECOMMENDED: usize = 5;
 /// Maximum number of effective vouches per author, excluding those for its own municipalities.
 pub const VOUCHES_MAX: usize = 24;
 /// Maximum number of effective vouches by a county for its own municipalities.
@@ -19,7 +19,7 @@ pub const MEMBERS_MAX: usize = 16_384;
 
 /// A requirement for membership that a publisher does not meet.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Lack {
+pub enum UnmetRequirement {
     /// Too few counties vouch.
     Counties {
         /// Counties that vouch.
@@ -53,28 +53,32 @@ impl Tally {
         // Counties of the same Land are adjacent in the set.
         let before = self.counties.range(..county).next_back();
         let after = self.counties.range(county..).next();
-        let is_known = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
-        self.laender += usize::from(!is_known);
+        let is_known_land = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
+        self.laender += usize::from(!is_known_land);
         self.counties.insert(county)
     }
 
     /// Returns the unmet requirements. For a municipality, the caller must have added only its own
     /// county.
-    pub(super) fn lacks(&self, class: Class, quorum: usize) -> impl Iterator<Item = Lack> + use<> {
+    pub(super) fn unmet(
+        &self,
+        class: Class,
+        quorum: usize,
+    ) -> impl Iterator<Item = UnmetRequirement> + use<> {
         let (counties, laender) = (self.counties.len(), self.laender);
-        let lacks = match class {
-            Class::Municipality => [(counties == 0).then_some(Lack::OwnCounty), None],
+        let unmet = match class {
+            Class::Municipality => [(counties == 0).then_some(UnmetRequirement::OwnCounty), None],
             Class::County | Class::Partner => [
-                (counties < quorum).then_some(Lack::Counties {
+                (counties < quorum).then_some(UnmetRequirement::Counties {
                     have: counties,
                     need: quorum,
                 }),
-                (laender < LAENDER_MIN).then_some(Lack::Laender {
+                (laender < LAENDER_MIN).then_some(UnmetRequirement::Laender {
                     have: laender,
                     need: LAENDER_MIN,
                 }),
             ],
         };
-        lacks.into_iter().flatten()
+        unmet.into_iter().flatten()
     }
 }

@@ -40,7 +40,7 @@ pub struct Approval<'a> {
 
 /// A charter file. Each byte string is a signed version.
 #[derive(Deserialize, Serialize)]
-struct File {
+struct ChainFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     rival: Option<ByteBuf>,
     current: ByteBuf,
@@ -64,7 +64,11 @@ impl Chain {
     ///
     /// [`CharterError`] if the terms exceed a limit, or a trustee belongs to another network.
     pub fn found(network: NetworkId, terms: Terms) -> Result<Self, CharterError> {
-        Ok(Self::of(Charter::new(network, &[], terms)?, [], None))
+        Ok(Self::from_versions(
+            Charter::new(network, &[], terms)?,
+            [],
+            None,
+        ))
     }
 
     /// Creates a charter without trustees, for identities created before the network is founded.
@@ -88,19 +92,19 @@ impl Chain {
     ///
     /// Fails if the file or one of its versions is invalid.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
-        let file: File = kreisnetz_canonical::decode_extensible(bytes, CHAIN_BYTES_MAX)
+        let file: ChainFile = kreisnetz_canonical::decode_extensible(bytes, CHAIN_BYTES_MAX)
             .map_err(CoseError::Envelope)?;
         let parse = |bytes: &ByteBuf| Charter::parse(bytes);
         let ancestors: Vec<Charter> = file.ancestors.iter().map(parse).collect::<Result<_, _>>()?;
         let rival = file.rival.as_ref().map(parse).transpose()?;
-        Ok(Self::of(parse(&file.current)?, ancestors, rival))
+        Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
     /// Encodes the chain as a charter file.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let bytes = |version: &Charter| ByteBuf::from(version.bytes());
-        kreisnetz_canonical::encode(&File {
+        kreisnetz_canonical::encode(&ChainFile {
             rival: self.rival.as_ref().map(bytes),
             current: bytes(&self.current),
             ancestors: self.ancestors.iter().map(bytes).collect(),
@@ -136,11 +140,11 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions that a peer lacks, given that it has the versions in `held` and their
-    /// ancestors. Descendants of `held` come first, in ascending order, followed by versions from
-    /// merged branches. Empty if `held` has no descendants.
-    pub fn missing(&self, held: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
-        let mut known: BTreeSet<Digest> = held.iter().copied().collect();
+    /// Returns the versions that a peer lacks, given that it has the versions in `peer_versions` and their
+    /// ancestors. Descendants of `peer_versions` come first, in ascending order, followed by versions from
+    /// merged branches. Empty if `peer_versions` has no descendants.
+    pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
+        let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
             if known.contains(&version.digest()) {
                 known.extend(version.predecessors());
@@ -188,14 +192,14 @@ impl Chain {
         let proposal = Charter::new(self.network(), &predecessors, terms)?;
         let known = (self.versions().chain(self.rival()))
             .chain(merged.into_iter().flat_map(Self::versions));
-        Ok(Self::of(proposal, known.cloned(), None))
+        Ok(Self::from_versions(proposal, known.cloned(), None))
     }
 
     /// Whether [`Self::propose`] could have produced the current version. Returns `false` if the
     /// version has an unknown field, an unknown predecessor or a wrong number, or if it unblocks an
     /// entry. Trustees should not sign such a version.
     #[must_use]
-    pub fn is_regular_proposal(&self) -> bool {
+    pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
         let keeps_blocks = |it: &&Charter| it.blocked_entries.is_subset(&self.blocked_entries);
         predecessors.iter().any(keeps_blocks)
@@ -251,10 +255,10 @@ impl Chain {
             }
         }
         let current = reachable.pop().unwrap_or(&self.current).clone();
-        let held = || self.versions().chain(self.rival());
+        let known_versions = || self.versions().chain(self.rival());
         // After a merge, keep the versions of both branches, because some nodes may still be on
         // either one.
-        let lineage = Self::of(current, held().chain(&offered).cloned(), None);
+        let lineage = Self::from_versions(current, known_versions().chain(&offered).cloned(), None);
         // The digest does not cover signatures, so a peer can strip them. Keep the copy with more
         // approvals.
         let approvals = |version: &Charter| {
@@ -263,7 +267,7 @@ impl Chain {
         };
         let best_copy = |version: &Charter| {
             let is_copy = |it: &&Charter| it.digest() == version.digest();
-            match (held().find(is_copy), offered.iter().find(is_copy)) {
+            match (known_versions().find(is_copy), offered.iter().find(is_copy)) {
                 (Some(old), Some(new)) if old != new && approvals(new) > approvals(old) => {
                     Some(new)
                 }
@@ -277,7 +281,7 @@ impl Chain {
             .unwrap_or(&lineage.current)
             .clone();
         let known = lineage.ancestors.iter().filter_map(best_copy).cloned();
-        let mut chain = Self::of(current, known, self.rival.clone());
+        let mut chain = Self::from_versions(current, known, self.rival.clone());
         if chain.rival.is_none() {
             chain.rival = offered.into_iter().find(|it| chain.is_rival(it));
         }
@@ -288,7 +292,7 @@ impl Chain {
 
     /// Builds a chain from the ancestors of `current` in `known`. If a version occurs several
     /// times, keeps the first copy.
-    fn of(
+    fn from_versions(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,
         rival: Option<Charter>,
@@ -298,17 +302,17 @@ impl Chain {
             let key = (version.number(), version.digest());
             sorted.entry(key).or_insert(version);
         }
-        let mut named: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
+        let mut referenced: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
         // Reserve half of the limit for the current version, the rival and the framing.
-        let mut room = CHAIN_BYTES_MAX / 2;
+        let mut budget = CHAIN_BYTES_MAX / 2;
         let mut ancestors = Vec::new();
         for version in sorted.into_values().rev() {
-            if named.contains(&version.digest())
+            if referenced.contains(&version.digest())
                 && version.number() < current.number()
-                && let Some(rest) = room.checked_sub(version.bytes().len())
+                && let Some(rest) = budget.checked_sub(version.bytes().len())
             {
-                room = rest;
-                named.extend(version.predecessors());
+                budget = rest;
+                referenced.extend(version.predecessors());
                 ancestors.push(version);
             }
         }
@@ -324,15 +328,15 @@ impl Chain {
 
     fn is_rival(&self, version: &Charter) -> bool {
         let digest = version.digest();
-        let is_named = |held: &Charter| held.predecessors().contains(&digest);
+        let is_predecessor = |other: &Charter| other.predecessors().contains(&digest);
         !self.contains(&digest)
             && version.number() <= self.number().saturating_add(RIVAL_LEAD_MAX)
-            && !self.versions().any(is_named)
+            && !self.versions().any(is_predecessor)
             && (self.known_predecessors(version)).any(|it| version.is_approved_by(it))
     }
 
-    fn known_predecessors<'a>(&'a self, of: &'a Charter) -> impl Iterator<Item = &'a Charter> {
-        (of.predecessors().iter()).filter_map(|digest| self.get(digest))
+    fn known_predecessors<'a>(&'a self, version: &'a Charter) -> impl Iterator<Item = &'a Charter> {
+        (version.predecessors().iter()).filter_map(|digest| self.get(digest))
     }
 
     fn get(&self, digest: &Digest) -> Option<&Charter> {

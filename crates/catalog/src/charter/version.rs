@@ -32,11 +32,11 @@ pub enum CharterError {
     #[error("not a charter: {0}")]
     Cose(#[from] CoseError),
     /// A later version of the format, which is not the sender's fault.
-    #[error("a charter of format {0}, which needs a newer kreisnetz")]
+    #[error("charter format {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
     /// The named field is invalid.
-    #[error("the field `{0}` of the charter is outside its bounds")]
-    Bounds(&'static str),
+    #[error("invalid charter field `{0}`")]
+    InvalidField(&'static str),
     /// An embedded inception is invalid.
     #[error("a trustee's identity is invalid: {0}")]
     Trustee(#[from] IdentityError),
@@ -51,7 +51,7 @@ pub enum CharterError {
     #[error("a blocked entry cannot be unblocked")]
     UnblocksEntry,
     /// The keys are not root keys of a predecessor's trustee, or there are too few.
-    #[error("the keys are not those of a trustee whose signature counts")]
+    #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
 }
 
@@ -121,7 +121,7 @@ impl Payload {
             ("addresses", addresses),
         ];
         match rules.iter().find(|(_, is_valid)| !is_valid) {
-            Some((field, _)) => Err(CharterError::Bounds(field)),
+            Some((field, _)) => Err(CharterError::InvalidField(field)),
             None => Ok(()),
         }
     }
@@ -164,7 +164,8 @@ impl Charter {
         let payload = Payload {
             v: VERSION,
             name: terms.name,
-            number: (highest.unwrap_or(0).checked_add(1)).ok_or(CharterError::Bounds("number"))?,
+            number: (highest.unwrap_or(0).checked_add(1))
+                .ok_or(CharterError::InvalidField("number"))?,
             blocked: terms.blocked.into_iter().collect(),
             network,
             trustees: (terms.trustees.into_iter())
@@ -214,7 +215,7 @@ impl Charter {
         let trustees: Vec<Trustee> =
             (payload.trustees.into_iter().map(trustee)).collect::<Result<_, CharterError>>()?;
         if !trustees.is_sorted_by(|a, b| a.publisher() < b.publisher()) {
-            return Err(CharterError::Bounds("trustees"));
+            return Err(CharterError::InvalidField("trustees"));
         }
         Ok(Self(Arc::new(Parsed {
             bytes: bytes.to_vec(),

@@ -5,8 +5,8 @@ use kreisnetz_identity::{Digest, INCEPTION_BYTES_MAX, Identity};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use super::{Evidence, PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, ProofError};
-use crate::{InclusionPath, Leaf, Neighbours, Sight, VerifiedWitness, WITNESS_BYTES_MAX};
+use super::{PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, ProofError, ProofInput};
+use crate::{HeadRelation, InclusionPath, Leaf, Neighbours, VerifiedWitness, WITNESS_BYTES_MAX};
 
 /// The supported format version.
 const VERSION: u64 = 1;
@@ -15,7 +15,7 @@ const VERSION: u64 = 1;
 /// `neighbours` instead of `leaf`, `path` and `entry`. A proof of withdrawal omits `entry`. Heads,
 /// inceptions, leaves and entries are embedded as the exact bytes that were signed or hashed.
 #[derive(Debug, Deserialize, Serialize)]
-pub(super) struct File {
+pub(super) struct ProofFile {
     v: u64,
     pub(super) head: ByteBuf,
     kind: Kind,
@@ -45,16 +45,16 @@ pub(super) struct WitnessRecord {
     pub(super) inception: ByteBuf,
 }
 
-impl File {
-    pub(super) fn of(evidence: Evidence<'_>) -> Result<Self, ProofError> {
-        let Evidence {
+impl ProofFile {
+    pub(super) fn build(input: ProofInput<'_>) -> Result<Self, ProofError> {
+        let ProofInput {
             head,
             identity,
             leaves,
             slug,
             entry,
             witnesses,
-        } = evidence;
+        } = input;
         let mut file = Self {
             v: VERSION,
             head: ByteBuf::from(head.bytes()),
@@ -68,31 +68,32 @@ impl File {
             neighbours: None,
         };
         match leaves.binary_search_by(|leaf| leaf.slug().cmp(slug)) {
-            Ok(place) => file.include(leaves, place, entry)?,
+            Ok(index) => file.include(leaves, index, entry)?,
             Err(_) => {
-                file.neighbours = Some(Neighbours::of(leaves, slug).ok_or(ProofError::Neighbours)?)
+                file.neighbours =
+                    Some(Neighbours::find(leaves, slug).ok_or(ProofError::Neighbours)?)
             }
         }
-        let telling = witnesses
+        let relevant = witnesses
             .into_iter()
-            .filter_map(|(witness, identity)| Some((witness.sight(head)?, witness, identity)))
+            .filter_map(|(witness, identity)| Some((witness.relation_to(head)?, witness, identity)))
             .collect();
-        file.witnesses = chosen(telling);
+        file.witnesses = select_witnesses(relevant);
         Ok(file)
     }
 
     fn include(
         &mut self,
         leaves: &[Leaf],
-        place: usize,
+        index: usize,
         entry: Option<&[u8]>,
     ) -> Result<(), ProofError> {
-        let leaf = &leaves[place];
+        let leaf = &leaves[index];
         if leaf.entry().map(|(digest, _)| digest) != entry.map(Digest::of) {
             return Err(ProofError::Entry);
         }
         let encoded: Vec<Vec<u8>> = leaves.iter().map(Leaf::encode).collect();
-        self.path = InclusionPath::of(&encoded, place);
+        self.path = InclusionPath::for_leaf(&encoded, index);
         self.leaf = Some(ByteBuf::from(leaf.encode()));
         self.entry = entry.map(ByteBuf::from);
         Ok(())
@@ -111,14 +112,15 @@ impl File {
         if bytes.len() > PROOF_BYTES_MAX {
             return Err(ProofError::TooLarge);
         }
-        let form = |error: kreisnetz_canonical::DecodeError| ProofError::Form(error.to_string());
+        let malformed =
+            |error: kreisnetz_canonical::DecodeError| ProofError::Malformed(error.to_string());
         let version: Version =
-            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(form)?;
+            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(malformed)?;
         if version.v != VERSION {
             return Err(ProofError::UnknownVersion(version.v));
         }
         let file: Self =
-            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(form)?;
+            kreisnetz_canonical::decode_extensible(bytes, PROOF_BYTES_MAX).map_err(malformed)?;
         if file.witnesses.len() > PROOF_WITNESSES_MAX {
             return Err(ProofError::TooLarge);
         }
@@ -128,31 +130,33 @@ impl File {
 
 /// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, contradicting ones first and then the earliest.
 /// Returns them sorted by publisher.
-fn chosen(mut candidates: Vec<(Sight, VerifiedWitness, Identity)>) -> Vec<WitnessRecord> {
-    candidates.sort_by_key(|(sight, witness, _)| {
+fn select_witnesses(
+    mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
+) -> Vec<WitnessRecord> {
+    candidates.sort_by_key(|(relation, witness, _)| {
         (
-            *sight != Sight::Contradicts,
+            *relation != HeadRelation::Contradicts,
             witness.issued(),
-            witness.witness(),
+            witness.author(),
         )
     });
-    let mut taken = std::collections::BTreeMap::new();
+    let mut selected = std::collections::BTreeMap::new();
     for (_, witness, identity) in candidates {
-        if taken.len() == PROOF_WITNESSES_MAX {
+        if selected.len() == PROOF_WITNESSES_MAX {
             break;
         }
-        taken
-            .entry(witness.witness())
+        selected
+            .entry(witness.author())
             .or_insert_with(|| WitnessRecord {
                 inception: ByteBuf::from(identity.bytes()),
                 witness: ByteBuf::from(witness.encode()),
             });
     }
-    taken.into_values().collect()
+    selected.into_values().collect()
 }
 
 const _: () = assert!(
     PROOF_WITNESSES_MAX * (INCEPTION_BYTES_MAX + WITNESS_BYTES_MAX + 32) + 128 * 1024
         <= PROOF_BYTES_MAX,
-    "all witnesses fit beside an entry"
+    "proof size limit must fit an entry and all witnesses"
 );

@@ -6,9 +6,9 @@ use kreisnetz_identity::{
 };
 
 use super::ProofError;
-use super::file::{File, WitnessRecord};
+use super::file::{ProofFile, WitnessRecord};
 use crate::LEAF_BYTES_MAX;
-use crate::{Content, Head, Leaf, Position, Sight, Witness, verify_head};
+use crate::{Content, Head, HeadRelation, Leaf, Position, Witness, verify_head};
 
 /// The facts established by a valid proof.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -66,7 +66,7 @@ pub struct ProvenWitness {
     /// Position of the head that the witness saw.
     pub position: Position,
     /// How that head relates to the proof's head.
-    pub sight: Sight,
+    pub relation: HeadRelation,
 }
 
 impl From<&Identity> for ProvenPublisher {
@@ -90,27 +90,27 @@ impl ProofReport {
 
 /// Verifies all parts of the file, starting with the parsed head `claimed`.
 pub(super) fn check(
-    file: &File,
+    file: &ProofFile,
     claimed: Signed<Head>,
     identity: &Identity,
 ) -> Result<ProofReport, ProofError> {
     let head = verify_head(claimed, identity)?;
-    let claim = claim(file, &head)?;
-    let mut spoken = Vec::new();
+    let claim = verify_claim(file, &head)?;
+    let mut verified = Vec::new();
     let mut last = None;
-    for (place, row) in (1..).zip(&file.witnesses) {
-        let witness = witness(row, &head, place)?;
+    for (index, row) in (1..).zip(&file.witnesses) {
+        let witness = verify_witness(row, &head, index)?;
         // Require strictly ascending ids, so that the encoding is unique and no county counts
         // twice.
         if last >= Some(witness.publisher.id) {
-            return Err(ProofError::WitnessPlace(place));
+            return Err(ProofError::UnexpectedWitness(index));
         }
         last = Some(witness.publisher.id);
-        spoken.push(witness);
+        verified.push(witness);
     }
-    let (contradictions, witnesses) = spoken
+    let (contradictions, witnesses) = verified
         .into_iter()
-        .partition(|witness| witness.sight == Sight::Contradicts);
+        .partition(|witness| witness.relation == HeadRelation::Contradicts);
     let (slug, publisher) = (file.slug.clone(), ProvenPublisher::from(identity));
     Ok(ProofReport {
         slug,
@@ -123,9 +123,9 @@ pub(super) fn check(
     })
 }
 
-fn claim(file: &File, head: &Head) -> Result<ProvenClaim, ProofError> {
+fn verify_claim(file: &ProofFile, head: &Head) -> Result<ProvenClaim, ProofError> {
     match (&file.leaf, &file.path, &file.entry, &file.neighbours) {
-        (None, None, None, Some(neighbours)) if neighbours.exclude(&file.slug, head) => {
+        (None, None, None, Some(neighbours)) if neighbours.proves_absence(&file.slug, head) => {
             Ok(ProvenClaim::Absent)
         }
         (None, None, None, Some(_)) => Err(ProofError::Neighbours),
@@ -135,18 +135,18 @@ fn claim(file: &File, head: &Head) -> Result<ProvenClaim, ProofError> {
             if *leaf.slug() != file.slug {
                 return Err(ProofError::Leaf);
             }
-            if path.size() != head.count || !path.leads_to(&head.root, bytes) {
+            if path.size() != head.count || !path.proves(&head.root, bytes) {
                 return Err(ProofError::Path);
             }
-            listed(leaf, entry.as_ref().map(|entry| entry.as_slice()))
+            verify_entry(leaf, entry.as_ref().map(|entry| entry.as_slice()))
         }
-        _ => Err(ProofError::Form(
-            "neither an entry nor its absence".to_owned(),
+        _ => Err(ProofError::Malformed(
+            "proves neither inclusion nor absence".to_owned(),
         )),
     }
 }
 
-fn listed(leaf: Leaf, entry: Option<&[u8]>) -> Result<ProvenClaim, ProofError> {
+fn verify_entry(leaf: Leaf, entry: Option<&[u8]>) -> Result<ProvenClaim, ProofError> {
     match (leaf.content(), entry) {
         (Content::Live { digest, length }, Some(bytes))
             if *digest == Digest::of(bytes) && *length == bytes.len() as u64 =>
@@ -161,22 +161,24 @@ fn listed(leaf: Leaf, entry: Option<&[u8]>) -> Result<ProvenClaim, ProofError> {
     }
 }
 
-fn witness(
+fn verify_witness(
     row: &WitnessRecord,
     head: &Verified<Head>,
-    place: usize,
+    index: usize,
 ) -> Result<ProvenWitness, ProofError> {
     let identity = Identity::verify(&row.inception, head.network)
-        .map_err(|error| ProofError::WitnessIdentity { place, error })?;
+        .map_err(|error| ProofError::WitnessIdentity { index, error })?;
     let witness = Witness::verify(&row.witness, &identity)
-        .map_err(|error| ProofError::Witness { place, error })?;
-    let sight = witness.sight(head).ok_or(ProofError::WitnessPlace(place))?;
+        .map_err(|error| ProofError::Witness { index, error })?;
+    let relation = witness
+        .relation_to(head)
+        .ok_or(ProofError::UnexpectedWitness(index))?;
     let (issued, position) = (witness.issued(), witness.item().rank.position());
     Ok(ProvenWitness {
         publisher: ProvenPublisher::from(&identity),
         epoch: witness.head().epoch,
         issued,
         position,
-        sight,
+        relation,
     })
 }

@@ -5,8 +5,8 @@ mod oracle;
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::admission::{
-    Counting, Lack, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, Policy, Profile, Reason, Register,
-    VOUCHES_MAX,
+    MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, MembershipReason, Policy, Profile, Register,
+    UnmetRequirement, VOUCHES_MAX, VouchStatus,
 };
 use kreisnetz_catalog::{Membership, Terms};
 use kreisnetz_entries::Vouch;
@@ -62,9 +62,9 @@ impl Network {
         }
     }
 
-    fn lacks(&self, name: &str) -> Vec<Lack> {
+    fn unmet(&self, name: &str) -> Vec<UnmetRequirement> {
         match self.register.admit().reason(&id_of(name)).unwrap() {
-            Reason::Pending { lacks } => lacks.clone(),
+            MembershipReason::Pending { unmet } => unmet.clone(),
             _ => Vec::new(),
         }
     }
@@ -75,28 +75,37 @@ fn quorum_needs_three_counties_two_states() {
     let mut net = Network::founded_by(&["03360", "03354", "03351", "05558"]);
     for name in ["08336", "institute"] {
         net.vouch(&["03360", "03354", "03351"], name);
-        assert_eq!(net.lacks(name), [Lack::Laender { have: 1, need: 2 }]);
+        assert_eq!(
+            net.unmet(name),
+            [UnmetRequirement::Laender { have: 1, need: 2 }]
+        );
         net.vouch(&["05558"], name);
-        assert_eq!(net.lacks(name), []);
+        assert_eq!(net.unmet(name), []);
     }
     net.vouch(&["03360", "05558"], "09374");
-    assert_eq!(net.lacks("09374"), [Lack::Counties { have: 2, need: 3 }]);
+    assert_eq!(
+        net.unmet("09374"),
+        [UnmetRequirement::Counties { have: 2, need: 3 }]
+    );
 }
 
 #[test]
 fn municipality_needs_only_its_county() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&["03354", "05558"], "03360025");
-    assert_eq!(net.lacks("03360025"), [Lack::OwnCounty]);
+    assert_eq!(net.unmet("03360025"), [UnmetRequirement::OwnCounty]);
     net.vouch(&["03360"], "03360025");
-    assert_eq!(net.lacks("03360025"), []);
+    assert_eq!(net.unmet("03360025"), []);
 }
 
 #[test]
 fn only_counties_vouch() {
     let mut net = Network::founded_by(&["03360", "05558", "03354001", "institute"]);
     net.vouch(&["03360", "05558", "03354001", "institute"], "08336");
-    assert_eq!(net.lacks("08336"), [Lack::Counties { have: 2, need: 3 }]);
+    assert_eq!(
+        net.unmet("08336"),
+        [UnmetRequirement::Counties { have: 2, need: 3 }]
+    );
 }
 
 #[test]
@@ -113,7 +122,10 @@ fn cycle_cannot_support_itself() {
 fn disputed_ags_counts_once() {
     let mut net = Network::founded_by(&["03360", "03360/new", "05558"]);
     net.vouch(&["03360", "03360/new", "05558"], "08336");
-    assert_eq!(net.lacks("08336"), [Lack::Counties { have: 2, need: 3 }]);
+    assert_eq!(
+        net.unmet("08336"),
+        [UnmetRequirement::Counties { have: 2, need: 3 }]
+    );
     let admission = net.register.admit();
     assert_eq!(admission.disputes(&id_of("03360")), [id_of("03360/new")]);
     assert_eq!(admission.disputes(&id_of("05558")), []);
@@ -127,12 +139,12 @@ fn vouches_beyond_limit_do_not_count() {
     for name in counties.chain(towns).chain(["09000/new".to_owned()]) {
         net.vouch(&["03360"], &name);
     }
-    let mut refused = net.register.vouches(&id_of("03360"));
-    refused.retain(|(_, verdict)| *verdict != Counting::Counts);
+    let mut refused = net.register.vouch_statuses(&id_of("03360"));
+    refused.retain(|(_, status)| *status != VouchStatus::Effective);
     let expected = [
-        (vouch_for("09024"), Counting::OverLimit),
-        (vouch_for("03360300"), Counting::OverLimit),
-        (vouch_for("09000/new"), Counting::Duplicate),
+        (vouch_for("09024"), VouchStatus::OverLimit),
+        (vouch_for("03360300"), VouchStatus::OverLimit),
+        (vouch_for("09000/new"), VouchStatus::Duplicate),
     ];
     assert_eq!(refused, expected);
 }
@@ -155,11 +167,11 @@ fn block_removes_starting_point_and_vouches() {
 }
 
 #[test]
-fn sole_supports_include_indirect_vouchers() {
+fn critical_vouchers_may_be_indirect() {
     let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
     net.vouch(&FOUNDERS, "08336");
     net.vouch(&["03360", "03354", "07231", "08336"], "09374");
-    let supports = net.register.sole_supports(&id_of("09374"));
+    let supports = net.register.critical_vouchers(&id_of("09374"));
     assert_eq!(supports, sorted(&["03360", "03354"]));
 }
 
@@ -179,5 +191,5 @@ fn counties_take_precedence_at_capacity() {
     let admission = net.register.admit();
     assert_eq!(admission.members().count(), MEMBERS_MAX);
     assert!((counties.iter()).all(|name| admission.membership(&id_of(name)).is_member()));
-    assert_eq!(net.lacks("12959275"), [Lack::Capacity]);
+    assert_eq!(net.unmet("12959275"), [UnmetRequirement::Capacity]);
 }

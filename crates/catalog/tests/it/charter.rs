@@ -54,10 +54,10 @@ fn merged(a: &Chain, b: &Chain, signers: &[u8]) -> Chain {
     signed(a.propose(terms, Some(b)).unwrap(), signers)
 }
 
-/// Returns the chain `held` after syncing with `peer`.
-fn synced(held: &Chain, peer: &Chain) -> Chain {
-    let mut chain = held.clone();
-    chain.extend(peer.missing(&held.digests().collect::<Vec<_>>()).cloned());
+/// Returns the chain `local` after syncing with `peer`.
+fn synced(local: &Chain, peer: &Chain) -> Chain {
+    let mut chain = local.clone();
+    chain.extend(peer.missing(&local.digests().collect::<Vec<_>>()).cloned());
     chain
 }
 
@@ -67,7 +67,11 @@ fn needs_majority_of_trustees() {
     assert_eq!(synced(&first, &renamed(&first, &[1, 2, 2], "x")), first);
     let second = renamed(&first, &[1, 2, 4], "x");
     assert_eq!(synced(&first, &second), second);
-    assert_eq!(synced(&second, &first), second, "it never moves back");
+    assert_eq!(
+        synced(&second, &first),
+        second,
+        "chain should never roll back"
+    );
 }
 
 #[test]
@@ -116,8 +120,8 @@ fn retired_trustees_cannot_rewrite_history() {
     // A version that lists the rival as a predecessor clears the rival, even without signatures
     // from the rival's trustees.
     let third = renamed(&node, &[4, 5], "settled");
-    for held in [&node, &first] {
-        let after = synced(held, &third);
+    for local in [&node, &first] {
+        let after = synced(local, &third);
         assert_eq!((after.current(), after.rival()), (third.current(), None));
     }
 }
@@ -140,7 +144,7 @@ fn merge_needs_majority_of_own_side() {
 
 #[test]
 fn test_networks_cannot_merge() {
-    let other = Chain::unfounded(NetworkId::real(), "kreisnetz");
+    let other = Chain::unfounded(NetworkId::production(), "kreisnetz");
     let terms = founded(&[1]).terms().clone();
     let refused = other.propose(terms, Some(&founded(&[1])));
     assert_eq!(refused, Err(CharterError::Network));
@@ -214,13 +218,13 @@ fn rival_cannot_obstruct_proposals() {
 }
 
 #[test]
-fn altered_proposal_is_not_regular() {
+fn altered_proposal_is_not_well_formed() {
     let entry = (trustee(1).publisher(), "kuubu".parse().unwrap());
-    let held = amended(&founded(&[1]), &[1], |terms| {
+    let local = amended(&founded(&[1]), &[1], |terms| {
         terms.blocked_entries = [entry].into()
     });
-    let proposal = renamed(&held, &[], "x");
-    assert!(proposal.is_regular_proposal());
+    let proposal = renamed(&local, &[], "x");
+    assert!(proposal.is_well_formed_proposal());
     let edits: [fn(&mut Fields); 3] = [
         |fields| fields.insert(1, ("zz".into(), 1.into())),
         |fields| fields[2] = ("number".into(), u64::MAX.into()),
@@ -230,7 +234,7 @@ fn altered_proposal_is_not_regular() {
         let mut file: Value = ciborium::from_reader(&proposal.encode()[..]).unwrap();
         file.as_map_mut().unwrap()[0].1 = edited(&proposal, |fields, _| edit(fields)).into();
         let altered = Chain::parse(&kreisnetz_canonical::encode(&file)).unwrap();
-        assert!(altered.approvals().len() == 1 && !altered.is_regular_proposal());
+        assert!(altered.approvals().len() == 1 && !altered.is_well_formed_proposal());
     }
 }
 

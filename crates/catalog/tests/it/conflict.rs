@@ -1,6 +1,6 @@
 //! Conflicts: two heads at the same position.
 
-use kreisnetz_catalog::{Conflict, ConflictError, HeadRefused, Ranked};
+use kreisnetz_catalog::{Conflict, ConflictError, HeadVerifyError, Ranked};
 use kreisnetz_testkit::{County, coesfeld, key, put, uelzen};
 use serde_bytes::Bytes;
 
@@ -15,7 +15,7 @@ fn branch(county: &County, title: &str) -> County {
 
 fn conflict(county: &County, titles: [&str; 2]) -> Conflict {
     let [a, b] = titles.map(|title| branch(county, title));
-    Conflict::of(a.head(), b.head()).unwrap()
+    Conflict::between(a.head(), b.head()).unwrap()
 }
 
 fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
@@ -47,7 +47,7 @@ fn conflict_needs_same_position_different_payloads() {
         recovered,
         branch(&coesfeld(), "a"),
     ] {
-        assert_eq!(Conflict::of(first.head(), other.head()), None);
+        assert_eq!(Conflict::between(first.head(), other.head()), None);
     }
 }
 
@@ -58,7 +58,7 @@ fn two_delegations_of_one_epoch_conflict() {
         county.recover(2, key(seed));
         county
     });
-    assert!(Conflict::of(a.head(), b.head()).is_some());
+    assert!(Conflict::between(a.head(), b.head()).is_some());
 }
 
 #[test]
@@ -67,12 +67,12 @@ fn refuses_unsorted_repeated_and_forged_pairs() {
     let found = conflict(&county, ["a", "b"]);
     let [loser, winner] = found.heads().each_ref().map(|head| head.bytes());
     let verify = |bytes: &[u8]| Conflict::verify(bytes, county.identity()).err();
-    assert_eq!(verify(&pair(winner, loser)), Some(ConflictError::Form));
-    assert_eq!(verify(&pair(loser, loser)), Some(ConflictError::Form));
+    assert_eq!(verify(&pair(winner, loser)), Some(ConflictError::Malformed));
+    assert_eq!(verify(&pair(loser, loser)), Some(ConflictError::Malformed));
     let mut forged = winner.to_vec();
     *forged.last_mut().unwrap() ^= 1;
     for bytes in [pair(loser, &forged), pair(&forged, loser)] {
-        assert_eq!(verify(&bytes), Some(HeadRefused::Signature.into()));
+        assert_eq!(verify(&bytes), Some(HeadVerifyError::Signature.into()));
     }
     let foreign = conflict(&coesfeld(), ["a", "b"]).encode();
     assert!(matches!(verify(&foreign), Some(ConflictError::Refused(_))));
@@ -94,7 +94,7 @@ fn prefers_highest_position_then_lowest_id() {
     ];
     for (i, a) in ascending.iter().enumerate() {
         for (j, b) in ascending.iter().enumerate() {
-            assert_eq!(a.replaces(b), i > j, "{i} against {j}");
+            assert_eq!(a.supersedes(b), i > j, "{i} against {j}");
         }
     }
 }

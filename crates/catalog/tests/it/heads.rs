@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{
-    CATALOG_BYTES_MAX, Change, HEAD_BYTES_MAX, Head, HeadError, HeadRefused, LEAVES_MAX, LeafTree,
-    Ranked, Revision, RevisionError, parse_head, verify_head,
+    CATALOG_BYTES_MAX, Change, HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, LEAVES_MAX,
+    LeafTree, Ranked, Revision, RevisionError, parse_head, verify_head,
 };
 use kreisnetz_identity::{
     Class, DelegationError, Identity, NetworkId, ROOT_KEYS_MAX, SecretKey, Signer, Timestamp, cose,
@@ -19,7 +19,7 @@ use crate::signed::assert_golden_text;
 #[derive(Debug, PartialEq)]
 enum Invalid {
     Form(HeadError),
-    Refused(HeadRefused),
+    Refused(HeadVerifyError),
 }
 
 fn check(bytes: &[u8], identity: &Identity) -> Result<(), Invalid> {
@@ -100,10 +100,10 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
         (
             name,
             county.forge(edit),
-            Invalid::Form(HeadError::Bounds(field)),
+            Invalid::Form(HeadError::InvalidField(field)),
         )
     };
-    let refused = |name, bytes, why| (name, bytes, Invalid::Refused(why));
+    let refused = |name, bytes, error| (name, bytes, Invalid::Refused(error));
     let delegation = |name, seeds: &[u8]| {
         refused(
             name,
@@ -112,7 +112,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
         )
     };
     let signed_by = |seed| cose::sign1(&Head::clone(county.head()), &key(seed));
-    let elsewhere = NetworkId::derive("other", &[0x42; 16]);
+    let other_network = NetworkId::derive("other", &[0x42; 16]);
     vec![
         bounds("number 0", "seq", &|head| head.seq = 0),
         bounds("number 2 without prev", "prev", &|head| head.seq = 2),
@@ -145,23 +145,23 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
         ),
         refused(
             "another network",
-            county.forge(|head| head.network = elsewhere),
-            HeadRefused::Network,
+            county.forge(|head| head.network = other_network),
+            HeadVerifyError::WrongNetwork,
         ),
         refused(
             "signed by another key",
             signed_by(8),
-            HeadRefused::Signature,
+            HeadVerifyError::Signature,
         ),
         refused(
             "signed by the root key",
             signed_by(1),
-            HeadRefused::Signature,
+            HeadVerifyError::Signature,
         ),
         refused(
             "a head of another publisher",
             other.head().bytes().to_vec(),
-            DelegationError::Publisher.into(),
+            DelegationError::WrongPublisher.into(),
         ),
         delegation("a delegation without the root key", &[7]),
         delegation("a delegation without the signing key", &[1]),
@@ -234,7 +234,7 @@ fn exhausted_seq_requires_new_epoch() {
     county.publish_delta(vec![put("radweg", "Radweg")], 0);
     let last = county.verify(&county.forge(|head| head.seq = u64::MAX));
     let held = LeafTree::new(&county.leaves);
-    let next = Revision::after(Some(&last), &held, Vec::<Change>::new(), 0);
+    let next = Revision::next(Some(&last), &held, Vec::<Change>::new(), 0);
     assert_eq!(next.err(), Some(RevisionError::SeqExhausted));
     county.recover(2, key(8));
     assert!(county.head().rank() > last.rank());

@@ -15,15 +15,15 @@ const SIGNING: u8 = 7;
 /// Any payload, signed in the domain of `T`.
 #[derive(Deserialize, Serialize)]
 #[serde(transparent, bound = "")]
-struct Like<T>(Value, #[serde(skip)] std::marker::PhantomData<T>);
+struct RawPayload<T>(Value, #[serde(skip)] std::marker::PhantomData<T>);
 
-impl<T: Payload> Payload for Like<T> {
+impl<T: Payload> Payload for RawPayload<T> {
     const DOMAIN: &'static str = T::DOMAIN;
     const BYTES_MAX: usize = T::BYTES_MAX;
 }
 
 /// Returns the payload of a statement with some fields set.
-fn with<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) -> Like<T> {
+fn with_fields<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) -> RawPayload<T> {
     let mut payload = Vec::new();
     edited(statement, |parts| {
         payload.clone_from(parts[2].as_bytes().unwrap());
@@ -35,7 +35,7 @@ fn with<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) -> Like
         map.push((name.into(), value));
     }
     map.sort_by_key(|(key, _)| kreisnetz_canonical::encode(key));
-    Like(Value::Map(map), std::marker::PhantomData)
+    RawPayload(Value::Map(map), std::marker::PhantomData)
 }
 
 /// Edits the COSE envelope without re-signing.
@@ -45,7 +45,7 @@ fn edited(statement: &[u8], edit: impl FnOnce(&mut Vec<Value>)) -> Vec<u8> {
     kreisnetz_canonical::encode(&value)
 }
 
-fn long() -> Value {
+fn large_value() -> Value {
     Value::Bytes(vec![9; SIGNATURE_BYTES])
 }
 
@@ -55,7 +55,11 @@ fn other_algorithm() -> Value {
 }
 
 fn other_signature() -> Value {
-    Value::Array(vec![other_algorithm(), Value::Map(Vec::new()), long()])
+    Value::Array(vec![
+        other_algorithm(),
+        Value::Map(Vec::new()),
+        large_value(),
+    ])
 }
 
 fn cosigned(statement: &[u8]) -> Vec<u8> {
@@ -71,7 +75,7 @@ fn published() -> County {
 }
 
 fn head_with<const N: usize>(county: &County, fields: [(&str, Value); N]) -> Vec<u8> {
-    let payload: Like<Head> = with(county.head().bytes(), fields);
+    let payload: RawPayload<Head> = with_fields(county.head().bytes(), fields);
     cose::sign1(&payload, &key(SIGNING))
 }
 
@@ -84,28 +88,31 @@ pub(crate) fn extended_head(county: &County) -> Vec<u8> {
         ("delegation", delegation.into()),
         ("new", true.into()),
     ];
-    let payload: Like<Head> = with(county.head().bytes(), fields);
+    let payload: RawPayload<Head> = with_fields(county.head().bytes(), fields);
     cose::sign1(&payload, county.signer.key())
 }
 
 fn delegation_with(county: &County, field: (&str, Value)) -> Vec<u8> {
-    let payload: Like<Delegation> = with(county.signer.delegation().bytes(), [field]);
+    let payload: RawPayload<Delegation> = with_fields(county.signer.delegation().bytes(), [field]);
     cose::sign(&payload, &[&key(ROOT), &key(SIGNING)])
 }
 
 fn inception_with(field: (&str, Value)) -> Vec<u8> {
-    let payload: Like<Inception> = with(uelzen().signer.identity().bytes(), [field]);
+    let payload: RawPayload<Inception> = with_fields(uelzen().signer.identity().bytes(), [field]);
     cose::sign(&payload, &[&key(ROOT)])
 }
 
 #[test]
 fn unknown_fields_and_signatures_are_skipped() {
-    let inception = cosigned(&inception_with(("new", long())));
+    let inception = cosigned(&inception_with(("new", large_value())));
     assert!(Identity::verify(&inception, network()).is_ok());
 
     let county = published();
     let delegation = cosigned(&cosigned(&delegation_with(&county, ("new", 1.into()))));
-    let head = head_with(&county, [("delegation", delegation.into()), ("pq", long())]);
+    let head = head_with(
+        &county,
+        [("delegation", delegation.into()), ("pq", large_value())],
+    );
     assert_eq!(county.verify(&head).root, county.head().root);
 }
 
@@ -125,7 +132,7 @@ fn unknown_signature_cannot_replace_known_one() {
 fn third_party_cannot_extend_a_head() {
     let county = published();
     let edits: [fn(&mut Vec<Value>); 3] = [
-        |parts| parts.push(long()),
+        |parts| parts.push(large_value()),
         |parts| parts[1] = Value::Map(vec![(11.into(), other_signature())]),
         |parts| parts[3].as_bytes_mut().unwrap().push(0),
     ];
@@ -139,9 +146,9 @@ fn third_party_cannot_extend_a_head() {
 fn heads_differing_in_unknown_field_conflict() {
     let county = published();
     let [a, b] = [1, 2].map(|new| county.verify(&head_with(&county, [("new", new.into())])));
-    let conflict = Conflict::of(&a, &b).unwrap();
+    let conflict = Conflict::between(&a, &b).unwrap();
     let mut longer: Vec<Value> = ciborium::from_reader(&*conflict.encode()).unwrap();
-    longer.push(long());
+    longer.push(large_value());
     let longer = kreisnetz_canonical::encode(&longer);
     assert_eq!(
         Conflict::verify(&longer, county.signer.identity()),
@@ -154,9 +161,9 @@ fn distinguishes_later_from_malformed_heads() {
     let county = published();
     let filler = |bytes| ("new", Value::Bytes(vec![0; bytes]));
     let later = |head: &[u8]| match parse_head(head) {
-        Err(HeadError::UnknownVersion(why)) => Some(why),
+        Err(HeadError::UnknownVersion(reason)) => Some(reason),
         other => other
-            .map(|_| panic!("the head is readable"))
+            .map(|_| panic!("head should not parse"))
             .unwrap_or(None),
     };
     let v2 = || ("v", Value::from(2));
@@ -168,7 +175,7 @@ fn distinguishes_later_from_malformed_heads() {
         Some(Unsupported::Version(2))
     );
     let resigned = edited(county.head().bytes(), |parts| {
-        (parts[0], parts[3]) = (other_algorithm(), long());
+        (parts[0], parts[3]) = (other_algorithm(), large_value());
     });
     assert_eq!(later(&resigned), Some(Unsupported::Algorithm));
     let large = head_with(&county, [filler(20_000)]);
@@ -182,14 +189,14 @@ fn distinguishes_later_from_malformed_inceptions() {
     let resigned = edited(uelzen().signer.identity().bytes(), |parts| {
         parts[3] = Value::Array(vec![other_signature()]);
     });
-    for (inception, why) in [
+    for (inception, reason) in [
         (inception_with(("v", 2.into())), Unsupported::Version(2)),
         (inception_with(("class", "land".into())), Unsupported::Class),
         (resigned, Unsupported::Algorithm),
     ] {
         assert_eq!(
             Identity::verify(&inception, network()),
-            Err(IdentityError::UnknownVersion(why))
+            Err(IdentityError::UnknownVersion(reason))
         );
     }
 }

@@ -1,6 +1,6 @@
 //! Fork detection, merging, and deltas across forks.
 
-use kreisnetz_catalog::{BadCatalog, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
+use kreisnetz_catalog::{CatalogError, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
 use kreisnetz_testkit::{County, START, key, put, uelzen, withdraw};
 use proptest::prelude::*;
 
@@ -62,7 +62,7 @@ fn forked(common: &[Step], a: &[Step], b: &[Step]) -> [County; 2] {
 }
 
 fn merge(a: &County, b: &County) -> Merge {
-    Merge::of((a.head(), &a.leaves), (b.head(), &b.leaves))
+    Merge::new((a.head(), &a.leaves), (b.head(), &b.leaves))
 }
 
 fn detects_fork(loser: &County, winner: &County) -> bool {
@@ -174,7 +174,7 @@ proptest! {
         let higher = a.head().rank().max(b.head().rank());
         prop_assert_eq!(repair(&a, &b, 3).head().rank(), higher);
         prop_assert_eq!(repair(&b, &a, 4).head().rank(), higher);
-        prop_assert!(a.delta(Since::Nothing).verify(&[], |_| None).is_ok());
+        prop_assert!(a.delta(Since::Start).verify(&[], |_| None).is_ok());
     }
 
     #[test]
@@ -210,16 +210,16 @@ proptest! {
     fn honest_delta_fails_only_at_root(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
-        let [held, mut sender] = forked(&common, &a, &b);
+        let [stored, mut sender] = forked(&common, &a, &b);
         if let Some(steps) = recovered {
             sender.recover(2, key(8));
             sender = after(&sender, &steps);
         }
-        match sender.delta(Since::Held(held.head().seq)).verify(&held.leaves, |_| None) {
+        match sender.delta(Since::Seq(stored.head().seq)).verify(&stored.leaves, |_| None) {
             Ok(update) => prop_assert_eq!(update.leaves(), &sender.leaves),
-            Err(error) => prop_assert_eq!(error, BadCatalog::Root),
+            Err(error) => prop_assert_eq!(error, CatalogError::RootMismatch),
         }
-        let whole = sender.delta(Since::Nothing).verify(&held.leaves, |_| None).unwrap();
-        prop_assert_eq!(whole.leaves(), &sender.leaves);
+        let full = sender.delta(Since::Start).verify(&stored.leaves, |_| None).unwrap();
+        prop_assert_eq!(full.leaves(), &sender.leaves);
     }
 }

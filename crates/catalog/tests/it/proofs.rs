@@ -1,9 +1,9 @@
 //! Proof files and witnesses: their claims and their resistance to tampering.
 
 use kreisnetz_catalog::{
-    BadWitness, Change, Evidence, FrontierItem, Head, HeadRefused, InclusionPath, Leaf,
-    PROOF_WITNESSES_MAX, Proof, ProofError, ProofReport, ProvenClaim, Sight, VerifiedWitness,
-    Witness, seen_root,
+    Change, FrontierItem, Head, HeadRelation, HeadVerifyError, InclusionPath, Leaf,
+    PROOF_WITNESSES_MAX, Proof, ProofError, ProofInput, ProofReport, ProvenClaim, VerifiedWitness,
+    Witness, WitnessError, seen_root,
 };
 use kreisnetz_identity::{DelegationError, Identity, NetworkId, Verified};
 use kreisnetz_testkit::{County, DAY, START, coesfeld, key, network, slug, uelzen, withdraw};
@@ -39,7 +39,7 @@ impl Proofs for County {
     }
 
     fn item(&self) -> FrontierItem {
-        FrontierItem::of(self.head())
+        FrontierItem::from_head(self.head())
     }
 
     fn proof(&self, name: &str, witnesses: Witnesses) -> Result<Proof, ProofError> {
@@ -49,7 +49,7 @@ impl Proofs for County {
             .leaves
             .iter()
             .any(|leaf| *leaf.slug() == name && leaf.entry().is_some());
-        Proof::of(Evidence {
+        Proof::build(ProofInput {
             head: self.head(),
             identity: self.identity(),
             leaves: &self.leaves,
@@ -71,10 +71,11 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
 }
 
 /// Publishes a head of `by` with `seen` as its frontier, and returns its witness for `seen[0]`.
-fn word(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
+fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (
-        VerifiedWitness::of(head, &frontier(seen), &seen[0].identity().publisher()).unwrap(),
+        VerifiedWitness::from_frontier(head, &frontier(seen), &seen[0].identity().publisher())
+            .unwrap(),
         Identity::clone(by.identity()),
     )
 }
@@ -88,8 +89,8 @@ fn published() -> County {
 #[test]
 fn proves_entry_with_witnesses() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
-    let late = word(&mut loerrach, &[&uelzen], 9);
-    let early = word(&mut coesfeld, &[&uelzen, &loerrach], 3);
+    let late = witness_by(&mut loerrach, &[&uelzen], 9);
+    let early = witness_by(&mut coesfeld, &[&uelzen, &loerrach], 3);
     let report = uelzen.report("kuubu", vec![late, early]);
     assert!(
         matches!(&report.claim, ProvenClaim::Entry { leaf, bytes } if leaf.rev() == 1 && *bytes == entry("kuubu"))
@@ -107,7 +108,7 @@ fn proves_entry_with_witnesses() {
         report
             .witnesses
             .iter()
-            .all(|witness| witness.sight == Sight::This)
+            .all(|witness| witness.relation == HeadRelation::Same)
     );
     assert_eq!(report.witnessed_since(), Some(START.plus(3 * DAY)));
     assert_eq!(report.contradictions, []);
@@ -140,7 +141,7 @@ fn proves_withdrawal() {
         matches!(uelzen.report("kuubu", Vec::new()).claim, ProvenClaim::Withdrawn { leaf } if leaf.rev() == 2)
     );
     let bytes = entry("kuubu");
-    let evidence = Evidence {
+    let input = ProofInput {
         head: uelzen.head(),
         identity: uelzen.identity(),
         leaves: &uelzen.leaves,
@@ -148,15 +149,15 @@ fn proves_withdrawal() {
         entry: Some(&bytes),
         witnesses: Vec::new(),
     };
-    assert_eq!(Proof::of(evidence), Err(ProofError::Entry));
+    assert_eq!(Proof::build(input), Err(ProofError::Entry));
 }
 
 #[test]
-fn rejects_false_absence() {
+fn rejects_forged_absence() {
     let uelzen = published();
     let (mut without, name) = (uelzen.leaves.clone(), slug("kuubu"));
     without.retain(|leaf| *leaf.slug() != name);
-    let evidence = Evidence {
+    let input = ProofInput {
         head: uelzen.head(),
         identity: uelzen.identity(),
         leaves: &without,
@@ -164,7 +165,7 @@ fn rejects_false_absence() {
         entry: None,
         witnesses: Vec::new(),
     };
-    let bytes = Proof::of(evidence).unwrap().into_bytes();
+    let bytes = Proof::build(input).unwrap().into_bytes();
     assert_eq!(Proof::verify(&bytes, None), Err(ProofError::Neighbours));
 }
 
@@ -188,7 +189,7 @@ struct Forged<'a> {
 }
 
 impl<'a> Forged<'a> {
-    fn of(county: &'a County, slug: &'a str) -> Self {
+    fn new(county: &'a County, slug: &'a str) -> Self {
         let head = serde_bytes::Bytes::new(county.head().bytes());
         Self {
             v: 1,
@@ -209,17 +210,17 @@ impl<'a> Forged<'a> {
 fn rejects_path_with_wrong_tree_size() {
     let uelzen = published();
     let leaves: Vec<Vec<u8>> = uelzen.leaves.iter().map(Leaf::encode).collect();
-    let [first, _, last] = [0, 1, 2].map(|place| InclusionPath::of(&leaves, place).unwrap());
+    let [first, _, last] = [0, 1, 2].map(|index| InclusionPath::for_leaf(&leaves, index).unwrap());
     // The last of three leaves has the same path as the last of two.
     let moved = InclusionPath::new(1, 2, last.hashes().to_vec());
     assert!(
-        moved.leads_to(&uelzen.head().root, &leaves[2]),
-        "the root alone does not tell the size of its tree"
+        moved.proves(&uelzen.head().root, &leaves[2]),
+        "the root should not commit to the tree size"
     );
-    let row = |place: usize, path| (serde_bytes::ByteBuf::from(leaves[place].clone()), path);
+    let row = |index: usize, path| (serde_bytes::ByteBuf::from(leaves[index].clone()), path);
     let absent = Forged {
         neighbours: Some(vec![row(0, first), row(2, moved.clone())]),
-        ..Forged::of(&uelzen, "landraeume")
+        ..Forged::new(&uelzen, "landraeume")
     };
     assert_eq!(
         Proof::verify(&kreisnetz_canonical::encode(&absent), None),
@@ -231,7 +232,7 @@ fn rejects_path_with_wrong_tree_size() {
         leaf: Some(leaf.clone()),
         path: Some(path),
         entry: entry.clone(),
-        ..Forged::of(&uelzen, "radweg")
+        ..Forged::new(&uelzen, "radweg")
     };
     assert_eq!(
         Proof::verify(&kreisnetz_canonical::encode(&listed), None),
@@ -241,11 +242,11 @@ fn rejects_path_with_wrong_tree_size() {
         leaf: Some(leaf),
         path: Some(last),
         entry,
-        ..Forged::of(&uelzen, "radweg")
+        ..Forged::new(&uelzen, "radweg")
     };
     assert!(
         Proof::verify(&kreisnetz_canonical::encode(&honest), None).is_ok(),
-        "the forger's hand is not what is refused"
+        "hand-built proof with a correct path should verify"
     );
 }
 
@@ -253,24 +254,24 @@ fn rejects_path_with_wrong_tree_size() {
 fn rejects_any_changed_byte() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     loerrach.publish_seeing(Vec::new(), &[], 0);
-    let witness = word(&mut coesfeld, &[&uelzen, &loerrach], 3);
+    let witness = witness_by(&mut coesfeld, &[&uelzen, &loerrach], 3);
     for name in ["kuubu", "lama"] {
         let good = uelzen
             .proof(name, vec![witness.clone()])
             .unwrap()
             .into_bytes();
-        for place in 0..good.len() {
+        for index in 0..good.len() {
             let mut bad = good.clone();
-            bad[place] ^= 1 << (place % 8);
+            bad[index] ^= 1 << (index % 8);
             // Changing the slug can produce a valid absence proof for another slug between the same
             // neighbours.
-            let is_of_another_name = |report: ProofReport| {
+            let is_for_other_slug = |report: ProofReport| {
                 report.claim == ProvenClaim::Absent && report.slug != slug(name)
             };
             assert!(
-                Proof::verify(&bad, None).is_ok_and(is_of_another_name)
+                Proof::verify(&bad, None).is_ok_and(is_for_other_slug)
                     || Proof::verify(&bad, None).is_err(),
-                "byte {place}, {name}"
+                "byte {index}, {name}"
             );
         }
         assert!(Proof::verify(&good[..good.len() - 1], None).is_err());
@@ -281,7 +282,7 @@ fn rejects_any_changed_byte() {
 #[test]
 fn matches_golden_bytes() {
     let (uelzen, mut coesfeld) = (published(), coesfeld());
-    let witness = word(&mut coesfeld, &[&uelzen], 3);
+    let witness = witness_by(&mut coesfeld, &[&uelzen], 3);
     assert_golden("witness.hex", &witness.0.encode());
     assert_golden(
         "proof.hex",
@@ -297,8 +298,8 @@ fn matches_golden_bytes() {
 fn keeps_earliest_witnesses() {
     let uelzen = published();
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
-    let words = seeds.iter().zip(1..).map(|(seed, day)| {
-        word(
+    let statements = seeds.iter().zip(1..).map(|(seed, day)| {
+        witness_by(
             &mut County::with_keys(
                 network(),
                 "05558",
@@ -310,7 +311,7 @@ fn keeps_earliest_witnesses() {
             day,
         )
     });
-    let report = uelzen.report("kuubu", words.collect());
+    let report = uelzen.report("kuubu", statements.collect());
     assert_eq!(report.witnesses.len(), PROOF_WITNESSES_MAX);
     let last = report.witnesses.iter().map(|witness| witness.issued).max();
     assert_eq!(last, Some(START.plus(PROOF_WITNESSES_MAX as u64 * DAY)));
@@ -320,24 +321,30 @@ fn keeps_earliest_witnesses() {
 fn rejects_unexpected_network() {
     let bytes = published().proof("kuubu", Vec::new()).unwrap().into_bytes();
     let other = NetworkId::derive("kreisnetz", &[0x43; 16]);
-    assert_eq!(Proof::verify(&bytes, Some(other)), Err(ProofError::Network));
+    assert_eq!(
+        Proof::verify(&bytes, Some(other)),
+        Err(ProofError::WrongNetwork)
+    );
 }
 
 #[test]
 fn counts_later_but_not_earlier_heads() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
-    let before = word(&mut coesfeld, &[&uelzen], 1);
+    let before = witness_by(&mut coesfeld, &[&uelzen], 1);
     uelzen.publish_seeing(Vec::new(), &[], 2);
     let middle = uelzen.clone();
     uelzen.publish_seeing(Vec::new(), &[], 3);
-    let after = word(&mut loerrach, &[&uelzen], 4);
+    let after = witness_by(&mut loerrach, &[&uelzen], 4);
     let report = middle.report("kuubu", vec![before, after]);
-    let told: Vec<_> = report
+    let actual: Vec<_> = report
         .witnesses
         .iter()
-        .map(|witness| (witness.publisher.id, witness.sight, witness.position.seq))
+        .map(|witness| (witness.publisher.id, witness.relation, witness.position.seq))
         .collect();
-    assert_eq!(told, [(loerrach.identity().publisher(), Sight::Later, 3)]);
+    assert_eq!(
+        actual,
+        [(loerrach.identity().publisher(), HeadRelation::Later, 3)]
+    );
 }
 
 #[test]
@@ -347,13 +354,16 @@ fn reports_contradicting_witness() {
     uelzen.publish_seeing(vec![put("wahl")], &[], 2);
     shown_to_coesfeld.publish_seeing(vec![put("anderes")], &[], 2);
     let mut coesfeld = coesfeld();
-    let report = uelzen.report("kuubu", vec![word(&mut coesfeld, &[&shown_to_coesfeld], 3)]);
+    let report = uelzen.report(
+        "kuubu",
+        vec![witness_by(&mut coesfeld, &[&shown_to_coesfeld], 3)],
+    );
     assert_eq!(report.witnesses, []);
     assert_eq!(report.contradictions.len(), 1);
     assert_eq!(
         report.witnessed_since(),
         None,
-        "a contradiction is no witness"
+        "a contradiction should not count as a witness"
     );
 }
 
@@ -362,11 +372,11 @@ fn old_epoch_keeps_its_witnesses() {
     let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let mut recovered = old.clone();
     recovered.recover(2, key(8));
-    let words = vec![
-        word(&mut coesfeld, &[&old], 1),
-        word(&mut loerrach, &[&recovered], 2),
+    let statements = vec![
+        witness_by(&mut coesfeld, &[&old], 1),
+        witness_by(&mut loerrach, &[&recovered], 2),
     ];
-    let report = old.report("kuubu", words);
+    let report = old.report("kuubu", statements);
     let witnesses = report.witnesses.iter().map(|witness| witness.publisher.id);
     assert_eq!(Vec::from_iter(witnesses), [coesfeld.signer.publisher()]);
     assert_eq!(report.contradictions, []);
@@ -384,11 +394,11 @@ fn rejects_self_witness_and_wrong_author() {
         1,
         Vec::<()>::new(),
     ));
-    assert_eq!(Witness::parse(&own), Err(BadWitness::Own));
-    let (witness, identity) = word(&mut coesfeld, &[&uelzen], 3);
+    assert_eq!(Witness::parse(&own), Err(WitnessError::SelfWitness));
+    let (witness, identity) = witness_by(&mut coesfeld, &[&uelzen], 3);
     assert_eq!(
         Witness::verify(&witness.encode(), uelzen.identity()),
-        Err(HeadRefused::Delegation(DelegationError::Publisher).into())
+        Err(HeadVerifyError::Delegation(DelegationError::WrongPublisher).into())
     );
     assert_eq!(Witness::verify(&witness.encode(), &identity), Ok(witness));
 }
@@ -396,7 +406,7 @@ fn rejects_self_witness_and_wrong_author() {
 #[test]
 fn rejects_witness_of_unseen_head() {
     let (uelzen, mut coesfeld, loerrach) = (published(), coesfeld(), loerrach());
-    let (witness, identity) = word(&mut coesfeld, &[&uelzen], 3);
+    let (witness, identity) = witness_by(&mut coesfeld, &[&uelzen], 3);
     let invented = FrontierItem {
         publisher: loerrach.identity().publisher(),
         ..*witness.item()
@@ -408,9 +418,9 @@ fn rejects_witness_of_unseen_head() {
         1,
         Vec::<()>::new(),
     ));
-    assert_eq!(Witness::verify(&bytes, &identity), Err(BadWitness::Path));
+    assert_eq!(Witness::verify(&bytes, &identity), Err(WitnessError::Path));
     assert_eq!(
-        VerifiedWitness::of(witness.head().clone(), &[invented], &invented.publisher),
+        VerifiedWitness::from_frontier(witness.head().clone(), &[invented], &invented.publisher),
         None
     );
 }
@@ -421,11 +431,11 @@ proptest! {
     #[test]
     fn proves_presence_or_absence_correctly(
         names in proptest::collection::btree_set("[a-z]{1,3}", 0..20),
-        asked in "[a-z]{1,3}",
+        queried in "[a-z]{1,3}",
     ) {
         let mut uelzen = uelzen();
         uelzen.publish_seeing(names.iter().map(|name| put(name)).collect(), &[], 0);
-        for name in names.iter().chain([&asked]) {
+        for name in names.iter().chain([&queried]) {
             let is_listed = matches!(uelzen.report(name, Vec::new()).claim, ProvenClaim::Entry { .. });
             prop_assert_eq!(is_listed, names.contains(name), "{}", name);
         }

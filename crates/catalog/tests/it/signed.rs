@@ -1,6 +1,6 @@
 //! Golden encodings of leaves and heads, and delta verification.
 
-use kreisnetz_catalog::{BadCatalog, Change, Delta, Leaf, LeafTree, Since, merkle_root};
+use kreisnetz_catalog::{CatalogError, Change, Delta, Leaf, LeafTree, Since, merkle_root};
 use kreisnetz_testkit::{entry, put, uelzen, withdraw};
 use proptest::prelude::*;
 
@@ -54,16 +54,16 @@ fn follower_converges_with_author() {
             .map(ToString::to_string)
             .collect::<Vec<_>>(),
         ["a"],
-        "under the purge floor the tombstone is gone"
+        "tombstone below the purge floor should be removed"
     );
     assert_eq!(
         author
-            .delta(Since::Nothing)
+            .delta(Since::Start)
             .verify(&[], |_| None)
             .unwrap()
             .leaves(),
         third.leaves(),
-        "the whole list gives the same"
+        "full delta should give the same leaves"
     );
 }
 
@@ -83,25 +83,28 @@ fn rejects_tampered_deltas() {
     assert!(good.clone().verify(first.leaves(), |_| None).is_ok());
     assert_eq!(
         refused(&|delta| drop(delta.leaves.remove(0))),
-        BadCatalog::Root
+        CatalogError::RootMismatch
     );
-    assert_eq!(refused(&|delta| delta.leaves.reverse()), BadCatalog::Order);
+    assert_eq!(
+        refused(&|delta| delta.leaves.reverse()),
+        CatalogError::Unsorted
+    );
     assert_eq!(
         refused(&|delta| drop(delta.entries.remove(0))),
-        BadCatalog::Missing("a".parse().unwrap())
+        CatalogError::MissingEntry("a".parse().unwrap())
     );
     assert_eq!(
         refused(&|delta| delta.entries.push(b"\x01".to_vec())),
-        BadCatalog::Unlisted
+        CatalogError::UnlistedEntry
     );
     assert!(matches!(
         refused(&|delta| delta.entries[0] = entry("kuubu", "kuubu")),
-        BadCatalog::Missing(_)
+        CatalogError::MissingEntry(_)
     ));
     assert_eq!(
         good.verify(&[], |_| None).unwrap_err(),
-        BadCatalog::Root,
-        "on another base it is not the catalog of the head"
+        CatalogError::RootMismatch,
+        "delta should not verify against another base"
     );
 }
 
@@ -110,13 +113,13 @@ fn blocked_entry_is_optional_and_dropped() {
     let sent = uelzen().publish_delta(vec![put("a", "a"), put("b", "b")], 0);
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
-    let blocked = stripped.absent();
+    let blocked = stripped.absent_slugs();
     assert_eq!(
         Vec::from_iter(blocked.iter().map(|slug| slug.as_str())),
         ["a"]
     );
     for delta in [sent, stripped] {
-        let update = delta.verify_without(&LeafTree::default(), &blocked, |_| None);
+        let update = delta.verify_excluding(&LeafTree::default(), &blocked, |_| None);
         let update = update.unwrap();
         assert_eq!(update.leaves().len(), 2);
         assert_eq!(
@@ -127,7 +130,7 @@ fn blocked_entry_is_optional_and_dropped() {
 }
 
 /// Returns a validly signed catalog whose leaf `kuubu` references `bytes`.
-fn catalog_naming(bytes: &[u8]) -> Delta {
+fn catalog_referencing(bytes: &[u8]) -> Delta {
     let mut author = uelzen();
     author.publish_delta(Vec::new(), 0);
     let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 1, bytes);
@@ -137,7 +140,7 @@ fn catalog_naming(bytes: &[u8]) -> Delta {
     });
     Delta {
         head: author.verify(&head),
-        since: Since::Nothing,
+        since: Since::Start,
         leaves: vec![leaf],
         entries: vec![bytes.to_vec()],
     }
@@ -145,8 +148,8 @@ fn catalog_naming(bytes: &[u8]) -> Delta {
 
 #[test]
 fn refuses_entry_contradicting_its_leaf() {
-    let verify = |bytes: &[u8]| catalog_naming(bytes).verify(&[], |_| None).err();
-    let refused = Some(BadCatalog::Entry("kuubu".parse().unwrap()));
+    let verify = |bytes: &[u8]| catalog_referencing(bytes).verify(&[], |_| None).err();
+    let refused = Some(CatalogError::InvalidEntry("kuubu".parse().unwrap()));
     assert_eq!(verify(&entry("kuubu", "kuubu")), None);
     assert_eq!(verify(&entry("another", "kuubu")), refused);
     assert_eq!(verify(&[0xbf, 0xff]), refused);
@@ -154,11 +157,14 @@ fn refuses_entry_contradicting_its_leaf() {
 
 #[test]
 fn leaf_cannot_rename_stored_entry() {
-    let held = entry("another", "kuubu");
-    let mut delta = catalog_naming(&held);
+    let stored = entry("another", "kuubu");
+    let mut delta = catalog_referencing(&stored);
     delta.entries.clear();
-    let refused = delta.verify(&[], |_| Some(held.clone())).unwrap_err();
-    assert_eq!(refused, BadCatalog::Entry("kuubu".parse().unwrap()));
+    let refused = delta.verify(&[], |_| Some(stored.clone())).unwrap_err();
+    assert_eq!(
+        refused,
+        CatalogError::InvalidEntry("kuubu".parse().unwrap())
+    );
 }
 
 proptest! {
@@ -174,7 +180,7 @@ proptest! {
         shuffled.reverse();
         let (mut one, mut other) = (uelzen(), uelzen());
         prop_assert_eq!(one.publish_delta(changes, 0).head, other.publish_delta(shuffled, 0).head);
-        let of = |leaves: &[Leaf]| leaves.iter().map(|leaf| (leaf.slug().clone(), leaf.entry())).collect::<Vec<_>>();
-        prop_assert_eq!(of(&one.leaves), of(&two.leaves));
+        let contents = |leaves: &[Leaf]| leaves.iter().map(|leaf| (leaf.slug().clone(), leaf.entry())).collect::<Vec<_>>();
+        prop_assert_eq!(contents(&one.leaves), contents(&two.leaves));
     }
 }

@@ -104,7 +104,7 @@ impl Client {
 
 /// Forwards a response body to a queue. A truncated body ends with `truncated`.
 fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
-    let (sender, receiver) = chunks::queue();
+    let (sender, receiver) = chunks::channel();
     tokio::spawn(async move {
         while let Some(frame) = body.frame().await {
             let chunk = match frame.map(Frame::into_data) {

@@ -8,7 +8,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
 use super::status::foreign_heads;
-use crate::render::layout::{marked, said};
+use crate::render::layout::{marked_line, message_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -22,13 +22,13 @@ pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result
     if session.needs_confirmation() {
         let heads = send(session, None, true).await?.data.foreign_heads;
         if heads.count > 0 {
-            session.confirm_plan(&plan(&heads, session.screen), "acknowledge-go-on")?;
+            session.confirm_plan(&render_plan(&heads, session.screen), "acknowledge-go-on")?;
         }
         count = Some(heads.count);
     }
-    let answer = send(session, count, session.global.dry_run).await?;
+    let response = send(session, count, session.global.dry_run).await?;
     session.start("acknowledge")?;
-    session.print(&answer, |answer, screen| text(&answer.data, screen))?;
+    session.print(&response, |response, screen| render(&response.data, screen))?;
     Ok(0)
 }
 
@@ -41,25 +41,25 @@ async fn send(
     if client.is_running().await {
         return client.call(&request).await;
     }
-    let now = Clock::of_environment()?.now();
+    let now = Clock::from_env()?.now();
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }
 
 /// Renders the foreign heads, with a warning about the effect of acknowledging them.
-fn plan(heads: &ForeignHeads, screen: &Screen) -> String {
-    let warning = marked(screen, Mark::Warning, "acknowledge-plan", &Args::default());
+fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
+    let warning = marked_line(screen, Mark::Warning, "acknowledge-plan", &Args::default());
     foreign_heads(heads, screen) + &warning
 }
 
 /// Renders the result, or the plan for a dry run.
-fn text(data: &AcknowledgeData, screen: &Screen) -> String {
+fn render(data: &AcknowledgeData, screen: &Screen) -> String {
     let heads = &data.foreign_heads;
     if heads.count == 0 {
-        said(screen, "acknowledge-nothing", &Args::default())
+        message_line(screen, "acknowledge-nothing", &Args::default())
     } else if data.dry_run {
-        plan(heads, screen)
+        render_plan(heads, screen)
     } else {
-        let done = marked(screen, Mark::Good, "acknowledge-done", &Args::default());
+        let done = marked_line(screen, Mark::Success, "acknowledge-done", &Args::default());
         foreign_heads(heads, screen) + &done
     }
 }

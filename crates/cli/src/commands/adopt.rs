@@ -5,16 +5,16 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, Answer, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
+    AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
 };
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, STAGE};
 use kreisnetz_present::wording::labels;
 
-use crate::args::{Choice, number};
+use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
-use crate::connect::node;
-use crate::render::layout::{Fact, facts, marked, next, said, undo};
+use crate::connect::require_node;
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -35,7 +35,7 @@ pub(super) struct AdoptArgs {
     cost_once: Option<String>,
     #[arg(long, value_name = "EUR")]
     cost_year: Option<String>,
-    #[arg(long, value_name = "N", value_parser = number)]
+    #[arg(long, value_name = "N", value_parser = parse_number)]
     effort_days: Option<u64>,
     #[arg(long, value_name = "DIR")]
     to: Option<PathBuf>,
@@ -68,23 +68,23 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
     if session.needs_confirmation() {
         request.shown = Some(confirm(session, &request).await?);
     }
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let fetched = fetch_files(session, &client, &request, args.to.as_deref()).await?;
     let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
-    let mut answer = client
+    let mut response = client
         .call(&AdoptRequest {
             shown: request.shown.clone().or(entry),
             ..request
         })
         .await?;
     if let Some((_, fetched)) = fetched {
-        answer.data.to = args
+        response.data.to = args
             .to
             .filter(|_| fetched.manifest.is_some())
             .map(|to| to.display().to_string());
-        answer.data.brought(fetched);
+        response.data.merge_fetch(fetched);
     }
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
@@ -95,9 +95,10 @@ async fn confirm(session: &mut Session<'_>, request: &AdoptRequest) -> Result<St
         no_files: true,
         ..request.clone()
     };
-    let planned = node(session).await?.call(&preview).await?.data;
-    let shown = plan(&planned, session.screen) + &stated(request, session.screen);
-    session.confirm_plan(&shown, "adopt-go-on")?;
+    let planned = require_node(session).await?.call(&preview).await?.data;
+    let summary =
+        render_plan(&planned, session.screen) + &render_disclosures(request, session.screen);
+    session.confirm_plan(&summary, "adopt-go-on")?;
     Ok(planned.entry)
 }
 
@@ -137,13 +138,13 @@ async fn fetch_files(
     if adoption.no_files || plan.total_bytes == 0 {
         return Ok(None);
     }
-    let asked = FetchRequest {
+    let request = FetchRequest {
         reference: plan.reference,
         entry: Some(plan.digest),
         path: None,
         dry_run: adoption.dry_run,
     };
-    let fetched = fetch(session, client, &asked).await?;
+    let fetched = fetch(session, client, &request).await?;
     if let Some(to) = to.filter(|_| !adoption.dry_run && fetched.manifest.is_some()) {
         export(session, client, &fetched, to).await?;
     }
@@ -164,27 +165,38 @@ async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failur
 }
 
 /// Renders the signed adoption, the undo command and the next step.
-pub(super) fn text(answer: &Answer<AdoptData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<AdoptData>, screen: &Screen) -> String {
+    let data = &response.data;
     if data.head.is_none() {
-        return plan(data, screen) + &said(screen, "nothing-written", &Args::default());
+        return render_plan(data, screen)
+            + &message_line(screen, "nothing-written", &Args::default());
     }
-    let mut text = String::new();
+    let mut out = String::new();
     if !data.files.is_empty() {
-        let told =
+        let msg_args =
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
-        text.push_str(&marked(screen, Mark::Good, "adopt-files", &told));
+        out.push_str(&marked_line(
+            screen,
+            Mark::Success,
+            "adopt-files",
+            &msg_args,
+        ));
     }
-    let told = args!["seq" => data.seq.to_string()];
-    text.push_str(&marked(screen, Mark::Good, "adopt-signed", &told));
-    text.push_str(&undo(screen, data.undo.as_deref()));
-    text + &next(screen, "adopt-next", &Args::default())
+    let msg_args = args!["seq" => data.seq.to_string()];
+    out.push_str(&marked_line(
+        screen,
+        Mark::Success,
+        "adopt-signed",
+        &msg_args,
+    ));
+    out.push_str(&undo(screen, data.undo.as_deref()));
+    out + &next_hint(screen, "adopt-next", &Args::default())
 }
 
 /// Renders the optional details that the adoption will make public, such as note and costs.
-fn stated(request: &AdoptRequest, screen: &Screen) -> String {
+fn render_disclosures(request: &AdoptRequest, screen: &Screen) -> String {
     let days = request.effort_days.map(|days| days.to_string());
-    let given = [
+    let details = [
         ("adopt-note", request.note.clone()),
         ("adopt-cost-once", request.cost_once.clone()),
         ("adopt-cost-year", request.cost_year.clone()),
@@ -197,34 +209,34 @@ fn stated(request: &AdoptRequest, screen: &Screen) -> String {
                 .map(|model| labels::term(&OPERATING_MODEL, screen.language, model)),
         ),
     ];
-    let given = given
+    let details = details
         .into_iter()
         .filter_map(|(key, value)| Some(Fact::new(screen, key, terminal::line(&value?))));
-    facts(screen, &given.collect::<Vec<_>>())
+    facts(screen, &details.collect::<Vec<_>>())
 }
 
 /// Renders the adoption that would be signed.
-fn plan(data: &AdoptData, screen: &Screen) -> String {
-    let mut told = args![
+fn render_plan(data: &AdoptData, screen: &Screen) -> String {
+    let mut msg_args = args![
         "ref" => &data.reference,
         "stage" => labels::stage(screen.language, &data.stage),
         "seq" => data.seq.to_string(),
     ];
     let key = match &data.version {
         Some(version) => {
-            told.set("version", version);
+            msg_args.set("version", version);
             "adopt-would-version"
         }
         None => "adopt-would",
     };
-    let mut text = said(screen, key, &told);
+    let mut text = message_line(screen, key, &msg_args);
     let is_fetched = !data.files.is_empty();
     if is_fetched {
-        text.push_str(&planned_files(data, screen));
+        text.push_str(&render_planned_files(data, screen));
     }
-    let mut plan = Vec::new();
+    let mut rows = Vec::new();
     if let Some(offered) = &data.offered {
-        plan.push(Fact::new(
+        rows.push(Fact::new(
             screen,
             "adopt-offered",
             screen
@@ -233,19 +245,19 @@ fn plan(data: &AdoptData, screen: &Screen) -> String {
         ));
     }
     if let Some(licence) = &data.licence {
-        plan.push(Fact::new(screen, "adopt-licence", licence.as_untrusted()));
+        rows.push(Fact::new(screen, "adopt-licence", licence.as_untrusted()));
     }
     if let Some(needs) = &data.needs {
-        plan.push(Fact::new(screen, "adopt-needs", needs.as_untrusted()));
+        rows.push(Fact::new(screen, "adopt-needs", needs.as_untrusted()));
     }
     if data.total_bytes > 0 && !is_fetched {
-        plan.push(Fact::new(
+        rows.push(Fact::new(
             screen,
             "show-files",
             size(screen.language, data.total_bytes),
         ));
     }
-    plan.push(Fact::new(
+    rows.push(Fact::new(
         screen,
         "adopt-public",
         screen
@@ -253,23 +265,23 @@ fn plan(data: &AdoptData, screen: &Screen) -> String {
             .text("adopt-public-what", &args!["ref" => &data.adoption_ref]),
     ));
     if let Some(undo) = &data.undo {
-        plan.push(Fact::new(screen, "adopt-undo", undo));
+        rows.push(Fact::new(screen, "adopt-undo", undo));
     }
-    text + &facts(screen, &plan)
+    text + &facts(screen, &rows)
 }
 
-fn planned_files(data: &AdoptData, screen: &Screen) -> String {
-    let mut told =
+fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {
+    let mut msg_args =
         args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
     if data.fetched_bytes == 0 {
-        return said(screen, "adopt-would-held", &told);
+        return message_line(screen, "adopt-would-held", &msg_args);
     }
     let holders: Vec<&str> = data
         .holders
         .iter()
         .map(|holder| holder.slug.as_str())
         .collect();
-    told.set("missing", size(screen.language, data.fetched_bytes));
-    told.set("holders", holders.join(", "));
-    said(screen, "adopt-would-fetch", &told)
+    msg_args.set("missing", size(screen.language, data.fetched_bytes));
+    msg_args.set("holders", holders.join(", "));
+    message_line(screen, "adopt-would-fetch", &msg_args)
 }

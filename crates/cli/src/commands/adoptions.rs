@@ -4,17 +4,17 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, Answer, terminal};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, terminal};
 use kreisnetz_entries::vocabulary::STAGE;
 use kreisnetz_present::sheet;
-use kreisnetz_present::wording::text::joined;
+use kreisnetz_present::wording::text::join_nonempty;
 use kreisnetz_present::wording::{labels, notices};
 
 use super::adopters::date;
 use crate::args::Choice;
 use crate::connect::open;
 use crate::output_file;
-use crate::render::layout::{marked, next, said};
+use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -36,22 +36,26 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
         newer: args.newer,
         stage: args.stage.clone(),
     };
-    let answer = open(session).await?.call(&request).await?;
+    let response = open(session).await?.call(&request).await?;
     if args.file.is_some() {
-        let table = sheet::adoptions::sheet(&answer.data, session.output.language);
-        return output_file::write_table(session, args.file.clone(), answer.source, &table);
+        let table = sheet::adoptions::sheet(&response.data, session.output.language);
+        return output_file::write_table(session, args.file.clone(), response.source, &table);
     }
-    session.remember(
+    session.remember_rows(
         "adoptions",
-        answer.data.items.iter().map(|item| item.reference.clone()),
+        response
+            .data
+            .items
+            .iter()
+            .map(|item| item.reference.clone()),
     );
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Renders one row per adoption, followed by a hint if updates are available.
-pub(super) fn text(answer: &Answer<AdoptionsData>, screen: &Screen) -> String {
-    let items = &answer.data.items;
+pub(super) fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
+    let items = &response.data.items;
     let columns = vec![
         Column::row_number(),
         Column::reference(screen, "column-entry"),
@@ -59,44 +63,44 @@ pub(super) fn text(answer: &Answer<AdoptionsData>, screen: &Screen) -> String {
         Column::text(screen, "column-since"),
         Column::text(screen, "column-version"),
         Column::text(screen, "column-confirm-by"),
-        Column::text(screen, "column-state").for_programs(),
+        Column::text(screen, "column-state").pipe_only(),
     ];
     let mut table = Table::new(screen, columns);
     for (index, item) in items.iter().enumerate() {
         table.row(row(index + 1, item, screen));
     }
-    let mut text = table.text();
-    if screen.form() == Layout::Pipe {
-        return text;
+    let mut out = table.render();
+    if screen.layout() == Layout::Pipe {
+        return out;
     }
     if items.is_empty() {
-        return said(screen, "adoptions-none", &Args::default())
-            + &next(screen, "adoptions-next-none", &Args::default());
+        return message_line(screen, "adoptions-none", &Args::default())
+            + &next_hint(screen, "adoptions-next-none", &Args::default());
     }
-    if screen.form() == Layout::Accessible {
-        text.push('\n');
+    if screen.layout() == Layout::Accessible {
+        out.push('\n');
     }
     for item in items.iter().filter(|item| item.files_unconfirmed) {
-        let place = args!["where" => &item.reference];
-        text.push_str(&marked(
+        let msg_args = args!["where" => &item.reference];
+        out.push_str(&marked_line(
             screen,
             Mark::Warning,
             "warning-files_unconfirmed",
-            &place,
+            &msg_args,
         ));
     }
     for item in items {
-        text.push_str(&super::inbox::sentences(&item.notices, screen));
+        out.push_str(&super::inbox::render_notices(&item.notices, screen));
     }
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
-    text.push_str(&said(
+    out.push_str(&message_line(
         screen,
         "adoptions-count",
         &args!["count" => items.len(), "newer" => newer.len()],
     ));
     match newer.first() {
-        Some(item) => text + &next(screen, "adoptions-next", &args!["ref" => &item.reference]),
-        None => text,
+        Some(item) => out + &next_hint(screen, "adoptions-next", &args!["ref" => &item.reference]),
+        None => out,
     }
 }
 
@@ -114,7 +118,7 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
     let language = screen.language;
     let revised = (latest.as_ref() == Some(&version)).then(|| language.say("inbox-what-revised"));
     let state = notices::provider_state(language, item).or(revised);
-    let marks = joined([state, notices::silence(language, item)], ", ");
+    let marks = join_nonempty([state, notices::silence_badge(language, item)], ", ");
     let versions = match latest.filter(|latest| *latest != version) {
         Some(latest) => language.text(
             "version-change",
@@ -122,18 +126,18 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         ),
         None => version.clone(),
     };
-    let shown = if marks.is_empty() {
+    let version_text = if marks.is_empty() {
         versions
     } else {
         format!("{versions} ({marks})").trim_start().to_owned()
     };
     vec![
-        Cell::same(number.to_string()),
-        Cell::same(&item.reference),
-        Cell::of(labels::stage(screen.language, &item.stage), &item.stage),
+        Cell::literal(number.to_string()),
+        Cell::literal(&item.reference),
+        Cell::new(labels::stage(screen.language, &item.stage), &item.stage),
         date(screen.language, item.since),
-        Cell::of(shown, version),
+        Cell::new(version_text, version),
         date(screen.language, item.confirm_by),
-        Cell::same(item.provider_state.as_deref().unwrap_or_default()),
+        Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
     ]
 }

@@ -4,24 +4,24 @@ use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use kreisnetz_admin::backup::{self, BackupRequest, file_name, is_of};
+use kreisnetz_admin::backup::{self, BackupRequest, belongs_to, file_name};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, day_of, size};
+use kreisnetz_api::i18n::{Args, args, size, utc_day};
 use kreisnetz_api::{
-    Answer, BackupData, BackupListData, ExportRequest, PublisherRequest, Source, StatusRequest,
-    terminal,
+    ApiResponse, BackupData, BackupListData, ExportRequest, PublisherRequest, Source,
+    StatusRequest, terminal,
 };
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
 use crate::connect::open_after_start;
-use crate::render::layout::{Fact, facts, marked, next, said};
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Alias for the local publisher.
-const OWN: &str = "self";
+const SELF_ALIAS: &str = "self";
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "backup", alias = "sicherung")]
@@ -65,9 +65,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
         Some(BackupAction::List { dir }) => print_list(session, dir),
         Some(BackupAction::Create { dir }) => create(session, dir).await,
         Some(BackupAction::Verify { file }) => {
-            let file = file.map_or_else(|| last_written(session), Ok)?;
-            let data = backup::perform(session.loaded, BackupRequest::Verify { file })?;
-            print(session, data, verified)
+            let file = file.map_or_else(|| latest_backup(session), Ok)?;
+            let data = backup::run(session.loaded, BackupRequest::Verify { file })?;
+            print(session, data, render_verified)
         }
         Some(BackupAction::Restore {
             file,
@@ -82,8 +82,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
                 dry_run,
                 now: session.output.now,
             };
-            let data = backup::perform(session.loaded, request)?;
-            print(session, data, restored)
+            let data = backup::run(session.loaded, request)?;
+            print(session, data, render_restored)
         }
     }
 }
@@ -91,10 +91,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
 async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
     let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
-    let access = open_after_start(session).await?;
-    let own = access
+    let backend = open_after_start(session).await?;
+    let own = backend
         .call(&PublisherRequest {
-            county: OWN.to_owned(),
+            county: SELF_ALIAS.to_owned(),
         })
         .await?
         .data
@@ -111,15 +111,15 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
             slug: own.stable_slug().to_owned(),
             ..BackupData::default()
         };
-        return print(session, data, created);
+        return print(session, data, render_created);
     }
-    let export: Export = access
+    let export: Export = backend
         .export(&ExportRequest {
             publisher: vec![own.id.clone()],
             before_erasure: None,
         })
         .await
-        .map_err(|failure| match failure.slug() {
+        .map_err(|failure| match failure.code() {
             ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
             _ => failure,
         })?;
@@ -127,18 +127,18 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     if is_configured && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
-    let mut spool = AtomicFile::beside(&target.with_extension("catalog"), SECRET_MODE)?;
+    let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
     let catalog = spool
         .file()
         .map(|file| file.try_clone())
         .transpose()
         .map_err(Failure::internal)?;
-    let catalog = catalog.ok_or_else(|| Failure::internal("a new file without a file"))?;
-    let (pieces, copy) = (
+    let catalog = catalog.ok_or_else(|| Failure::internal("spool file is not open"))?;
+    let (reader, copy) = (
         ChunkReader::new(export.chunks),
         catalog.try_clone().map_err(Failure::internal)?,
     );
-    tokio::task::spawn_blocking(move || receive(pieces, copy))
+    tokio::task::spawn_blocking(move || copy_to_file(reader, copy))
         .await
         .map_err(Failure::internal)??;
     let request = BackupRequest::Create {
@@ -147,22 +147,22 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         target,
         now: session.output.now,
     };
-    let mut data = backup::perform(session.loaded, request)?;
+    let mut data = backup::run(session.loaded, request)?;
     drop(spool);
     // Query the status last, to catch an alarm raised during the export.
-    let status = access.call(&StatusRequest::default()).await?.data;
+    let status = backend.call(&StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
-        let answer = Answer::new(data, session.output.now, Source::Node);
-        let answer = answer.warn("backup_during_alarm", None);
-        return session.print(&answer, created).map(|()| 0);
+        let response = ApiResponse::new(data, session.output.now, Source::Node);
+        let response = response.warn("backup_during_alarm", None);
+        return session.print(&response, render_created).map(|()| 0);
     }
     data.removed = prune(session, &folder, &data)?;
-    print(session, data, created)
+    print(session, data, render_created)
 }
 
-fn receive(mut pieces: ChunkReader, mut file: File) -> Result<(), Failure> {
-    io::copy(&mut pieces, &mut file)
-        .map_err(|error| chunks::failure_of(error, "writing the backup"))?;
+fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> {
+    io::copy(&mut reader, &mut file)
+        .map_err(|error| chunks::into_failure(error, "writing the backup"))?;
     file.flush().map_err(Failure::internal)
 }
 
@@ -180,37 +180,38 @@ fn prune(
     let is_own = |path: &Path| {
         path.file_name()
             .and_then(|name| name.to_str())
-            .is_some_and(|name| is_of(name, &created.slug))
+            .is_some_and(|name| belongs_to(name, &created.slug))
     };
     // Always keep the new backup, even if older backups have later timestamps because the clock was
     // wrong.
-    let others = backup::list(folder)?
-        .into_iter()
-        .filter(|note| note.file != created.file && is_own(Path::new(&note.file)));
+    let others = backup::list(folder)?.into_iter().filter(|backup_file| {
+        backup_file.file != created.file && is_own(Path::new(&backup_file.file))
+    });
     let mut removed = Vec::new();
-    for note in others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
+    for backup_file in
+        others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
     {
-        std::fs::remove_file(&note.file)
-            .map_err(|error| kreisnetz_home::io_failure(Path::new(&note.file), &error))?;
-        removed.push(note.file);
+        std::fs::remove_file(&backup_file.file)
+            .map_err(|error| kreisnetz_home::io_failure(Path::new(&backup_file.file), &error))?;
+        removed.push(backup_file.file);
     }
     Ok(removed)
 }
 
 fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
     let items = backup::list(&folder(session, dir)?)?;
-    let answer = Answer::new(BackupListData { items }, session.output.now, Source::Node);
-    session.print(&answer, list)?;
+    let response = ApiResponse::new(BackupListData { items }, session.output.now, Source::Node);
+    session.print(&response, render_list)?;
     Ok(0)
 }
 
 /// Returns the most recently modified backup in the configured folder.
-fn last_written(session: &Session<'_>) -> Result<PathBuf, Failure> {
+fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
     let folder =
         folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
     backup::list(&folder)?
         .into_iter()
-        .map(|note| PathBuf::from(note.file))
+        .map(|backup_file| PathBuf::from(backup_file.file))
         .max_by_key(|file| {
             (
                 file.metadata().and_then(|file| file.modified()).ok(),
@@ -225,10 +226,10 @@ fn last_written(session: &Session<'_>) -> Result<PathBuf, Failure> {
         })
 }
 
-/// Returns `named`, falling back to the configured backup folder.
-fn folder(session: &Session<'_>, named: Option<PathBuf>) -> Result<PathBuf, Failure> {
-    let set = named.or_else(|| session.config().backup.folder(&Home::new(session.home())));
-    set.ok_or_else(|| {
+/// Returns `explicit`, falling back to the configured backup folder.
+fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, Failure> {
+    let folder = explicit.or_else(|| session.config().backup.folder(&Home::new(session.home())));
+    folder.ok_or_else(|| {
         Failure::new(ErrorCode::MissingInput)
             .with("flag", "DIR")
             .hint("backup_dir")
@@ -238,28 +239,28 @@ fn folder(session: &Session<'_>, named: Option<PathBuf>) -> Result<PathBuf, Fail
 fn print(
     session: &mut Session<'_>,
     data: BackupData,
-    text: fn(&Answer<BackupData>, &Screen) -> String,
+    text: fn(&ApiResponse<BackupData>, &Screen) -> String,
 ) -> Result<u8, Failure> {
-    let answer = Answer::new(data, session.output.now, Source::Node);
-    session.print(&answer, text).map(|()| 0)
+    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    session.print(&response, text).map(|()| 0)
 }
 
 /// Renders a new backup, what it excludes, and any old backups that were deleted.
-fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
-    let data = &answer.data;
+fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let data = &response.data;
     if data.dry_run {
-        return said(screen, "backup-would", &args!["file" => &data.file])
-            + &said(screen, "nothing-written", &Args::default());
+        return message_line(screen, "backup-would", &args!["file" => &data.file])
+            + &message_line(screen, "nothing-written", &Args::default());
     }
-    let mut text = marked(
+    let mut text = marked_line(
         screen,
-        Mark::Good,
+        Mark::Success,
         "backup-done",
         &message_args(data, screen),
     );
-    text.push_str(&said(screen, "backup-without", &Args::default()));
+    text.push_str(&message_line(screen, "backup-without", &Args::default()));
     if !data.signed {
-        text.push_str(&marked(
+        text.push_str(&marked_line(
             screen,
             Mark::Warning,
             "backup-unsigned",
@@ -267,7 +268,7 @@ fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
         ));
     }
     if !data.outside.is_empty() {
-        text.push_str(&marked(
+        text.push_str(&marked_line(
             screen,
             Mark::Warning,
             "backup-outside",
@@ -275,37 +276,37 @@ fn created(answer: &Answer<BackupData>, screen: &Screen) -> String {
         ));
     }
     for file in &data.removed {
-        text.push_str(&said(
+        text.push_str(&message_line(
             screen,
             "backup-removed",
             &args!["file" => terminal::line(file)],
         ));
     }
-    text + &next(screen, "backup-next", &args!["file" => &data.file])
+    text + &next_hint(screen, "backup-next", &args!["file" => &data.file])
 }
 
 /// Renders a verified backup's contents and its owner's check digits.
-fn verified(answer: &Answer<BackupData>, screen: &Screen) -> String {
-    let digits = Fact::new(screen, "backup-digits", &answer.data.check_digits);
-    marked(
+fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let digits = Fact::new(screen, "backup-digits", &response.data.check_digits);
+    marked_line(
         screen,
-        Mark::Good,
+        Mark::Success,
         "backup-holds",
-        &message_args(&answer.data, screen),
-    ) + &marked(screen, Mark::Good, "backup-rehearsed", &Args::default())
+        &message_args(&response.data, screen),
+    ) + &marked_line(screen, Mark::Success, "backup-rehearsed", &Args::default())
         + &facts(screen, &[digits])
 }
 
 /// Renders a restored backup, the location of the replaced data, and the steps required before the
 /// node can sign.
-fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
-    let mut args = message_args(&answer.data, screen);
-    args.set("home", answer.data.home.as_deref().unwrap_or_default());
-    let text = came_back(&answer.data, screen, &args);
-    if answer.data.signed {
+fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let mut args = message_args(&response.data, screen);
+    args.set("home", response.data.home.as_deref().unwrap_or_default());
+    let text = render_restore_outcome(&response.data, screen, &args);
+    if response.data.signed {
         text
     } else {
-        text + &marked(
+        text + &marked_line(
             screen,
             Mark::Warning,
             "backup-unsigned-restored",
@@ -314,35 +315,35 @@ fn restored(answer: &Answer<BackupData>, screen: &Screen) -> String {
     }
 }
 
-fn came_back(data: &BackupData, screen: &Screen, args: &Args) -> String {
+fn render_restore_outcome(data: &BackupData, screen: &Screen, args: &Args) -> String {
     if data.dry_run {
-        return said(screen, "backup-would-restore", args)
-            + &said(screen, "nothing-written", &Args::default());
+        return message_line(screen, "backup-would-restore", args)
+            + &message_line(screen, "nothing-written", &Args::default());
     }
-    let mut text = marked(screen, Mark::Good, "backup-restored", args);
-    let mut more = Vec::new();
+    let mut text = marked_line(screen, Mark::Success, "backup-restored", args);
+    let mut details = Vec::new();
     if !data.check_digits.is_empty() {
-        more.push(Fact::new(screen, "backup-digits", &data.check_digits));
+        details.push(Fact::new(screen, "backup-digits", &data.check_digits));
     }
     if let Some(replaced) = &data.replaced {
-        more.push(Fact::new(screen, "backup-replaced", replaced));
+        details.push(Fact::new(screen, "backup-replaced", replaced));
     }
-    text.push_str(&facts(screen, &more));
-    text + &next(screen, "backup-restored-next", &Args::default())
+    text.push_str(&facts(screen, &details));
+    text + &next_hint(screen, "backup-restored-next", &Args::default())
 }
 
 /// Renders one line per backup, newest first.
-fn list(answer: &Answer<BackupListData>, screen: &Screen) -> String {
-    if answer.data.items.is_empty() {
-        return said(screen, "backup-none", &Args::default());
+fn render_list(response: &ApiResponse<BackupListData>, screen: &Screen) -> String {
+    if response.data.items.is_empty() {
+        return message_line(screen, "backup-none", &Args::default());
     }
-    let lines = answer.data.items.iter().map(|note| {
+    let lines = response.data.items.iter().map(|backup_file| {
         let bytes = if screen.is_terminal {
-            size(screen.language, note.bytes)
+            size(screen.language, backup_file.bytes)
         } else {
-            note.bytes.to_string()
+            backup_file.bytes.to_string()
         };
-        format!("{}\t{bytes}\n", terminal::line(&note.file))
+        format!("{}\t{bytes}\n", terminal::line(&backup_file.file))
     });
     lines.collect()
 }
@@ -350,7 +351,7 @@ fn list(answer: &Answer<BackupListData>, screen: &Screen) -> String {
 fn message_args(data: &BackupData, screen: &Screen) -> Args {
     let day = data
         .created
-        .map(|created| day_of(screen.language, created))
+        .map(|created| utc_day(screen.language, created))
         .unwrap_or_default();
     args![
         "file" => &data.file,

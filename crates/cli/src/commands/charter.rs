@@ -6,8 +6,8 @@ use kreisnetz_admin::charter;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, ApiResult, CharterChange, CharterData, CharterOperation, CharterParty,
-    CharterPredecessor, CharterProposal, CharterRelation, CharterRequest, CharterTaking, Source,
+    ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterOperation,
+    CharterParty, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest, Source,
     terminal,
 };
 use kreisnetz_catalog::Chain;
@@ -15,14 +15,14 @@ use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_a
 use kreisnetz_present::wording::labels;
 
 use super::recover::{drop_root_with_sheets, read_sheet};
-use crate::connect::{Access, open};
+use crate::connect::{Backend, open};
 use crate::invocation::{Invocation, block_on};
-use crate::render::layout::{Fact, command, facts, hanging, marked, said};
+use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "charter", alias = "satzung")]
@@ -89,42 +89,44 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: CharterArgs) -> Res
 }
 
 async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure> {
-    let (step, mut answer) = match args.action {
-        None => (Step::Shown, show(session, None).await?),
+    let (action, mut response) = match args.action {
+        None => (Action::Show, show(session, None).await?),
         Some(CharterAction::Show { file: None, output }) => {
-            (Step::Shown, show(session, output).await?)
+            (Action::Show, show(session, output).await?)
         }
         Some(CharterAction::Show {
             file: Some(file), ..
         }) => (
-            Step::Shown,
+            Action::Show,
             examine(session, &charter_file::read(&file)?).await?,
         ),
-        Some(CharterAction::Propose(args)) => (Step::Proposed, propose(session, *args).await?),
+        Some(CharterAction::Propose(args)) => (Action::Propose, propose(session, *args).await?),
         Some(CharterAction::Sign { file, sheet }) => {
-            (Step::Signed, sign(session, &file, &sheet).await?)
+            (Action::Sign, sign(session, &file, &sheet).await?)
         }
         Some(CharterAction::Take {
             file,
             without_majority,
-        }) => (Step::Taken, take(session, &file, without_majority).await?),
+        }) => (Action::Take, take(session, &file, without_majority).await?),
     };
-    answer.data.dry_run = session.global.dry_run;
+    response.data.dry_run = session.global.dry_run;
     session.start("charter")?;
-    session.print(&answer, |answer, screen| text(&answer.data, step, screen))?;
+    session.print(&response, |response, screen| {
+        render(&response.data, action, screen)
+    })?;
     Ok(0)
 }
 
 async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<CharterData> {
     let contents = output.is_some();
-    let mut answer = open(session)
+    let mut response = open(session)
         .await?
         .call(&CharterRequest { contents })
         .await?;
     if let Some(path) = output {
-        write(session, &path, &mut answer.data)?;
+        write(session, &path, &mut response.data)?;
     }
-    Ok(answer)
+    Ok(response)
 }
 
 /// Examines `chain`. If no local node belongs to its network, describes the file on its own.
@@ -137,14 +139,15 @@ async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData>
     {
         Err(failure)
             if matches!(
-                failure.slug(),
+                failure.code(),
                 ErrorCode::NotInitialised | ErrorCode::NetworkMismatch
             ) =>
         {
-            let answer = Answer::new(charter::describe(chain), session.output.now, Source::Files);
-            Ok(answer.warn("charter_no_node", None))
+            let response =
+                ApiResponse::new(charter::describe(chain), session.output.now, Source::Files);
+            Ok(response.warn("charter_no_node", None))
         }
-        answer => answer,
+        response => response,
     }
 }
 
@@ -154,7 +157,7 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
     let (files, trustee): (Vec<_>, _) = args.trustee.into_iter().partition(is_file);
     let read = |path: &String| Ok(hex::encode(identity_file::read(path.as_ref())?.bytes()));
     let merged = args.merge.as_deref().map(charter_file::read).transpose()?;
-    let mut answer = send(
+    let mut response = send(
         session,
         &CharterOperation::Propose(CharterProposal {
             name: args.name,
@@ -169,8 +172,8 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
         }),
     )
     .await?;
-    write(session, &args.output, &mut answer.data)?;
-    Ok(answer)
+    write(session, &args.output, &mut response.data)?;
+    Ok(response)
 }
 
 async fn sign(
@@ -181,20 +184,20 @@ async fn sign(
     let mut chain = charter_file::read(file)?;
     let sheets = sheets.iter().map(|path| read_sheet(session, path));
     let mut sheets: Vec<_> = sheets.collect::<Result<_, Failure>>()?;
-    let mut answer = examine(session, &chain).await?;
-    charter::require_signable(&chain, &answer.data)?;
+    let mut response = examine(session, &chain).await?;
+    charter::require_signable(&chain, &response.data)?;
     if !session.global.dry_run {
-        confirm(session, &answer.data, "charter-sign-go-on")?;
+        confirm(session, &response.data, "charter-sign-go-on")?;
         let secret = SecretScreen::new(session);
         if sheets.is_empty() {
             sheets.push(secret.read_key(1)?.into());
         }
         charter::sign(&mut chain, &sheets, |number| secret.read_key(number))?;
         replace(file, PLAIN_MODE, &chain.encode())?;
-        answer = examine(session, &chain).await?;
+        response = examine(session, &chain).await?;
     }
-    answer.data.file = Some(file.display().to_string());
-    Ok(answer)
+    response.data.file = Some(file.display().to_string());
+    Ok(response)
 }
 
 async fn take(
@@ -202,7 +205,7 @@ async fn take(
     file: &Path,
     without_majority: bool,
 ) -> ApiResult<CharterData> {
-    let mut request = CharterTaking {
+    let mut request = ApplyCharter {
         contents: hex::encode(charter_file::read(file)?.encode()),
         replaces: None,
         without_majority,
@@ -214,7 +217,7 @@ async fn take(
     }
     if let Some(effect) = plan.data.effect.as_ref().filter(|effect| effect.by_hand) {
         confirm(session, &plan.data, "charter-take-go-on").map_err(|failure| {
-            match failure.slug() {
+            match failure.code() {
                 ErrorCode::MissingInput => failure
                     .hint("digits")
                     .with("digits", &plan.data.check_digits),
@@ -239,62 +242,61 @@ fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(
 
 async fn send(session: &Session<'_>, operation: &CharterOperation) -> ApiResult<CharterData> {
     match open(session).await? {
-        Access::Node(client) => client.call(operation).await,
-        Access::Store(stopped) => stopped.charter(operation),
+        Backend::Node(client) => client.call(operation).await,
+        Backend::Store(stopped) => stopped.charter(operation),
     }
 }
 
-fn confirm(session: &mut Session<'_>, data: &CharterData, question: &str) -> Result<(), Failure> {
+fn confirm(session: &mut Session<'_>, data: &CharterData, prompt_key: &str) -> Result<(), Failure> {
     if session.global.yes {
         return Ok(());
     }
-    session.confirm_plan(&details(data, session.screen), question)
+    session.confirm_plan(&render_details(data, session.screen), prompt_key)
 }
 
 /// The command whose result is shown.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-enum Step {
-    /// `charter show`.
-    Shown,
-    /// `charter propose`.
-    Proposed,
-    /// `charter sign`.
-    Signed,
-    /// `charter take`.
-    Taken,
+enum Action {
+    Show,
+
+    Propose,
+
+    Sign,
+
+    Take,
 }
 
 /// Renders the version, the action taken and the next step.
-fn text(data: &CharterData, step: Step, screen: &Screen) -> String {
-    let file = data.file.as_deref().map(shell_word).unwrap_or_default();
+fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
+    let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
     let args = args!["file" => file, "version" => data.version];
-    let is_held = (data.effect.as_ref()).is_some_and(|it| it.relation == CharterRelation::Held);
-    if step == Step::Taken && is_held {
-        return said(screen, "charter-held", &args);
+    let is_current = (data.effect.as_ref()).is_some_and(|it| it.relation == CharterRelation::Held);
+    if action == Action::Take && is_current {
+        return message_line(screen, "charter-held", &args);
     }
-    let text = details(data, screen);
-    let done = match step {
-        Step::Shown if data.file.is_none() => return text,
-        _ if data.dry_run => return text + &said(screen, "nothing-written", &args),
-        Step::Shown | Step::Proposed => "charter-written",
-        Step::Signed => "charter-signed",
-        Step::Taken => "charter-taken",
+    let out = render_details(data, screen);
+    let done = match action {
+        Action::Show if data.file.is_none() => return out,
+        _ if data.dry_run => return out + &message_line(screen, "nothing-written", &args),
+        Action::Show | Action::Propose => "charter-written",
+        Action::Sign => "charter-signed",
+        Action::Take => "charter-taken",
     };
-    let text = text + &marked(screen, Mark::Good, done, &args);
+    let done_text = out + &marked_line(screen, Mark::Success, done, &args);
     let is_approved = |it: &CharterPredecessor| it.signed.len() as u64 >= it.needed;
-    let next = match step {
-        Step::Shown | Step::Taken => return text,
+    let next = match action {
+        Action::Show | Action::Take => return done_text,
         _ if data.predecessors.is_empty() => "charter-next-found",
         _ if data.predecessors.iter().all(is_approved) => "charter-next-take",
         _ => "charter-next-sign",
     };
-    text + &command(screen, next, &args)
+    done_text + &command(screen, next, &args)
 }
 
 /// Renders the details to review before signing or accepting a version.
-fn details(data: &CharterData, screen: &Screen) -> String {
+fn render_details(data: &CharterData, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessors.is_empty() {
-        return said(screen, "charter-unfounded", &Args::default());
+        return message_line(screen, "charter-unfounded", &Args::default());
     }
     let mut text = facts(
         screen,
@@ -304,11 +306,11 @@ fn details(data: &CharterData, screen: &Screen) -> String {
             Fact::new(screen, "charter-digits", &data.check_digits),
         ],
     );
-    text += &terms(data, screen);
+    text += &render_terms(data, screen);
     for predecessor in &data.predecessors {
-        text += &compared(predecessor, screen);
+        text += &render_predecessor(predecessor, screen);
     }
-    let warn = |key: &str, args: &Args| marked(screen, Mark::Warning, key, args);
+    let warn = |key: &str, args: &Args| marked_line(screen, Mark::Warning, key, args);
     if data.trustees.iter().all(|it| it.addresses.is_empty()) {
         text += &warn("charter-unreachable", &Args::default());
     }
@@ -318,7 +320,7 @@ fn details(data: &CharterData, screen: &Screen) -> String {
     }
     if let Some(effect) = &data.effect {
         let changes = effect.changes.iter().map(|it| change(it, screen));
-        text += &list(
+        text += &render_list(
             screen,
             &screen.language.say("charter-changes-held"),
             changes,
@@ -334,26 +336,26 @@ fn details(data: &CharterData, screen: &Screen) -> String {
     text
 }
 
-fn terms(data: &CharterData, screen: &Screen) -> String {
+fn render_terms(data: &CharterData, screen: &Screen) -> String {
     let heading = |key| screen.language.say(key);
-    let mut text = screen.strong(&heading("charter-trustees")) + "\n";
+    let mut text = screen.bold(&heading("charter-trustees")) + "\n";
     for trustee in &data.trustees {
-        text += &indented(screen, 2, &identified(&trustee.party));
+        text += &indented(screen, 2, &name_with_digits(&trustee.party));
         text.extend(trustee.addresses.iter().map(|it| indented(screen, 4, it)));
     }
-    let former = data.former_trustees.iter().map(identified);
+    let former = data.former_trustees.iter().map(name_with_digits);
     let entries = data.blocked_entries.iter();
     let entries = entries.map(|it| format!("{}: {}", name(&it.party), it.slug));
-    text + &list(screen, &heading("charter-former"), former)
-        + &list(
+    text + &render_list(screen, &heading("charter-former"), former)
+        + &render_list(
             screen,
             &heading("charter-blocked"),
-            data.blocked.iter().map(identified),
+            data.blocked.iter().map(name_with_digits),
         )
-        + &list(screen, &heading("charter-blocked-entries"), entries)
+        + &render_list(screen, &heading("charter-blocked-entries"), entries)
 }
 
-fn compared(predecessor: &CharterPredecessor, screen: &Screen) -> String {
+fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
     let names = |parties: &[CharterParty]| parties.iter().map(name).collect::<Vec<_>>().join(", ");
     let args = args![
         "version" => predecessor.charter.version,
@@ -372,7 +374,7 @@ fn compared(predecessor: &CharterPredecessor, screen: &Screen) -> String {
         .map(|(key, _)| screen.language.text(key, &args));
     let changes = predecessor.changes.iter().map(|it| change(it, screen));
     let heading = screen.language.text("charter-changes", &args);
-    list(screen, &heading, changes.chain(signatures))
+    render_list(screen, &heading, changes.chain(signatures))
 }
 
 fn change(change: &CharterChange, screen: &Screen) -> String {
@@ -380,7 +382,7 @@ fn change(change: &CharterChange, screen: &Screen) -> String {
     let describe = if change.kind.starts_with("address") {
         name
     } else {
-        identified
+        name_with_digits
     };
     let args = args![
         "party" => change.party.as_ref().map(describe).unwrap_or_default(),
@@ -392,12 +394,12 @@ fn change(change: &CharterChange, screen: &Screen) -> String {
 }
 
 /// Renders `lines` under a heading. Empty if there are no lines.
-fn list(screen: &Screen, heading: &str, lines: impl Iterator<Item = String>) -> String {
+fn render_list(screen: &Screen, heading: &str, lines: impl Iterator<Item = String>) -> String {
     let lines: String = lines.map(|line| indented(screen, 2, &line)).collect();
     if lines.is_empty() {
         return lines;
     }
-    format!("{}\n{lines}", screen.strong(heading))
+    format!("{}\n{lines}", screen.bold(heading))
 }
 
 fn indented(screen: &Screen, indent: usize, line: &str) -> String {
@@ -415,6 +417,6 @@ fn name(party: &CharterParty) -> String {
 }
 
 /// Formats a name with its check digits, since several identities can claim the same county.
-fn identified(party: &CharterParty) -> String {
+fn name_with_digits(party: &CharterParty) -> String {
     format!("{} · {}", name(party), party.check_digits)
 }

@@ -5,31 +5,31 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Answer, CompareData, CompareRequest, Entry};
+use kreisnetz_api::{ApiResponse, CompareData, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_present::sheet;
 use kreisnetz_present::sheet::comparison::plain;
 use kreisnetz_present::wording::comparison::Row;
 use kreisnetz_present::wording::entry::age_notes;
-use kreisnetz_present::wording::text::joined;
+use kreisnetz_present::wording::text::join_nonempty;
 use kreisnetz_present::wording::{comparison, costs};
 
 use crate::connect::open;
 use crate::output_file::{self, Format};
-use crate::render::layout::{hanging, next_commands, said, sources};
+use crate::render::layout::{hanging, message_line, next_hints, sources};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Rows that are too wide for a terminal. They remain available in `show` and in spreadsheets.
-const TOO_WIDE: [&str; 3] = ["publisher", "used_by", "contact"];
+const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
 /// Maximum number of entries in a council paper.
-const PAPER_MAX: usize = 4;
+const PAPER_ENTRIES_MAX: usize = 4;
 
 /// Rows to keep when comparing solutions in a short terminal, most important first.
-const IMPORTANT: [&str; 13] = [
+const ROW_PRIORITY: [&str; 13] = [
     "mirrored_from",
     "title",
     "in_use",
@@ -47,7 +47,7 @@ const IMPORTANT: [&str; 13] = [
 
 /// Rows with the publisher's own costs. They are dropped first, because the cost range rows already
 /// include them.
-const OF_PUBLISHER: [&str; 3] = ["five_years", "once", "year"];
+const PUBLISHER_COST_ROWS: [&str; 3] = ["five_years", "once", "year"];
 
 /// Minimum number of rows, regardless of terminal height.
 const ROWS_MIN: usize = 4;
@@ -68,7 +68,7 @@ pub(super) struct CompareArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
-    let format = Format::of(args.file.as_deref())?;
+    let format = Format::from_path(args.file.as_deref())?;
     session.start("compare")?;
     let references = session.references(&args.references)?;
     let are_counties = references
@@ -87,62 +87,67 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
         only_diff: args.only_diff,
         lang: session.lang(),
     };
-    let answer = open(session).await?.call(&request).await?;
+    let response = open(session).await?.call(&request).await?;
     if format != Format::Plain {
-        let table = sheet::comparison::sheet(&answer.data, session.output.language);
-        return output_file::write_table(session, args.file, answer.source, &table);
+        let table = sheet::comparison::sheet(&response.data, session.output.language);
+        return output_file::write_table(session, args.file, response.source, &table);
     }
     if args.file.is_some() {
-        let bytes = sheet::comparison::csv(&answer.data).into_bytes();
-        return output_file::write(session, args.file, bytes, "csv", (answer.source, None));
+        let bytes = sheet::comparison::csv(&response.data).into_bytes();
+        return output_file::write(session, args.file, bytes, "csv", (response.source, None));
     }
     let mut screen = *session.screen;
     screen.height = screen.height.filter(|_| !args.all);
-    session.output.answer(&answer, &session.global.fields, || {
-        if args.csv {
-            sheet::comparison::csv(&answer.data)
-        } else {
-            text(&answer, &screen)
-        }
-    })?;
+    session
+        .output
+        .write_response(&response, &session.global.fields, || {
+            if args.csv {
+                sheet::comparison::csv(&response.data)
+            } else {
+                render(&response, &screen)
+            }
+        })?;
     Ok(0)
 }
 
 /// Renders the comparison and the number of equal rows. On a terminal, drops rows until the output
 /// fits, so that the headings stay visible.
 #[must_use]
-pub fn text(answer: &Answer<CompareData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    if screen.form() == Layout::Pipe {
+pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
+    let data = &response.data;
+    if screen.layout() == Layout::Pipe {
         let mut table = empty_table(data, screen);
         for row in &data.rows {
             let values = row.cells.iter().map(|cell| plain(cell.as_ref()));
             table.row(
                 once(row.key.clone())
                     .chain(values)
-                    .map(Cell::same)
+                    .map(Cell::literal)
                     .collect(),
             );
         }
-        return table.text();
+        return table.render();
     }
     let mut rows = comparison::rows(screen.language, data);
-    if screen.form() == Layout::Terminal && data.items.iter().all(Entry::is_solution) {
-        rows.retain(|row| !TOO_WIDE.contains(&row.key));
+    if screen.layout() == Layout::Terminal && data.items.iter().all(Entry::is_solution) {
+        rows.retain(|row| !WIDE_ROWS.contains(&row.key));
     }
-    let mut text = page(data, &rows, false, screen);
-    while screen.form() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&text) {
-        let least = (0..rows.len()).max_by_key(|index| rank(rows[*index].key));
-        rows.remove(least.unwrap_or_default());
-        text = page(data, &rows, true, screen);
+    let mut out = render_page(data, &rows, false, screen);
+    while screen.layout() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&out) {
+        let least_important = (0..rows.len()).max_by_key(|index| drop_order(rows[*index].key));
+        rows.remove(least_important.unwrap_or_default());
+        out = render_page(data, &rows, true, screen);
     }
-    text
+    out
 }
 
 /// Rows with a higher rank are dropped first.
-fn rank(key: &str) -> (bool, usize) {
-    let place = IMPORTANT.iter().position(|important| *important == key);
-    (OF_PUBLISHER.contains(&key), place.unwrap_or(usize::MAX))
+fn drop_order(key: &str) -> (bool, usize) {
+    let position = ROW_PRIORITY.iter().position(|important| *important == key);
+    (
+        PUBLISHER_COST_ROWS.contains(&key),
+        position.unwrap_or(usize::MAX),
+    )
 }
 
 fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
@@ -151,33 +156,43 @@ fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
     Table::new(screen, columns)
 }
 
-fn page(data: &CompareData, rows: &[Row<'_>], is_shortened: bool, screen: &Screen) -> String {
+fn render_page(
+    data: &CompareData,
+    rows: &[Row<'_>],
+    is_truncated: bool,
+    screen: &Screen,
+) -> String {
     let language = screen.language;
     let mut table = empty_table(data, screen);
     for row in rows.iter().filter(|row| row.common.is_none()) {
-        table.row(once(&row.label).chain(&row.texts).map(Cell::same).collect());
+        table.row(
+            once(&row.label)
+                .chain(&row.texts)
+                .map(Cell::literal)
+                .collect(),
+        );
     }
     let common: Vec<_> = rows.iter().filter_map(|it| it.common.as_deref()).collect();
-    let mut text = table.across();
+    let mut text = table.render_wrapped();
     for note in age_notes(language, &data.items) {
         text.push_str(&hanging(screen, "", 0, &note, None));
     }
     if !common.is_empty() {
-        text.push_str(&said(
+        text.push_str(&message_line(
             screen,
             "compared-common",
             &args!["facts" => common.join("; ")],
         ));
     }
     if data.equal > 0 {
-        text.push_str(&said(
+        text.push_str(&message_line(
             screen,
             "compare_equal",
             &args!["count" => data.equal],
         ));
     }
     if data.rows.iter().any(|row| row.key == "five_years_range") {
-        text.push_str(&said(
+        text.push_str(&message_line(
             screen,
             "cost-compared",
             &args!["basis" => costs::basis(language, data.population)],
@@ -190,19 +205,23 @@ fn page(data: &CompareData, rows: &[Row<'_>], is_shortened: bool, screen: &Scree
     {
         text.push_str(&sources(screen));
     }
-    if is_shortened {
-        text.push_str(&said(screen, "compared-shortened", &Args::default()));
+    if is_truncated {
+        text.push_str(&message_line(
+            screen,
+            "compared-shortened",
+            &Args::default(),
+        ));
     }
     if data.items.iter().all(Entry::is_solution) {
         let references = data
             .items
             .iter()
-            .take(PAPER_MAX)
+            .take(PAPER_ENTRIES_MAX)
             .map(|item| item.reference.clone());
-        text.push_str(&next_commands(
+        text.push_str(&next_hints(
             screen,
             &["next-paper"],
-            &args!["ref" => joined(references, " ")],
+            &args!["ref" => join_nonempty(references, " ")],
         ));
     }
     text

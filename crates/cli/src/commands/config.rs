@@ -4,8 +4,8 @@ use std::io::ErrorKind;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, ConfigData, ConfigKey, Source};
-use kreisnetz_home::config::{Loaded, find, schema};
+use kreisnetz_api::{ApiResponse, ConfigData, ConfigKey, Source};
+use kreisnetz_home::config::{LoadedConfig, find, schema};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::daemon;
@@ -15,7 +15,7 @@ use crate::invocation::Invocation;
 use crate::render::screen::Screen;
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "config", alias = "einstellungen")]
@@ -75,9 +75,9 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
             let text = data
                 .items
                 .first()
-                .map(|item| plain(&item.value))
+                .map(|item| unquoted(&item.value))
                 .unwrap_or_default();
-            answer(session, data, |_| text)?;
+            print_data(session, data, |_| text)?;
         }
         Some(ConfigAction::Set { key, value, system }) => {
             let changed = loaded.set(&key, &value, system, session.global.dry_run)?;
@@ -86,40 +86,40 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
                 .describe(Some(key))
                 .items
                 .first()
-                .map(|item| plain(&item.value))
+                .map(|item| unquoted(&item.value))
                 .unwrap_or_default();
             let language = session.output.language;
             let flag = if system { " --system" } else { "" };
-            let before = format!("{}{flag}", shell_word(&before));
-            let told = args!["key" => key.name, "value" => &value, "before" => before];
+            let before = format!("{}{flag}", shell_quote(&before));
+            let msg_args = args!["key" => key.name, "value" => &value, "before" => before];
             let text = if session.global.dry_run {
-                language.text("config-would-set", &told)
+                language.text("config-would-set", &msg_args)
             } else {
-                let from = if key.reload {
+                let effect_key = if key.reload {
                     "config-set-reload"
                 } else {
                     "config-set-restart"
                 };
                 format!(
                     "{}\n{}",
-                    language.text("config-set", &told),
-                    language.say(from)
+                    language.text("config-set", &msg_args),
+                    language.say(effect_key)
                 )
             };
-            answer(session, changed.describe(Some(key)), |_| text)?;
+            print_data(session, changed.describe(Some(key)), |_| text)?;
             if !session.global.dry_run
                 && !is_root
-                && let Err(fault) = check_settings(&changed)
+                && let Err(failure) = check_settings(&changed)
             {
-                session.output.say(
-                    &language.text("config-set-but", &args!["why" => fault.message(language)]),
+                session.output.note(
+                    &language.text("config-set-but", &args!["why" => failure.message(language)]),
                 );
             }
         }
         Some(ConfigAction::Check) => {
             check_settings(loaded)?;
             let language = session.output.language;
-            answer(session, loaded.describe(None), |_| {
+            print_data(session, loaded.describe(None), |_| {
                 language.say("config-ok")
             })?;
         }
@@ -127,45 +127,47 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         Some(ConfigAction::Path) => {
             let mut data = loaded.describe(None);
             data.items.clear();
-            answer(session, data, |data| data.path.clone())?;
+            print_data(session, data, |data| data.path.clone())?;
         }
     }
     Ok(0)
 }
 
 /// Validates the settings and the files they refer to, as the node does at startup.
-fn check_settings(loaded: &Loaded) -> Result<(), Failure> {
+fn check_settings(loaded: &LoadedConfig) -> Result<(), Failure> {
     loaded.proxy()?;
     let home = Home::new(loaded.home());
     if home.is_initialised() {
-        charter_file::of_home(&home)?;
+        charter_file::load(&home)?;
         policy::read(&policy::path(&home, &loaded.config))?;
         read_key(&home.transport_key(), KeyRole::Transport)?;
         daemon::metrics_token(&loaded.config, &home)?;
     }
-    loaded.require_separate()
+    loaded.require_distinct_listeners()
 }
 
 fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
-    let answer = Answer::new(
+    let response = ApiResponse::new(
         session.loaded.describe(None),
         session.output.now,
         Source::Node,
     );
-    session.print(&answer, |answer, screen| text(answer, screen, origin))
+    session.print(&response, |response, screen| {
+        render(response, screen, origin)
+    })
 }
 
-fn answer(
+fn print_data(
     session: &mut Session<'_>,
     data: ConfigData,
     text: impl FnOnce(&ConfigData) -> String,
 ) -> Result<(), Failure> {
     // Settings are never stale, so report the node as their source even if it is not running.
-    let answer = Answer::new(data, session.output.now, Source::Node);
-    session.print(&answer, |_, _| text(&answer.data))
+    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    session.print(&response, |_, _| text(&response.data))
 }
 
-fn plain(value: &serde_json::Value) -> String {
+fn unquoted(value: &serde_json::Value) -> String {
     match value {
         serde_json::Value::String(text) => text.clone(),
         value => value.to_string(),
@@ -184,7 +186,7 @@ fn require_readable(home: &Home) -> Result<(), Failure> {
 }
 
 /// Renders the effective settings, including their sources if `origin` is set.
-fn text(answer: &Answer<ConfigData>, screen: &Screen, origin: bool) -> String {
+fn render(response: &ApiResponse<ConfigData>, screen: &Screen, origin: bool) -> String {
     let mut columns = vec![
         Column::reference(screen, "column-key"),
         Column::reference(screen, "column-value"),
@@ -193,14 +195,14 @@ fn text(answer: &Answer<ConfigData>, screen: &Screen, origin: bool) -> String {
         columns.push(Column::reference(screen, "column-origin"));
     }
     let mut table = Table::new(screen, columns);
-    for item in &answer.data.items {
-        let mut cells = vec![Cell::same(&item.key), Cell::same(value(&item.value))];
+    for item in &response.data.items {
+        let mut cells = vec![Cell::literal(&item.key), Cell::literal(value(&item.value))];
         if origin {
-            cells.push(Cell::of(place(item, screen), place_value(item)));
+            cells.push(Cell::new(origin_label(item, screen), origin_value(item)));
         }
         table.row(cells);
     }
-    table.text()
+    table.render()
 }
 
 fn value(value: &Value) -> String {
@@ -208,15 +210,15 @@ fn value(value: &Value) -> String {
     value.to_string()
 }
 
-fn place(item: &ConfigKey, screen: &Screen) -> String {
+fn origin_label(item: &ConfigKey, screen: &Screen) -> String {
     match &item.origin.file {
-        Some(_) => place_value(item),
+        Some(_) => origin_value(item),
         None if item.origin.layer == "default" => screen.language.say("origin-default"),
         None => item.origin.layer.clone(),
     }
 }
 
-fn place_value(item: &ConfigKey) -> String {
+fn origin_value(item: &ConfigKey) -> String {
     match (&item.origin.file, item.origin.line) {
         (Some(file), Some(line)) => format!("{file}:{line}"),
         (Some(file), None) => file.clone(),

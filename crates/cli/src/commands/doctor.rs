@@ -7,22 +7,23 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    Answer, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest, Source, StatusRequest,
+    ApiResponse, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest, Source,
+    StatusRequest,
 };
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
-use kreisnetz_node::doctor::{Target, examine, reached, report};
+use kreisnetz_node::doctor::{Target, diagnose, reachability_check, report};
 
-use super::status::line;
+use super::status::check_line;
 use crate::client::Client;
-use crate::connect::{Access, open};
+use crate::connect::{Backend, open};
 use crate::invocation::Invocation;
-use crate::render::layout::said;
+use crate::render::layout::message_line;
 use crate::render::screen::Screen;
 use crate::session::Session;
 
 /// Timeout for the reachability check by other nodes.
-const REACH_WITHIN: Duration = Duration::from_secs(45);
+const REACHABILITY_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "doctor", alias = "diagnose")]
@@ -49,52 +50,52 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     }
     let mut targets = Vec::new();
     for text in &args.targets {
-        targets.extend(Target::named(text)?);
+        targets.extend(Target::from_argument(text)?);
     }
     if args.targets.is_empty() {
-        targets = Target::known(session.loaded)?;
+        targets = Target::configured(session.loaded)?;
     }
-    let (mut node, mut faults) = (None, Vec::new());
+    let (mut node, mut failed_checks) = (None, Vec::new());
     if !args.pre {
-        let access = open(session).await?;
-        faults = failing_checks(&access, session.lang()).await?;
-        if let Access::Node(client) = access {
+        let backend = open(session).await?;
+        failed_checks = failing_checks(&backend, session.lang()).await?;
+        if let Backend::Node(client) = backend {
             if args.targets.is_empty() {
                 // Put the peers' addresses first, because only a few targets are tried and the
                 // addresses in the charter may be outdated.
                 targets.splice(..0, peer_addresses(&client).await?);
             }
-            node = Some(client.with_timeout(REACH_WITHIN));
+            node = Some(client.with_timeout(REACHABILITY_TIMEOUT));
         }
     }
     let language = session.output.language;
-    session.output.say(&language.say("doctor-begins"));
-    let now = Clock::of_environment()?.now();
-    let (checks, reach) = tokio::join!(examine(&targets, session.loaded, now, language), async {
+    session.output.note(&language.say("doctor-begins"));
+    let now = Clock::from_env()?.now();
+    let (checks, reach) = tokio::join!(diagnose(&targets, session.loaded, now, language), async {
         Some(node.as_ref()?.call(&ReachRequest {}).await)
     });
     let mut checks = checks?;
     if let Some(reach) = reach.transpose()? {
-        checks.push(reached(&reach.data, session.loaded, language));
+        checks.push(reachability_check(&reach.data, session.loaded, language));
     }
-    checks.extend(faults);
+    checks.extend(failed_checks);
     let data = DoctorData {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         checks,
     };
-    let answer = Answer::new(data, session.output.now, Source::Node);
+    let response = ApiResponse::new(data, session.output.now, Source::Node);
     if let Some(path) = &args.report {
-        let text = report(session.loaded, &answer.data, language);
+        let text = report(session.loaded, &response.data, language);
         write_new(path, SECRET_MODE, text.as_bytes())?;
     }
-    session.print(&answer, |_, screen| {
-        text(&answer, args.report.as_deref(), screen)
+    session.print(&response, |_, screen| {
+        render(&response, args.report.as_deref(), screen)
     })?;
-    Ok(exit_of(&answer.data.checks))
+    Ok(exit_code(&response.data.checks))
 }
 
 /// Uses the same exit codes as `status`.
-fn exit_of(checks: &[Check]) -> u8 {
+fn exit_code(checks: &[Check]) -> u8 {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => ErrorCode::NotReady.exit(),
         Some(Level::Warning) => ErrorCode::Degraded.exit(),
@@ -103,7 +104,7 @@ fn exit_of(checks: &[Check]) -> u8 {
 }
 
 /// Returns the failing `status` checks.
-async fn failing_checks(node: &Access, lang: Option<String>) -> Result<Vec<Check>, Failure> {
+async fn failing_checks(node: &Backend, lang: Option<String>) -> Result<Vec<Check>, Failure> {
     let mut checks = node.call(&StatusRequest { lang }).await?.data.checks;
     checks.retain(|check| check.level != Level::Ok);
     Ok(checks)
@@ -120,17 +121,21 @@ async fn peer_addresses(node: &Client) -> Result<Vec<Target>, Failure> {
         is_listening.then(|| format!("{address}/p2p/{}", peer.peer_id))
     });
     addresses
-        .map(|address| Target::named(&address))
+        .map(|address| Target::from_argument(&address))
         .collect::<Result<Vec<_>, _>>()
         .map(|targets| targets.concat())
 }
 
 /// Renders all checks, and the path of the report if one was written.
-fn text(answer: &Answer<DoctorData>, report: Option<&Path>, screen: &Screen) -> String {
-    let checks = answer.data.checks.iter().map(|check| line(check, screen));
+fn render(response: &ApiResponse<DoctorData>, report: Option<&Path>, screen: &Screen) -> String {
+    let checks = response
+        .data
+        .checks
+        .iter()
+        .map(|check| check_line(check, screen));
     let report = report.map(|path| {
         let file = path.display().to_string();
-        said(screen, "doctor-report", &args!["file" => file])
+        message_line(screen, "doctor-report", &args!["file" => file])
     });
     checks.chain(report).collect()
 }

@@ -9,22 +9,22 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, Difference, DraftData, DraftImportRequest, DraftItem, DraftListData, DraftNewRequest,
-    DraftState, DraftText, LintData, LintRequest, Operation, ProblemLevel, PublishData,
-    PublishRequest, Source, terminal,
+    ApiResponse, Difference, DraftData, DraftImportRequest, DraftItem, DraftListData,
+    DraftNewRequest, DraftState, DraftText, LintData, LintRequest, Operation, ProblemLevel,
+    PublishData, PublishRequest, Source, terminal,
 };
-use kreisnetz_authoring::drafts::import::images_of;
+use kreisnetz_authoring::drafts::import::imported_images;
 use kreisnetz_authoring::drafts::published::read_drafts;
 use kreisnetz_authoring::{drafts, skipped_drafts};
 use kreisnetz_present::wording::{difference, labels};
 
 use crate::draft_paths::DraftPaths;
-use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::problem;
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 
 /// Maximum size of an imported `publiccode.yml`.
 const IMPORT_BYTES_MAX: u64 = 256 * 1024;
@@ -82,9 +82,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
     let paths = DraftPaths::new(session.loaded, session.global);
     match args.action.unwrap_or(DraftAction::List) {
         DraftAction::List => {
-            let mut answer = drafts::list(&session.drafts()?)?;
-            compare_with_published(session, &mut answer).await?;
-            session.print(&answer, list)?;
+            let mut response = drafts::list(&session.drafts()?)?;
+            compare_with_published(session, &mut response).await?;
+            session.print(&response, render_list)?;
         }
         DraftAction::New {
             kind,
@@ -99,8 +99,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
                 topics: topic,
                 dry_run,
             };
-            let answer = drafts::create(&session.drafts()?, &request)?;
-            print_draft(session, answer)?;
+            let response = drafts::create(&session.drafts()?, &request)?;
+            print_draft(session, response)?;
         }
         DraftAction::Import {
             file,
@@ -108,10 +108,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
         } => mirror::run(session, &file, &source).await?,
         DraftAction::Import { file, source: None } => import(session, &file)?,
         DraftAction::Take { slug, name } => {
-            let mut answer = drafts::take(&session.drafts()?, &slug, name.as_deref(), dry_run)?;
-            paths.complete_proposal(&mut answer.data);
-            session.print(&answer, |answer, screen| {
-                proposal::decided(&answer.data, screen, dry_run)
+            let mut response = drafts::accept(&session.drafts()?, &slug, name.as_deref(), dry_run)?;
+            paths.expand_proposal(&mut response.data);
+            session.print(&response, |response, screen| {
+                proposal::render_decision(&response.data, screen, dry_run)
             })?;
         }
         DraftAction::Discard { slug } => {
@@ -120,16 +120,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
                 drafts::discard(&session.drafts()?, &slug, true)?;
                 session.confirm("proposal-discard-question")?;
             }
-            let answer = drafts::discard(&session.drafts()?, &slug, dry_run)?;
-            session.print(&answer, |answer, screen| {
-                proposal::decided(&answer.data, screen, dry_run)
+            let response = drafts::discard(&session.drafts()?, &slug, dry_run)?;
+            session.print(&response, |response, screen| {
+                proposal::render_decision(&response.data, screen, dry_run)
             })?;
         }
         DraftAction::Lint { paths: files } => {
-            let mut answer = drafts::lint(&session.drafts()?, &LintRequest { paths: files })?;
-            paths.complete_problems(&mut answer.data.problems);
-            session.print(&answer, lint)?;
-            if answer.data.errors > 0 {
+            let mut response = drafts::lint(&session.drafts()?, &LintRequest { paths: files })?;
+            paths.expand_problems(&mut response.data.problems);
+            session.print(&response, render_lint)?;
+            if response.data.errors > 0 {
                 return Ok(ErrorCode::DraftInvalid.exit());
             }
         }
@@ -151,72 +151,87 @@ fn import(session: &mut Session<'_>, file: &Path) -> Result<(), Failure> {
         dry_run: session.global.dry_run,
     };
     request.with_images = confirm_images(session, &request)?;
-    let answer = drafts::import(&session.drafts()?, &request)?;
-    print_draft(session, answer)
+    let response = drafts::import(&session.drafts()?, &request)?;
+    print_draft(session, response)
 }
 
-fn print_draft(session: &mut Session<'_>, mut answer: Answer<DraftData>) -> Result<(), Failure> {
-    DraftPaths::new(session.loaded, session.global).complete_draft(&mut answer.data);
-    session.print(&answer, if session.global.dry_run { plan } else { text })
+fn print_draft(
+    session: &mut Session<'_>,
+    mut response: ApiResponse<DraftData>,
+) -> Result<(), Failure> {
+    DraftPaths::new(session.loaded, session.global).expand_draft(&mut response.data);
+    session.print(
+        &response,
+        if session.global.dry_run {
+            render_plan
+        } else {
+            render
+        },
+    )
 }
 
 /// Finds the drafts that differ from the published entries, using a dry-run publish. Does nothing
 /// if no node is running.
 async fn compare_with_published(
     session: &Session<'_>,
-    answer: &mut Answer<DraftListData>,
+    response: &mut ApiResponse<DraftListData>,
 ) -> Result<(), Failure> {
     let client = session.client();
     if !client.is_running().await {
         return Ok(());
     }
     let drafts = read_drafts(session.home(), &session.config().node.drafts)?;
-    let sound = |answer: &Answer<DraftListData>| {
-        let is_sound = |draft: &&DraftText| {
-            answer
+    let valid_drafts_request = |response: &ApiResponse<DraftListData>| {
+        let is_valid = |draft: &&DraftText| {
+            response
                 .data
                 .items
                 .iter()
                 .any(|item| item.path == draft.path && item.errors == 0)
         };
         PublishRequest {
-            drafts: drafts.iter().filter(is_sound).cloned().collect(),
+            drafts: drafts.iter().filter(is_valid).cloned().collect(),
             dry_run: true,
             ..PublishRequest::default()
         }
     };
-    let planned = match client.call(&sound(answer)).await {
+    let planned = match client.call(&valid_drafts_request(response)).await {
         // Only the node can detect some errors, such as dangling references and invalid lifecycle
         // transitions.
-        Err(failure) if failure.slug() == ErrorCode::DraftInvalid => {
-            for item in &mut answer.data.items {
-                let faults = failure.problems().iter().filter(|problem| {
+        Err(failure) if failure.code() == ErrorCode::DraftInvalid => {
+            for item in &mut response.data.items {
+                let errors = failure.problems().iter().filter(|problem| {
                     problem.file == item.path && problem.level == ProblemLevel::Error
                 });
-                item.errors += faults.count() as u64;
+                item.errors += errors.count() as u64;
                 item.state = if item.errors > 0 {
                     DraftState::Invalid
                 } else {
                     item.state
                 };
             }
-            client.call(&sound(answer)).await?
+            client.call(&valid_drafts_request(response)).await?
         }
         planned => planned?,
     };
-    answer.source = Source::Node;
-    for item in answer.data.items.iter_mut().filter(|item| item.errors == 0) {
-        item.state = state(&planned.data, &item.slug, &item.path);
+    response.source = Source::Node;
+    for item in response
+        .data
+        .items
+        .iter_mut()
+        .filter(|item| item.errors == 0)
+    {
+        item.state = draft_state(&planned.data, &item.slug, &item.path);
     }
     Ok(())
 }
 
-fn state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
-    let is_said = |of: &str| {
+fn draft_state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
+    let has_problem = |problem_slug: &str| {
         planned
             .problems
             .iter()
-            .any(|problem| problem.slug == of && problem.file == path)
+            .any(|problem| problem.slug == problem_slug && problem.file == path)
     };
     match planned
         .changes
@@ -226,8 +241,8 @@ fn state(planned: &PublishData, slug: &str, path: &str) -> DraftState {
     {
         Some(Operation::Add) => DraftState::New,
         Some(Operation::Change | Operation::Withdraw) => DraftState::Changed,
-        None if is_said(skipped_drafts::WITHDRAWN) => DraftState::Withdrawn,
-        None if is_said(skipped_drafts::OVERTAKEN) || is_said(skipped_drafts::BEHIND) => {
+        None if has_problem(skipped_drafts::WITHDRAWN) => DraftState::Withdrawn,
+        None if has_problem(skipped_drafts::OVERTAKEN) || has_problem(skipped_drafts::BEHIND) => {
             DraftState::Overtaken
         }
         None => DraftState::Published,
@@ -251,25 +266,25 @@ fn confirm_images(
     let Ok(planned) = drafts::import(&session.drafts()?, &preview) else {
         return Ok(true);
     };
-    let images: Vec<String> = images_of(&planned.data).map(terminal::line).collect();
+    let images: Vec<String> = imported_images(&planned.data).map(terminal::line).collect();
     if images.is_empty() {
         return Ok(true);
     }
     session.explain("draft-images", &args!["images" => images.join(", ")]);
-    match session.confirm_by_default("draft-images-go-on") {
-        Err(failure) if failure.slug() == ErrorCode::Declined => Ok(false),
+    match session.confirm_default_yes("draft-images-go-on") {
+        Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
         result => result.map(|()| true),
     }
 }
 
 /// Renders one row per draft, followed by the pending proposals.
-fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
-    let DraftListData { items, proposals } = &answer.data;
-    let waiting = proposal::waiting(proposals, screen);
-    if items.is_empty() && screen.form() != Layout::Pipe {
-        return said(screen, "drafts-none", &Args::default())
-            + &next(screen, "drafts-next-none", &Args::default())
-            + &waiting;
+fn render_list(response: &ApiResponse<DraftListData>, screen: &Screen) -> String {
+    let DraftListData { items, proposals } = &response.data;
+    let proposal_list = proposal::render_pending(proposals, screen);
+    if items.is_empty() && screen.layout() != Layout::Pipe {
+        return message_line(screen, "drafts-none", &Args::default())
+            + &next_hint(screen, "drafts-next-none", &Args::default())
+            + &proposal_list;
     }
     let columns = vec![
         Column::reference(screen, "column-draft"),
@@ -283,7 +298,7 @@ fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
     for item in items {
         table.row(row(item, screen));
     }
-    if screen.form() == Layout::Pipe {
+    if screen.layout() == Layout::Pipe {
         // Give proposals the same columns as drafts, for scripts. The problem counts stay empty,
         // because proposals are only validated by `draft take`.
         for item in proposals {
@@ -291,7 +306,7 @@ fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
             let title = item.title.as_ref().map_or("", |title| title.as_untrusted());
             table.row(
                 [item.slug.as_str(), kind, "proposed", "", "", title]
-                    .map(Cell::same)
+                    .map(Cell::literal)
                     .into(),
             );
         }
@@ -305,106 +320,108 @@ fn list(answer: &Answer<DraftListData>, screen: &Screen) -> String {
         "drafts-next"
     };
     let next = if is_ready || key == "drafts-next-lint" {
-        next(screen, key, &Args::default())
+        next_hint(screen, key, &Args::default())
     } else {
         String::new()
     };
-    let gap = if screen.form() == Layout::Accessible && !next.is_empty() {
+    let gap = if screen.layout() == Layout::Accessible && !next.is_empty() {
         "\n"
     } else {
         ""
     };
-    format!("{}{gap}{next}{waiting}", table.text())
+    format!("{}{gap}{next}{proposal_list}", table.render())
 }
 
 /// Renders a new draft's path and the fields still to be filled in.
-pub(super) fn text(answer: &Answer<DraftData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let told = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
+pub(super) fn render(response: &ApiResponse<DraftData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let msg_args = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
     let key = match (&data.origin, &data.changes) {
         (_, Some(_)) => "draft-updated",
         (Some(_), None) => "draft-imported",
         (None, None) => "draft-made",
     };
-    let mut text = marked(screen, Mark::Good, key, &told) + &details(data, screen);
+    let mut out =
+        marked_line(screen, Mark::Success, key, &msg_args) + &render_details(data, screen);
     if data.origin.is_none() {
-        text += &next(
+        out += &next_hint(
             screen,
             "draft-discard",
-            &args!["path" => shell_word(&data.path)],
+            &args!["path" => shell_quote(&data.path)],
         );
     }
     if data.origin.is_none() && data.open.is_empty() {
-        return text + &next(screen, "draft-next-complete", &args!["slug" => &data.slug]);
+        return out + &next_hint(screen, "draft-next-complete", &args!["slug" => &data.slug]);
     }
-    text + &next(screen, "draft-next", &told)
+    out + &next_hint(screen, "draft-next", &msg_args)
 }
 
 /// Renders a new draft for a dry run.
-pub(super) fn plan(answer: &Answer<DraftData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let told = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
+pub(super) fn render_plan(response: &ApiResponse<DraftData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let msg_args = args!["path" => &data.path, "kind" => labels::kind(screen.language, &data.kind)];
     let key = if data.changes.is_some() {
         "draft-would-update"
     } else {
         "draft-would"
     };
-    let text = said(screen, key, &told) + &details(data, screen);
-    text + &said(screen, "nothing-written", &Args::default())
+    let text = message_line(screen, key, &msg_args) + &render_details(data, screen);
+    text + &message_line(screen, "nothing-written", &Args::default())
 }
 
-fn details(data: &DraftData, screen: &Screen) -> String {
-    let mut more = Vec::new();
+fn render_details(data: &DraftData, screen: &Screen) -> String {
+    let mut rows = Vec::new();
     if let Some(origin) = &data.origin {
-        more.push(Fact::new(screen, "draft-origin", origin));
+        rows.push(Fact::new(screen, "draft-origin", origin));
     }
     if !data.files.is_empty() {
-        more.push(Fact::new(screen, "draft-files", data.files.join(", ")));
+        rows.push(Fact::new(screen, "draft-files", data.files.join(", ")));
     }
     if !data.open.is_empty() {
-        more.push(Fact::new(screen, "draft-open", data.open.join(", ")));
+        rows.push(Fact::new(screen, "draft-open", data.open.join(", ")));
     }
-    let mut text = facts(screen, &more);
+    let mut text = facts(screen, &rows);
     let lines = |differences: &[Difference]| -> String {
-        let told = differences
+        let texts = differences
             .iter()
             .filter_map(|change| difference::change_text(&data.kind, change, screen.language));
-        told.map(|line| hanging(screen, "  ", 4, &line, None))
+        texts
+            .map(|line| hanging(screen, "  ", 4, &line, None))
             .collect()
     };
     match data.changes.as_deref() {
-        Some([]) => text.push_str(&said(screen, "draft-unchanged", &Args::default())),
-        Some(changes) => {
-            text.push_str(&(said(screen, "draft-changes", &Args::default()) + &lines(changes)))
-        }
+        Some([]) => text.push_str(&message_line(screen, "draft-unchanged", &Args::default())),
+        Some(changes) => text
+            .push_str(&(message_line(screen, "draft-changes", &Args::default()) + &lines(changes))),
         None => {}
     }
     if !data.kept.is_empty() {
-        text.push_str(&(said(screen, "draft-kept", &Args::default()) + &lines(&data.kept)));
+        text.push_str(&(message_line(screen, "draft-kept", &Args::default()) + &lines(&data.kept)));
     }
     text.extend(
         data.problems
             .iter()
-            .map(|fault| problem::line(fault, screen)),
+            .map(|problem| problem::line(problem, screen)),
     );
     text
 }
 
 /// Renders all problems, followed by the totals.
-fn lint(answer: &Answer<LintData>, screen: &Screen) -> String {
-    let data = &answer.data;
+fn render_lint(response: &ApiResponse<LintData>, screen: &Screen) -> String {
+    let data = &response.data;
     let mut text: String = data
         .problems
         .iter()
-        .map(|fault| problem::line(fault, screen))
+        .map(|problem| problem::line(problem, screen))
         .collect();
-    let told = args!["drafts" => data.drafts, "errors" => data.errors, "warnings" => data.warnings];
+    let msg_args =
+        args!["drafts" => data.drafts, "errors" => data.errors, "warnings" => data.warnings];
     let mark = match (data.errors, data.warnings) {
-        (0, 0) => Mark::Good,
+        (0, 0) => Mark::Success,
         (0, _) => Mark::Warning,
         _ => Mark::Error,
     };
-    text.push_str(&marked(screen, mark, "lint-counts", &told));
+    text.push_str(&marked_line(screen, mark, "lint-counts", &msg_args));
     text
 }
 
@@ -419,11 +436,11 @@ fn row(item: &DraftItem, screen: &Screen) -> Vec<Cell> {
     };
     let kind = item.kind.as_deref().unwrap_or_default();
     vec![
-        Cell::same(terminal::line(&item.slug)),
-        Cell::of(labels::kind(screen.language, kind), kind),
-        Cell::of(screen.language.say(key), state),
-        Cell::same(item.errors.to_string()),
-        Cell::same(item.warnings.to_string()),
-        Cell::same(item.title.as_ref().map_or("", |title| title.as_untrusted())),
+        Cell::literal(terminal::line(&item.slug)),
+        Cell::new(labels::kind(screen.language, kind), kind),
+        Cell::new(screen.language.say(key), state),
+        Cell::literal(item.errors.to_string()),
+        Cell::literal(item.warnings.to_string()),
+        Cell::literal(item.title.as_ref().map_or("", |title| title.as_untrusted())),
     ]
 }

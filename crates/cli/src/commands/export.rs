@@ -13,12 +13,12 @@ use serde_json::{Map, Value};
 
 use super::search;
 use crate::asset_files::fetch;
-use crate::connect::{Access, open};
+use crate::connect::{Backend, open};
 use crate::output_file;
 use crate::session::Session;
 
 /// Alias for the local publisher.
-const OWN: &str = "self";
+const SELF_ALIAS: &str = "self";
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "export", alias = "exportieren")]
@@ -105,7 +105,7 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         format: args.format,
         profile: args.profile,
         publisher: if is_own {
-            vec![OWN.to_owned()]
+            vec![SELF_ALIAS.to_owned()]
         } else {
             args.publisher
         },
@@ -113,11 +113,11 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         programme,
         ..CatalogueRequest::default()
     };
-    let access = open(session).await?;
-    let source = access.source();
+    let backend = open(session).await?;
+    let source = backend.source();
     let Rdf {
         bytes, left_out, ..
-    } = access.call(&request).await?;
+    } = backend.call(&request).await?;
     let warning = (left_out > 0).then(|| Warning::new("no_export_url", Some(left_out.to_string())));
     output_file::write(session, file, bytes, &format, (source, warning))
 }
@@ -131,9 +131,9 @@ async fn publiccode(
     file: Option<PathBuf>,
 ) -> Result<u8, Failure> {
     let reference = session.reference(reference)?;
-    let access = open(session).await?;
-    let source = access.source();
-    let shown = access
+    let backend = open(session).await?;
+    let source = backend.source();
+    let shown = backend
         .call(&ShowRequest {
             reference,
             diff: false,
@@ -145,26 +145,26 @@ async fn publiccode(
     let original = if native {
         None
     } else {
-        path_of_file(&shown.body)
+        publiccode_path(&shown.body)
     };
-    if let (Access::Node(client), Some(path)) = (&access, original) {
-        let asked = FetchRequest {
+    if let (Backend::Node(client), Some(path)) = (&backend, original) {
+        let request = FetchRequest {
             reference: reference.clone(),
             entry: None,
             path: Some(path),
             dry_run: false,
         };
-        let _ = fetch(session, client, &asked).await;
+        let _ = fetch(session, client, &request).await;
     }
-    let Yaml(bytes) = access
+    let Yaml(bytes) = backend
         .call(&PubliccodeRequest { reference, native })
         .await?;
     output_file::write(session, file, bytes, "publiccode", (source, None))
 }
 
 /// Returns the path of the asset's original `publiccode.yml`, if any.
-fn path_of_file(body: &Map<String, Value>) -> Option<String> {
+fn publiccode_path(body: &Map<String, Value>) -> Option<String> {
     let files = body.get("files")?.as_array()?;
-    let own = files.iter().find(|file| file["role"] == "publiccode")?;
-    own["path"].as_str().map(str::to_owned)
+    let original = files.iter().find(|file| file["role"] == "publiccode")?;
+    original["path"].as_str().map(str::to_owned)
 }

@@ -6,7 +6,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Language, args};
 
-use super::{GRAMMAR, command_of, names};
+use super::{GRAMMAR, command_names, find_command};
 use crate::invocation::{Invocation, try_drop_root};
 use crate::output::Output;
 use crate::process::Process;
@@ -52,28 +52,29 @@ fn page(
     width: usize,
     height: Option<usize>,
 ) -> Result<String, Failure> {
-    let text = text(topic, language)?;
-    let whole = fit::paragraphs(&text, width);
-    let is_too_high = height.is_some_and(|height| whole.lines().count() >= height);
+    let text = help_text(topic, language)?;
+    let wrapped = fit::paragraphs(&text, width);
+    let is_too_tall = height.is_some_and(|height| wrapped.lines().count() >= height);
     Ok(match text.strip_suffix(&language.say("help-global")) {
-        Some(own) if is_too_high && !own.is_empty() => {
-            fit::paragraphs(&format!("{own}{}", language.say("help-global-see")), width)
-        }
-        _ => whole,
+        Some(command_help) if is_too_tall && !command_help.is_empty() => fit::paragraphs(
+            &format!("{command_help}{}", language.say("help-global-see")),
+            width,
+        ),
+        _ => wrapped,
     })
 }
 
 /// Returns the help text for `topic`, or the overview for `None`.
-pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
+pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
     let Some(topic) = topic else {
         return Ok(language.say("help-top"));
     };
-    if let Some(command) = command_of(&[topic.to_owned()]) {
-        let own = language.say(&format!("help-command-{command}"));
-        return Ok(format!("{own}\n\n{}", language.say("help-global")));
+    if let Some(command) = find_command(&[topic.to_owned()]) {
+        let command_help = language.say(&format!("help-command-{command}"));
+        return Ok(format!("{command_help}\n\n{}", language.say("help-global")));
     }
     if let Ok(slug) = ErrorCode::from_str(topic) {
-        return Ok(failure(slug, language));
+        return Ok(error_help(slug, language));
     }
     if let Some(check) = CheckId::ALL
         .iter()
@@ -95,24 +96,24 @@ pub(super) fn text(topic: Option<&str>, language: Language) -> Result<String, Fa
     if TOPICS.contains(&topic) {
         return Ok(language.say(&format!("help-topic-{topic}")));
     }
-    Err(unknown(topic))
+    Err(unknown_topic(topic))
 }
 
-fn failure(slug: ErrorCode, language: Language) -> String {
-    let failure = Failure::new(slug);
+fn error_help(slug: ErrorCode, language: Language) -> String {
+    let error = Failure::new(slug);
     let title = language.text(
         "help-slug",
         &args![
             "slug" => slug.as_str(),
             "exit" => slug.exit().to_string(),
-            "message" => failure.message(language),
+            "message" => error.message(language),
         ],
     );
     let mut text = format!(
         "{title}\n\n{}\n",
         language.say(&format!("help-slug-{slug}"))
     );
-    for hint in failure.hints(language) {
+    for hint in error.hints(language) {
         text.push_str(&format!(
             "  {}\n",
             language.text("failure-hint", &args!["text" => hint])
@@ -140,15 +141,15 @@ fn exit_codes(language: Language) -> String {
     text
 }
 
-fn unknown(topic: &str) -> Failure {
-    let failures = ErrorCode::ALL
+fn unknown_topic(topic: &str) -> Failure {
+    let error_topics = ErrorCode::ALL
         .iter()
         .map(|slug| slug.as_str())
         .chain(CheckId::ALL.iter().map(|check| check.as_str()));
-    let names = names()
+    let names = command_names()
         .into_iter()
         .chain(TOPICS.iter().copied())
-        .chain(failures);
+        .chain(error_topics);
     let failure = Failure::new(ErrorCode::NotFound)
         .detail("topic")
         .with("topic", topic);
@@ -169,8 +170,8 @@ mod tests {
         let mut grammar = GRAMMAR.clone();
         grammar.build();
         for language in Language::ALL {
-            for name in names() {
-                let text = text(Some(name), language).unwrap();
+            for name in command_names() {
+                let text = help_text(Some(name), language).unwrap();
                 let command = grammar.find_subcommand(name).unwrap();
                 let arguments = command.get_arguments().chain(
                     command
@@ -197,10 +198,14 @@ mod tests {
     #[test]
     fn help_pages() {
         let mut pages = Vec::new();
-        for topic in names().into_iter().map(Some).chain([None, Some("flags")]) {
+        for topic in command_names()
+            .into_iter()
+            .map(Some)
+            .chain([None, Some("flags")])
+        {
             for language in Language::ALL {
                 let global = format!("\n\n{}", language.say("help-global"));
-                pages.push(text(topic, language).unwrap().replace(&global, ""));
+                pages.push(help_text(topic, language).unwrap().replace(&global, ""));
             }
         }
         insta::assert_snapshot!(pages.join("\n\n----\n"));
@@ -209,10 +214,10 @@ mod tests {
     #[test]
     fn overview_fits_screen_and_lists_all_commands() {
         for language in Language::ALL {
-            let top = text(None, language).unwrap();
+            let top = help_text(None, language).unwrap();
             assert!(top.lines().count() < 24, "{} lines", top.lines().count());
             assert!(top.lines().all(|line| line.chars().count() <= 80), "{top}");
-            for name in names() {
+            for name in command_names() {
                 assert!(top.contains(name), "{name} in {language:?}");
             }
         }
@@ -228,7 +233,7 @@ mod tests {
                 .chain(ErrorCode::ALL.iter().map(|slug| slug.as_str()))
                 .chain(checks)
             {
-                let text = text(Some(topic), language).unwrap();
+                let text = help_text(Some(topic), language).unwrap();
                 assert!(
                     !text.contains("help-") || topic == "exit-codes",
                     "{topic}: {text}"
@@ -246,9 +251,9 @@ mod tests {
 
     #[test]
     fn unknown_topic_suggests_nearest() {
-        let failure = text(Some("admision"), Language::English).unwrap_err();
+        let failure = help_text(Some("admision"), Language::English).unwrap_err();
         assert_eq!(
-            (failure.slug(), failure.hints(Language::English)),
+            (failure.code(), failure.hints(Language::English)),
             (
                 ErrorCode::NotFound,
                 vec!["did you mean \"admission\"?".to_owned()]

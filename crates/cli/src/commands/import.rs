@@ -7,18 +7,20 @@ use std::sync::atomic::AtomicU64;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Answer, ImportData, ImportEnd, ImportRefused, ImportRequest, Unit, terminal};
+use kreisnetz_api::{
+    ApiResponse, BundleIntegrity, ImportData, ImportRequest, RejectedCatalog, Unit, terminal,
+};
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_home::Scratch;
-use kreisnetz_home::config::Loaded;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_node::download;
 use tempfile::NamedTempFile;
 
 use crate::bundle_file;
-use crate::client::outcome;
-use crate::connect::node;
+use crate::client::map_lost_response;
+use crate::connect::require_node;
 use crate::progress::Progress;
-use crate::render::layout::{hanging, marked, next, said};
+use crate::render::layout::{hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
 
@@ -33,60 +35,63 @@ pub(super) struct ImportArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u8, Failure> {
     session.start("import")?;
-    let fetched = fetch(session.loaded, &args.file).await?;
+    let fetched = download_if_url(session.loaded, &args.file).await?;
     let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
     let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);
     let (file, bytes) = bundle_file::open(path)?;
     let request = ImportRequest {
         check: args.check || session.global.dry_run,
     };
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let sent = Arc::new(AtomicU64::new(0));
-    let progress = Progress::begin(
+    let progress = Progress::start(
         if request.check { "check" } else { "import" },
         Unit::Bytes,
         Some(bytes),
     );
     let importing = async {
-        let answer = client.import(&request, file, Arc::clone(&sent)).await;
-        answer.map_err(|failure| named(failure, &args.file))
+        let response = client.import(&request, file, Arc::clone(&sent)).await;
+        response.map_err(|failure| with_file_context(failure, &args.file))
     };
-    let answer = progress
-        .follow(importing, &sent, session.timeout(), &mut session.output)
+    let response = progress
+        .track(importing, &sent, session.timeout(), &mut session.output)
         .await;
-    let answer = outcome(answer, request.check, "kreisnetz status")?;
-    session.print(&answer, text)?;
-    Ok(exit_of(&answer.data))
+    let response = map_lost_response(response, request.check, "kreisnetz status")?;
+    session.print(&response, render)?;
+    Ok(exit_code(&response.data))
 }
 
-/// Downloads `named` if it is an HTTPS URL. Returns `None` for a local path.
-async fn fetch(loaded: &Loaded, named: &Path) -> Result<Option<NamedTempFile>, Failure> {
-    let url = named.to_str().filter(|text| text.starts_with("https://"));
+/// Downloads `source` if it is an HTTPS URL. Returns `None` for a local path.
+async fn download_if_url(
+    loaded: &LoadedConfig,
+    source: &Path,
+) -> Result<Option<NamedTempFile>, Failure> {
+    let url = source.to_str().filter(|text| text.starts_with("https://"));
     let Some(url) = url else {
         return Ok(None);
     };
-    let failed = |why: &dyn std::fmt::Display| {
+    let to_failure = |cause: &dyn std::fmt::Display| {
         Failure::new(ErrorCode::ImportInvalid)
             .detail("download")
             .with("url", url)
-            .with("why", why)
+            .with("why", cause)
     };
-    let file = NamedTempFile::new().map_err(|error| failed(&error))?;
+    let file = NamedTempFile::new().map_err(|error| to_failure(&error))?;
     let _scratch = Scratch::mark(file.path());
-    let into = file.reopen().map_err(|error| failed(&error))?;
-    let into = tokio::fs::File::from_std(into);
-    match download(loaded.proxy()?, url, BUNDLE_BYTES_MAX, into).await {
+    let target = file.reopen().map_err(|error| to_failure(&error))?;
+    let target = tokio::fs::File::from_std(target);
+    match download(loaded.proxy()?, url, BUNDLE_BYTES_MAX, target).await {
         Ok(bytes) if bytes > BUNDLE_BYTES_MAX => {
             Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX))
         }
         Ok(_) => Ok(Some(file)),
-        Err(error) => Err(failed(&error)),
+        Err(error) => Err(to_failure(&error)),
     }
 }
 
 /// Returns a nonzero exit code if any data was rejected. The response lists the details.
-const fn exit_of(data: &ImportData) -> u8 {
-    if data.is_worthless() {
+const fn exit_code(data: &ImportData) -> u8 {
+    if data.is_failed() {
         ErrorCode::HashMismatch.exit()
     } else if data.is_partial() {
         ErrorCode::Partial.exit()
@@ -95,8 +100,8 @@ const fn exit_of(data: &ImportData) -> u8 {
     }
 }
 
-fn named(failure: Failure, file: &Path) -> Failure {
-    if failure.slug() == ErrorCode::ImportInvalid {
+fn with_file_context(failure: Failure, file: &Path) -> Failure {
+    if failure.code() == ErrorCode::ImportInvalid {
         failure.with("file", file.display())
     } else {
         failure
@@ -104,56 +109,61 @@ fn named(failure: Failure, file: &Path) -> Failure {
 }
 
 /// Renders the number of imported catalogs, and the reason for each rejected one.
-pub(super) fn text(answer: &Answer<ImportData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> String {
+    let data = &response.data;
     let counts = data.catalogs;
-    let told = args!["stored" => counts.stored, "held" => counts.held, "entries" => data.entries];
-    let mut text = match (data.check, counts.stored) {
-        (_, 0) if counts.held > 0 => said(screen, "import-nothing", &told),
-        (true, _) => said(screen, "import-would", &told),
+    let msg_args =
+        args!["stored" => counts.stored, "held" => counts.held, "entries" => data.entries];
+    let mut out = match (data.check, counts.stored) {
+        (_, 0) if counts.held > 0 => message_line(screen, "import-nothing", &msg_args),
+        (true, _) => message_line(screen, "import-would", &msg_args),
         (false, 0) => String::new(),
-        (false, _) => marked(screen, Mark::Good, "import-done", &told),
+        (false, _) => marked_line(screen, Mark::Success, "import-done", &msg_args),
     };
     if !data.refused.is_empty() {
-        text.push_str(&marked(
+        out.push_str(&marked_line(
             screen,
             Mark::Error,
             "import-refused",
             &args!["count" => counts.refused],
         ));
-        text.extend(data.refused.iter().map(|refused| refusal(refused, screen)));
+        out.extend(
+            data.refused
+                .iter()
+                .map(|refused| render_rejection(refused, screen)),
+        );
     }
     let end = match data.end {
-        ImportEnd::Whole => "",
-        ImportEnd::CutOff => "import-cut_off",
-        ImportEnd::Altered => "import-altered",
+        BundleIntegrity::Whole => "",
+        BundleIntegrity::CutOff => "import-cut_off",
+        BundleIntegrity::Altered => "import-altered",
     };
     if !end.is_empty() {
-        text.push_str(&marked(screen, Mark::Warning, end, &Args::default()));
+        out.push_str(&marked_line(screen, Mark::Warning, end, &Args::default()));
     }
-    if data.check && data.end == ImportEnd::Whole {
-        text + &next(screen, "import-next", &Args::default())
+    if data.check && data.end == BundleIntegrity::Whole {
+        out + &next_hint(screen, "import-next", &Args::default())
     } else {
-        text
+        out
     }
 }
 
-fn refusal(refused: &ImportRefused, screen: &Screen) -> String {
+fn render_rejection(refused: &RejectedCatalog, screen: &Screen) -> String {
     let unknown = || {
         refused
             .id
             .clone()
             .unwrap_or_else(|| screen.language.say("import-nobody"))
     };
-    let whose = refused
+    let publisher_name = refused
         .publisher
         .as_ref()
         .map_or_else(unknown, |publisher| terminal::line(&publisher.slug));
-    let why = screen
+    let reason = screen
         .language
         .try_text(&format!("refused-{}", refused.reason), &Args::default());
-    let why = why.unwrap_or_else(|| terminal::line(&refused.message));
-    let indent = if screen.form() == Layout::Accessible {
+    let reason = reason.unwrap_or_else(|| terminal::line(&refused.message));
+    let indent = if screen.layout() == Layout::Accessible {
         0
     } else {
         2
@@ -162,7 +172,10 @@ fn refusal(refused: &ImportRefused, screen: &Screen) -> String {
         screen,
         &" ".repeat(indent),
         indent,
-        &format!("{whose}: {why} [{}]", terminal::line(&refused.reason)),
+        &format!(
+            "{publisher_name}: {reason} [{}]",
+            terminal::line(&refused.reason)
+        ),
         None,
     )
 }

@@ -3,13 +3,14 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
-    Answer, Foreign, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, terminal,
+    ApiResponse, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
+    terminal,
 };
 use kreisnetz_present::wording::{labels, notices};
 
-use crate::connect::{node, open};
-use crate::render::command_names::translated;
-use crate::render::layout::{command, hanging, said};
+use crate::connect::{open, require_node};
+use crate::render::command_names::translate;
+use crate::render::layout::{command, hanging, message_line};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -36,16 +37,16 @@ enum InboxAction {
 pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8, Failure> {
     session.start("inbox")?;
     let (lang, dry_run) = (session.lang(), session.global.dry_run);
-    let answer = match args.action {
+    let response = match args.action {
         None | Some(InboxAction::List) => open(session).await?.call(&InboxRequest { lang }).await?,
         Some(InboxAction::Read { id }) => {
-            node(session)
+            require_node(session)
                 .await?
                 .call(&ReadRequest { id, lang, dry_run })
                 .await?
         }
         Some(InboxAction::Clear) => {
-            node(session)
+            require_node(session)
                 .await?
                 .call(&ReadRequest {
                     id: "all".to_owned(),
@@ -55,24 +56,28 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
                 .await?
         }
     };
-    session.remember(
+    session.remember_rows(
         "inbox",
-        answer.data.items.iter().map(|item| item.reference.clone()),
+        response
+            .data
+            .items
+            .iter()
+            .map(|item| item.reference.clone()),
     );
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Renders one row per message, followed by the next step for the first one.
-pub(super) fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
+    let data = &response.data;
     let columns = vec![
         Column::reference(screen, "column-id"),
         Column::text(screen, "column-what"),
         Column::reference(screen, "column-entry"),
-        Column::text(screen, "column-detail").beyond_terminal(),
+        Column::text(screen, "column-detail").hide_on_terminal(),
         Column::text(screen, "column-when"),
-        Column::text(screen, "column-title").beyond_terminal(),
+        Column::text(screen, "column-title").hide_on_terminal(),
     ];
     let mut table = Table::new(screen, columns);
     for item in &data.items {
@@ -83,38 +88,38 @@ pub(super) fn text(answer: &Answer<InboxData>, screen: &Screen) -> String {
         let mut below: Vec<String> = title
             .into_iter()
             .chain([detail(item, screen)])
-            .filter(|text| !text.is_empty())
+            .filter(|part| !part.is_empty())
             .collect();
         // Put the warning first, since the line is truncated to the terminal width.
         if item.what == InboxKind::FilesUnconfirmed {
             below.reverse();
         }
-        table.row_over(row(item, screen), &below.join(" · "), &[]);
+        table.row_with_details(row(item, screen), &below.join(" · "), &[]);
     }
-    let mut text = table.text();
-    if screen.form() == Layout::Pipe {
-        return text;
+    let mut out = table.render();
+    if screen.layout() == Layout::Pipe {
+        return out;
     }
     let Some(first) = data.items.first() else {
-        return said(screen, "inbox-none", &args!["read" => data.read]);
+        return message_line(screen, "inbox-none", &args!["read" => data.read]);
     };
-    if screen.form() == Layout::Accessible {
-        text.push('\n');
+    if screen.layout() == Layout::Accessible {
+        out.push('\n');
     }
-    text.push_str(&sentences(&data.items, screen));
-    text.push_str(&said(
+    out.push_str(&render_notices(&data.items, screen));
+    out.push_str(&message_line(
         screen,
         "inbox-count",
         &args!["unread" => data.unread],
     ));
-    let next = translated(screen.language, &first.next);
-    text.push_str(&command(screen, "inbox-next", &args!["command" => next]));
-    text + &command(screen, "inbox-read", &args!["id" => &first.id])
+    let next = translate(screen.language, &first.next);
+    out.push_str(&command(screen, "inbox-next", &args!["command" => next]));
+    out + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
 /// Renders notices about support and succession in full, since a table would truncate the email
 /// addresses.
-pub(super) fn sentences(items: &[InboxItem], screen: &Screen) -> String {
+pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
     let texts = items.iter().filter_map(|item| match item.what {
         InboxKind::ConfirmDue => Some(
             screen
@@ -140,12 +145,12 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
         _ => ago(language, item.at, screen.now),
     };
     vec![
-        Cell::same(&item.id),
-        Cell::of(what, item.what.name()),
-        Cell::same(&item.reference),
-        Cell::of(detail(item, screen), plain(item)),
-        Cell::of(when, item.at.to_string()),
-        Cell::same(item.title.as_ref().map_or("", |title| title.as_untrusted())),
+        Cell::literal(&item.id),
+        Cell::new(what, item.what.name()),
+        Cell::literal(&item.reference),
+        Cell::new(detail(item, screen), plain_detail(item)),
+        Cell::new(when, item.at.to_string()),
+        Cell::literal(item.title.as_ref().map_or("", |title| title.as_untrusted())),
     ]
 }
 
@@ -161,7 +166,7 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
             problem.text(language)
         );
     }
-    let line = |text: &Option<Foreign>| {
+    let line = |text: &Option<UntrustedText>| {
         text.as_ref()
             .map(|text| terminal::line(text.as_untrusted()))
     };
@@ -180,9 +185,9 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
                 .reason
                 .as_ref()
                 .map(|reason| labels::withdrawal(language, reason));
-            let doubt = (item.what == InboxKind::FilesUnconfirmed)
+            let unconfirmed = (item.what == InboxKind::FilesUnconfirmed)
                 .then(|| language.say("inbox-files-unconfirmed"));
-            [doubt, state, before, reason]
+            [unconfirmed, state, before, reason]
                 .into_iter()
                 .flatten()
                 .collect::<Vec<_>>()
@@ -191,13 +196,13 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
     }
 }
 
-pub(super) fn plain(item: &InboxItem) -> String {
+pub(super) fn plain_detail(item: &InboxItem) -> String {
     let versions = [&item.version_before, &item.version_after]
         .map(|version| version.as_ref().map(|version| version.as_untrusted()));
     let words = versions
         .into_iter()
         .chain([item.stage.as_deref(), item.reason.as_deref()]);
-    let mailboxes = item.other_users.iter().map(Foreign::as_untrusted);
+    let mailboxes = item.other_users.iter().map(UntrustedText::as_untrusted);
     words
         .flatten()
         .chain(mailboxes)

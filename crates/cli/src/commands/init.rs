@@ -5,16 +5,16 @@ use std::path::{Path, PathBuf};
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Admission, Answer, InitData, Source};
-use kreisnetz_entries::county::{find_without_doubt, official_key};
+use kreisnetz_api::{Admission, ApiResponse, InitData, Source};
+use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::load;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_present::wording::labels;
 
 use crate::invocation::Invocation;
-use crate::render::command_names::in_a_row;
-use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::command_names::translate_joined;
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
@@ -43,7 +43,7 @@ pub(super) struct InitArgs {
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
     let home = invocation.home();
-    home.give_to_service_user()?;
+    home.chown_to_service_user()?;
     let mut flags = Vec::new();
     if home.is_used_by_root() {
         let loaded = load(invocation.sources())?;
@@ -69,7 +69,7 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
     {
         home.create_for_owner(folder)?;
     }
-    let answers = [
+    let values = [
         (
             "county",
             args.county.is_some() || args.partner.is_some(),
@@ -79,7 +79,7 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
         ("contact", args.contact.is_some(), Some(request.contact)),
         ("proxy", args.proxy.is_some(), Some(request.proxy)),
     ];
-    Ok(answers
+    Ok(values
         .into_iter()
         .filter(|(_, is_given, _)| !is_given)
         .filter_map(|(flag, _, value)| Some(format!("--{flag}={}", value?)))
@@ -90,18 +90,18 @@ fn run(session: &mut Session<'_>, args: &InitArgs) -> Result<u8, Failure> {
     let mut request = request(session, args)?;
     request.network = request
         .network
-        .or_else(|| session.loaded.machine_charter_file());
-    let clock = Clock::of_environment()?;
+        .or_else(|| session.loaded.system_charter_file());
+    let clock = Clock::from_env()?;
     let result = init::init(&request, clock, &mut SecretScreen::new(session))?;
     session.start("init")?;
     if result.unchanged {
         session
             .output
-            .say(&session.screen.language.say("init-unchanged"));
+            .note(&session.screen.language.say("init-unchanged"));
     }
     session.print(
-        &Answer::new(result.data, moment_of(clock.now()), Source::Node),
-        text,
+        &ApiResponse::new(result.data, moment_of(clock.now()), Source::Node),
+        render,
     )?;
     Ok(0)
 }
@@ -117,7 +117,7 @@ fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Fa
         Some(_) => String::new(),
         None => session.flag_or_prompt(args.county.clone(), "--county", "init-county")?,
     };
-    let name = if official_key(&county).is_some_and(|ags| ags.is_municipality()) {
+    let name = if parse_ags(&county).is_some_and(|ags| ags.is_municipality()) {
         Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name")?)
     } else {
         args.name.clone()
@@ -129,11 +129,11 @@ fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Fa
         proxy => proxy.clone(),
     };
     if is_prompting && session.needs_confirmation() {
-        if let Ok(county) = find_without_doubt(&county) {
+        if let Ok(county) = find_strict(&county) {
             let summary = args!["name" => county.full_name(), "land" => county.land(), "ags" => county.ags().to_string()];
             session.explain("init-for", &summary);
         }
-        session.confirm_by_default("init-plan")?;
+        session.confirm_default_yes("init-plan")?;
     }
     Ok(InitRequest {
         home: session.home().into(),
@@ -152,66 +152,66 @@ fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Fa
 }
 
 /// Renders the new identity, its network and admission status, and the next steps.
-fn text(answer: &Answer<InitData>, screen: &Screen) -> String {
-    let data = &answer.data;
+fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
+    let data = &response.data;
     // A dry run generates no keys, and therefore no check digits.
     if data.check_digits.is_empty() {
-        return plan(data, screen);
+        return render_plan(data, screen);
     }
-    let mut text = marked(
+    let mut out = marked_line(
         screen,
-        Mark::Good,
+        Mark::Success,
         "init-keys",
         &args!["digits" => &data.check_digits],
     );
-    text.push_str(&charter(data, screen));
+    out.push_str(&render_charter(data, screen));
     if matches!(data.publisher.admission, Admission::Pending) {
-        let told = screen.language.say("init-not-admitted");
-        text.push_str(&hanging(
+        let message = screen.language.say("init-not-admitted");
+        out.push_str(&hanging(
             screen,
             &screen.mark(Mark::Warning),
             2,
-            &told,
+            &message,
             Some("kreisnetz help admission"),
         ));
     }
-    text.push_str(&facts(screen, &places(data, screen)));
+    out.push_str(&facts(screen, &path_facts(data, screen)));
     if !data.sheets.is_empty() {
-        text.push_str(&marked(
+        out.push_str(&marked_line(
             screen,
             Mark::Warning,
             "init-print",
             &Args::default(),
         ));
     }
-    text.push_str(&hanging(
+    out.push_str(&hanging(
         screen,
         "",
         0,
         &screen.language.say("init-signs"),
         Some("kreisnetz help reachability"),
     ));
-    text + &next(
+    out + &next_hint(
         screen,
         "init-next",
-        &args!["commands" => in_a_row(screen.language, &data.next)],
+        &args!["commands" => translate_joined(screen.language, &data.next)],
     )
 }
 
-fn plan(data: &InitData, screen: &Screen) -> String {
-    let mut text = said(
+fn render_plan(data: &InitData, screen: &Screen) -> String {
+    let mut text = message_line(
         screen,
         "init-would",
         &args!["publisher" => labels::publisher(&data.publisher)],
     );
-    text.push_str(&charter(data, screen));
+    text.push_str(&render_charter(data, screen));
     for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
         text.push_str(&format!("  + {}\n", kreisnetz_api::terminal::line(path)));
     }
-    text + &said(screen, "nothing-written", &Args::default())
+    text + &message_line(screen, "nothing-written", &Args::default())
 }
 
-fn places(data: &InitData, screen: &Screen) -> Vec<Fact> {
+fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {
     let sheets = data
         .sheets
         .iter()
@@ -222,11 +222,11 @@ fn places(data: &InitData, screen: &Screen) -> Vec<Fact> {
         .collect()
 }
 
-fn charter(data: &InitData, screen: &Screen) -> String {
+fn render_charter(data: &InitData, screen: &Screen) -> String {
     let network = &data.network;
     if network.trustees == 0 {
-        return marked(screen, Mark::Warning, "charter-unfounded", &Args::default());
+        return marked_line(screen, Mark::Warning, "charter-unfounded", &Args::default());
     }
     let args = args!["name" => &network.name, "digits" => &network.check_digits];
-    marked(screen, Mark::Good, "init-network", &args)
+    marked_line(screen, Mark::Success, "init-network", &args)
 }

@@ -6,7 +6,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::{PLAIN_MODE, create_folder, replace};
 
-use super::{GRAMMAR, help, names};
+use super::{GRAMMAR, command_names, help};
 use crate::invocation::Invocation;
 
 #[derive(clap::Parser, Debug)]
@@ -32,16 +32,16 @@ fn overview(language: Language) -> Result<String, Failure> {
     let mut page = title("kreisnetz", &language.say("man-summary"), language);
     page += &section(
         &language.say("man-description"),
-        &help::text(None, language)?,
+        &help::help_text(None, language)?,
     );
     for topic in help::TOPICS {
         page += &section(
             &language.say(&format!("man-topic-{topic}")),
-            &help::text(Some(topic), language)?,
+            &help::help_text(Some(topic), language)?,
         );
     }
     page += &section(&language.say("man-files"), &language.say("man-files-list"));
-    let others: Vec<_> = names()
+    let others: Vec<_> = command_names()
         .iter()
         .map(|command| format!("kreisnetz-{command}(1)"))
         .collect();
@@ -55,7 +55,7 @@ fn pages(language: Language) -> Result<Vec<(String, String)>, Failure> {
     grammar.build();
     for command in grammar.get_subcommands_mut() {
         let name = format!("kreisnetz-{}", command.get_name());
-        let text = help::text(Some(command.get_name()), language)?;
+        let text = help::help_text(Some(command.get_name()), language)?;
         let page = [
             title(&name, &summary(&text), language),
             section(&language.say("man-synopsis"), &synopsis(command)),
@@ -100,7 +100,7 @@ fn title(name: &str, summary: &str, language: Language) -> String {
         ".\\\" -*- coding: UTF-8 -*-\n.TH {} 1 \"\" \"kreisnetz {version}\"\n.nh\n.ad l\n.SH {}\n{name} \\- {}\n",
         name.to_uppercase(),
         language.say("man-name"),
-        escaped(summary)
+        escape_roff(summary)
     )
 }
 
@@ -110,7 +110,10 @@ fn section(heading: &str, text: &str) -> String {
     let paragraphs: Vec<_> = text
         .split("\n\n")
         .map(|paragraph| {
-            let lines: String = paragraph.lines().map(|line| escaped(line) + "\n").collect();
+            let lines: String = paragraph
+                .lines()
+                .map(|line| escape_roff(line) + "\n")
+                .collect();
             if paragraph.contains("  ") || paragraph.contains("\nkreisnetz ") {
                 format!(".nf\n{lines}.fi\n")
             } else {
@@ -124,7 +127,7 @@ fn section(heading: &str, text: &str) -> String {
 
 /// Escapes a line for roff, so that it is not treated as a roff request and its characters stay
 /// unchanged for copying and pasting.
-fn escaped(line: &str) -> String {
+fn escape_roff(line: &str) -> String {
     let guard = if line.starts_with('.') { "\\&" } else { "" };
     let line = line
         .replace('\\', "\\e")
@@ -143,7 +146,7 @@ mod tests {
     fn every_command_has_man_page() {
         for language in Language::ALL {
             let pages = std::collections::BTreeMap::from_iter(pages(language).unwrap());
-            assert_eq!(pages.len(), names().len() + 1);
+            assert_eq!(pages.len(), command_names().len() + 1);
             assert!(!pages["kreisnetz.1"].contains(".SH man-"));
             let config = &pages["kreisnetz-config.1"];
             assert!(config.contains("\nkreisnetz config set [OPTIONS] <KEY> <VALUE>\n"));
@@ -153,6 +156,6 @@ mod tests {
 
     #[test]
     fn escapes_roff_syntax() {
-        assert_eq!(escaped(r".csv 'a' \"), r"\&.csv \(aqa\(aq \e");
+        assert_eq!(escape_roff(r".csv 'a' \"), r"\&.csv \(aqa\(aq \e");
     }
 }

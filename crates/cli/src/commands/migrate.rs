@@ -3,7 +3,7 @@
 use kreisnetz_admin::migrate;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, Source};
+use kreisnetz_api::{ApiResponse, Source};
 use kreisnetz_home::Home;
 
 use crate::session::Session;
@@ -36,7 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: MigrateArgs) -> Result<
         .output
         .language
         .text(key, &args!["format" => data.format_after]);
-    let answer = Answer::new(data, session.output.now, Source::Store);
-    session.print(&answer, |_, _| format!("{text}\n"))?;
+    let response = ApiResponse::new(data, session.output.now, Source::Store);
+    session.print(&response, |_, _| format!("{text}\n"))?;
     Ok(0)
 }

@@ -29,16 +29,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
         references,
         lang: session.lang(),
     };
-    let answer = open(session).await?.call(&request).await?;
+    let response = open(session).await?.call(&request).await?;
     let language = session.output.language;
-    let paper = Paper::new(&answer.data, language);
+    let paper = Paper::new(&response.data, language);
     if file.is_none() {
         let hint = if session.output.is_terminal {
             format!("\n{}", language.say("paper-as-file"))
         } else {
             String::new()
         };
-        session.print(&answer, |_, _| paper.markdown() + &hint)?;
+        session.print(&response, |_, _| paper.markdown() + &hint)?;
         return Ok(0);
     }
     let (text, format) = if is_html {
@@ -51,15 +51,15 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
         file,
         text.into_bytes(),
         format,
-        (answer.source, answer.warnings.into_iter().next()),
+        (response.source, response.warnings.into_iter().next()),
     )
 }
 
 /// Returns whether the extension selects HTML. Word and LibreOffice open HTML named `.doc`, but not
 /// `.docx` or `.odt`.
 fn is_html(file: &Path) -> Result<bool, Failure> {
-    let ending = file.extension().unwrap_or_default().to_ascii_lowercase();
-    match ending.to_str() {
+    let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
+    match extension.to_str() {
         Some("html" | "htm" | "doc") => Ok(true),
         Some("md" | "markdown" | "txt") => Ok(false),
         _ => Err(Failure::new(ErrorCode::Usage)

@@ -3,18 +3,18 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago};
 use kreisnetz_api::{
-    Answer, DialRequest, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
+    ApiResponse, DialRequest, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
 };
 
-use crate::connect::node;
+use crate::connect::require_node;
 use crate::invocation::Invocation;
-use crate::render::layout::said;
+use crate::render::layout::message_line;
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Number of characters in an abbreviated peer ID.
-const SHORT: usize = 8;
+const SHORT_ID_CHARS: usize = 8;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "peers", alias = "verbindungen")]
@@ -42,19 +42,19 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: PeersArgs) -> Result<u8
 
 async fn run(session: &mut Session<'_>, args: PeersArgs) -> Result<u8, Failure> {
     session.start("peers")?;
-    let client = node(session).await?;
-    let answer = match args.action {
+    let client = require_node(session).await?;
+    let response = match args.action {
         None | Some(PeersAction::List) => client.call(&PeersRequest::default()).await?,
         Some(PeersAction::Dial { address }) => client.call(&DialRequest { address }).await?,
     };
-    session.print(&answer, text)?;
+    session.print(&response, text)?;
     Ok(0)
 }
 
 /// Renders one row per peer, with its connection state.
-fn text(answer: &Answer<PeersData>, screen: &Screen) -> String {
-    if answer.data.items.is_empty() && screen.form() != Layout::Pipe {
-        return said(screen, "peers-none", &Args::default());
+fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
+    if response.data.items.is_empty() && screen.layout() != Layout::Pipe {
+        return message_line(screen, "peers-none", &Args::default());
     }
     let columns = vec![
         Column::reference(screen, "column-county"),
@@ -63,15 +63,15 @@ fn text(answer: &Answer<PeersData>, screen: &Screen) -> String {
         Column::number(screen, "column-delay"),
         Column::text(screen, "column-reconciled"),
         Column::text(screen, "column-address"),
-        Column::text(screen, "column-peer").beyond_terminal(),
-        Column::text(screen, "column-reason").for_programs(),
+        Column::text(screen, "column-peer").hide_on_terminal(),
+        Column::text(screen, "column-reason").pipe_only(),
         Column::text(screen, "column-version"),
     ];
     let mut table = Table::new(screen, columns);
-    for item in &answer.data.items {
+    for item in &response.data.items {
         table.row(row(item, screen));
     }
-    table.text()
+    table.render()
 }
 
 fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
@@ -81,52 +81,52 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
         .as_ref()
         .map(|unreached| unreached.reason.as_str())
         .unwrap_or_default();
-    let why = screen
+    let reason_text = screen
         .language
         .try_text(&format!("unreached-{reason}"), &Args::default());
-    let (path, path_value) = way(item.path, item.transport);
-    let name = item
-        .publisher
-        .as_ref()
-        .map_or_else(|| short(&item.peer_id), |publisher| publisher.slug.clone());
+    let (path, path_value) = path_labels(item.path, item.transport);
+    let name = item.publisher.as_ref().map_or_else(
+        || short_id(&item.peer_id),
+        |publisher| publisher.slug.clone(),
+    );
     let at = item.reconciled_at;
     vec![
-        Cell::of(
+        Cell::new(
             name,
             item.publisher
                 .as_ref()
                 .map_or("", |publisher| &publisher.slug),
         ),
-        Cell::of(
-            why.map_or_else(
+        Cell::new(
+            reason_text.map_or_else(
                 || screen.language.say(state),
-                |why| format!("{}: {why}", screen.language.say(state)),
+                |reason_text| format!("{}: {reason_text}", screen.language.say(state)),
             ),
             state_value,
         ),
-        Cell::of(
+        Cell::new(
             path.map(|key| screen.language.say(key)).unwrap_or_default()
                 + transport(item.transport),
             path_value,
         ),
-        Cell::of(
+        Cell::new(
             item.rtt_ms.map(|ms| format!("{ms} ms")).unwrap_or_default(),
             item.rtt_ms.map(|ms| ms.to_string()).unwrap_or_default(),
         ),
-        Cell::of(
+        Cell::new(
             at.map(|at| ago(screen.language, at, screen.now))
                 .unwrap_or_default(),
             at.map(|at| at.to_string()).unwrap_or_default(),
         ),
-        Cell::same(item.address.as_deref().unwrap_or_default()),
-        Cell::same(&item.peer_id),
-        Cell::same(reason),
-        Cell::same(item.version.as_deref().unwrap_or_default()),
+        Cell::literal(item.address.as_deref().unwrap_or_default()),
+        Cell::literal(&item.peer_id),
+        Cell::literal(reason),
+        Cell::literal(item.version.as_deref().unwrap_or_default()),
     ]
 }
 
-fn short(peer_id: &str) -> String {
-    let tail: Vec<char> = peer_id.chars().rev().take(SHORT).collect();
+fn short_id(peer_id: &str) -> String {
+    let tail: Vec<char> = peer_id.chars().rev().take(SHORT_ID_CHARS).collect();
     format!("…{}", tail.into_iter().rev().collect::<String>())
 }
 
@@ -140,7 +140,10 @@ const fn state(state: PeerState) -> (&'static str, &'static str) {
     }
 }
 
-fn way(path: Option<PeerPath>, transport: Option<PeerTransport>) -> (Option<&'static str>, String) {
+fn path_labels(
+    path: Option<PeerPath>,
+    transport: Option<PeerTransport>,
+) -> (Option<&'static str>, String) {
     let (key, value) = match path {
         Some(PeerPath::Direct) => (Some("path-direct"), "direct"),
         Some(PeerPath::Proxy) => (Some("path-proxy"), "proxy"),

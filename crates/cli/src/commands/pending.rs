@@ -3,15 +3,15 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, LackNote, LackWhat, PendingData, PendingNote, PendingRequest, PendingStanding,
-    SetTrustRequest,
+    AdmissionCondition, ApiResponse, PendingData, PendingItem, PendingRequest, PendingStatus,
+    SetTrustRequest, UnmetCondition,
 };
 use kreisnetz_present::wording::labels;
 
 use super::trust;
-use crate::connect::{node, open};
-use crate::render::command_names::translated;
-use crate::render::layout::{Fact, command, facts, said};
+use crate::connect::{open, require_node};
+use crate::render::command_names::translate;
+use crate::render::layout::{Fact, command, facts, message_line};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -44,46 +44,46 @@ enum PendingAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<u8, Failure> {
-    let decided = match args.action {
+    let decision = match args.action {
         None | Some(PendingAction::List) => None,
         Some(PendingAction::Accept { county }) => Some((county, "allow")),
         Some(PendingAction::Ignore { county }) => Some((county, "ignore")),
         Some(PendingAction::Later { county }) => Some((county, "later")),
     };
-    if let Some((county, rule)) = decided {
+    if let Some((county, rule)) = decision {
         let request = SetTrustRequest {
             county,
             rule: Some(rule.to_owned()),
             dry_run: session.global.dry_run,
         };
-        let answer = node(session).await?.call(&request).await?;
+        let response = require_node(session).await?.call(&request).await?;
         session.start("trust")?;
-        return session.print(&answer, trust::text).map(|()| 0);
+        return session.print(&response, trust::render).map(|()| 0);
     }
     session.start("pending")?;
-    let answer = open(session)
+    let response = open(session)
         .await?
         .call(&PendingRequest { all: args.all })
         .await?;
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Lists non-members with their unmet admission requirements and the suggested next step.
-fn text(answer: &Answer<PendingData>, screen: &Screen) -> String {
-    let items = &answer.data.items;
-    if screen.form() == Layout::Pipe {
-        return pending_rows(items, screen);
+fn render(response: &ApiResponse<PendingData>, screen: &Screen) -> String {
+    let items = &response.data.items;
+    if screen.layout() == Layout::Pipe {
+        return render_table(items, screen);
     }
-    let rows: String = items.iter().map(|item| pending_one(item, screen)).collect();
-    match answer.data.hidden {
-        0 if items.is_empty() => said(screen, "pending-none", &Args::default()),
+    let rows: String = items.iter().map(|item| render_item(item, screen)).collect();
+    match response.data.hidden {
+        0 if items.is_empty() => message_line(screen, "pending-none", &Args::default()),
         0 => rows,
-        hidden => rows + &said(screen, "pending-hidden", &args!["count" => hidden]),
+        hidden => rows + &message_line(screen, "pending-hidden", &args!["count" => hidden]),
     }
 }
 
-fn pending_rows(items: &[PendingNote], screen: &Screen) -> String {
+fn render_table(items: &[PendingItem], screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "publisher-id"),
         Column::text(screen, "column-publisher"),
@@ -99,33 +99,33 @@ fn pending_rows(items: &[PendingNote], screen: &Screen) -> String {
             .map_or("", |publisher| publisher.slug.as_str());
         let (_, standing) = standing(item.standing);
         table.row(vec![
-            Cell::same(&item.id),
-            Cell::same(slug),
-            Cell::same(standing),
-            Cell::same(item.vouchers.len().to_string()),
-            Cell::same(&item.check_digits),
+            Cell::literal(&item.id),
+            Cell::literal(slug),
+            Cell::literal(standing),
+            Cell::literal(item.vouchers.len().to_string()),
+            Cell::literal(&item.check_digits),
         ]);
     }
-    table.text()
+    table.render()
 }
 
-fn pending_one(item: &PendingNote, screen: &Screen) -> String {
+fn render_item(item: &PendingItem, screen: &Screen) -> String {
     let language = screen.language;
     let name = item
         .publisher
         .as_ref()
         .map_or_else(|| language.say("pending-unnamed"), labels::publisher);
     let (key, _) = standing(item.standing);
-    let mut text = match screen.form() {
+    let mut text = match screen.layout() {
         Layout::Accessible => format!("{name}\n"),
-        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
+        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
     };
     let mut rows = vec![Fact::new(screen, "pending-state", language.say(key))];
     rows.extend((item.held_by.iter()).map(|id| Fact::new(screen, "pending-held", id)));
     rows.extend(
         item.lacks
             .iter()
-            .map(|note| Fact::new(screen, "pending-lacks", lack(note, screen))),
+            .map(|note| Fact::new(screen, "pending-lacks", describe_requirement(note, screen))),
     );
     rows.extend(
         item.vouchers
@@ -140,23 +140,23 @@ fn pending_one(item: &PendingNote, screen: &Screen) -> String {
             text + &command(
                 screen,
                 "pending-next",
-                &args!["command" => translated(screen.language, next)],
+                &args!["command" => translate(screen.language, next)],
             )
         }
-        None if item.held_by.is_some() && item.standing == PendingStanding::Pending => {
-            text + &said(screen, "pending-rival", &Args::default())
+        None if item.held_by.is_some() && item.standing == PendingStatus::Pending => {
+            text + &message_line(screen, "pending-rival", &Args::default())
         }
         None => text,
     }
 }
 
 /// Describes an unmet admission requirement.
-pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
+pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> String {
     let key = match note.what {
-        LackWhat::Counties => "lack-counties",
-        LackWhat::Laender => "lack-laender",
-        LackWhat::OwnCounty => "lack-own_county",
-        LackWhat::Capacity => "lack-capacity",
+        AdmissionCondition::Counties => "lack-counties",
+        AdmissionCondition::Laender => "lack-laender",
+        AdmissionCondition::OwnCounty => "lack-own_county",
+        AdmissionCondition::Capacity => "lack-capacity",
     };
     let missing = note.need.saturating_sub(note.have);
     (screen.language).text(
@@ -166,13 +166,13 @@ pub(super) fn lack(note: &LackNote, screen: &Screen) -> String {
 }
 
 /// Returns the message key and the JSON name of a standing.
-pub(super) const fn standing(standing: PendingStanding) -> (&'static str, &'static str) {
+pub(super) const fn standing(standing: PendingStatus) -> (&'static str, &'static str) {
     match standing {
-        PendingStanding::Pending => ("standing-pending", "pending"),
-        PendingStanding::Lapsed => ("standing-lapsed", "lapsed"),
-        PendingStanding::Replaced => ("standing-replaced", "replaced"),
-        PendingStanding::BlockedByCharter => ("standing-blocked_by_charter", "blocked_by_charter"),
-        PendingStanding::Blocked => ("standing-blocked", "blocked"),
-        PendingStanding::Unknown => ("standing-unknown", "unknown"),
+        PendingStatus::Pending => ("standing-pending", "pending"),
+        PendingStatus::Lapsed => ("standing-lapsed", "lapsed"),
+        PendingStatus::Replaced => ("standing-replaced", "replaced"),
+        PendingStatus::BlockedByCharter => ("standing-blocked_by_charter", "blocked_by_charter"),
+        PendingStatus::Blocked => ("standing-blocked", "blocked"),
+        PendingStatus::Unknown => ("standing-unknown", "unknown"),
     }
 }

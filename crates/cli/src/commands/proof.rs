@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, day_of, size};
+use kreisnetz_api::i18n::{args, size, utc_day};
 use kreisnetz_api::{
-    Answer, Claim, DigitsState, ProofData, ProofRequest, Shown, ShownPublisher, terminal,
+    ApiResponse, CheckDigitsMatch, Claim, ProofContents, ProofData, ProofPublisher, ProofRequest,
+    terminal,
 };
 use kreisnetz_catalog::Proof;
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
@@ -14,7 +15,7 @@ use kreisnetz_present::wording::labels;
 use kreisnetz_query::proof_report;
 
 use crate::connect::open;
-use crate::render::layout::{Fact, facts, marked, next, said};
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -34,9 +35,9 @@ pub(super) struct ProofArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: ProofArgs) -> Result<u8, Failure> {
     session.start("proof")?;
     let reference = session.reference(&args.reference)?;
-    let access = open(session).await?;
-    let source = access.source();
-    let Cbor(bytes) = access.call(&ProofRequest { reference }).await?;
+    let backend = open(session).await?;
+    let source = backend.source();
+    let Cbor(bytes) = backend.call(&ProofRequest { reference }).await?;
     let report = Proof::verify(&bytes, None)
         .map_err(|error| Failure::new(ErrorCode::ProofInvalid).with("reason", error))?;
     let path = args
@@ -54,8 +55,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: ProofArgs) -> Result<u8
         file_bytes: bytes.len() as u64,
         shown: proof_report::summarize(&report, session.output.language.tag()),
     };
-    let answer = Answer::new(data, session.output.now, source);
-    session.print(&answer, text)?;
+    let response = ApiResponse::new(data, session.output.now, source);
+    session.print(&response, render)?;
     Ok(if report.contradictions.is_empty() {
         0
     } else {
@@ -63,8 +64,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: ProofArgs) -> Result<u8
     })
 }
 
-fn write(path: &Path, bytes: &[u8], may_replace: bool) -> Result<(), Failure> {
-    if may_replace {
+fn write(path: &Path, bytes: &[u8], overwrite: bool) -> Result<(), Failure> {
+    if overwrite {
         replace(path, PLAIN_MODE, bytes)
     } else {
         write_new(path, PLAIN_MODE, bytes)
@@ -72,53 +73,57 @@ fn write(path: &Path, bytes: &[u8], may_replace: bool) -> Result<(), Failure> {
 }
 
 /// Renders a newly created proof.
-pub(super) fn text(answer: &Answer<ProofData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<ProofData>, screen: &Screen) -> String {
+    let data = &response.data;
     let file = args!["file" => &data.file, "size" => size(screen.language, data.file_bytes)];
-    let mut text = says(&data.shown, &data.file, screen);
-    text.push_str(&facts(
+    let mut out = render_claim(&data.shown, &data.file, screen);
+    out.push_str(&facts(
         screen,
-        &all_facts(&data.shown, DigitsState::Unchecked, screen),
+        &all_facts(&data.shown, CheckDigitsMatch::Unchecked, screen),
     ));
-    text.push_str(&contradiction(&data.shown, screen));
+    out.push_str(&render_contradiction(&data.shown, screen));
     if data.dry_run {
-        return text + &said(screen, "proof-would", &file);
+        return out + &message_line(screen, "proof-would", &file);
     }
-    text.push_str(&said(screen, "proof-written", &file));
-    text + &next(screen, "proof-next", &file)
+    out.push_str(&message_line(screen, "proof-written", &file));
+    out + &next_hint(screen, "proof-next", &file)
 }
 
 /// Summarises the proof's claim in one sentence.
-pub(super) fn says(shown: &Shown, file: &str, screen: &Screen) -> String {
-    let key = match shown.claim {
+pub(super) fn render_claim(summary: &ProofContents, file: &str, screen: &Screen) -> String {
+    let key = match summary.claim {
         Claim::Entry => "proof-says-entry",
         Claim::Withdrawn => "proof-says-withdrawn",
         Claim::Absent => "proof-says-absent",
     };
-    let mut told = args![
+    let mut msg_args = args![
         "file" => file,
-        "name" => name(&shown.publisher),
-        "ref" => &shown.reference,
-        "day" => day_of(screen.language, shown.signed.issued),
-        "seq" => shown.signed.seq.to_string(),
+        "name" => publisher_name(&summary.publisher),
+        "ref" => &summary.reference,
+        "day" => utc_day(screen.language, summary.signed.issued),
+        "seq" => summary.signed.seq.to_string(),
     ];
-    if let Some(reason) = &shown.reason {
-        told.set("reason", terminal::line(reason));
+    if let Some(reason) = &summary.reason {
+        msg_args.set("reason", terminal::line(reason));
     }
-    let mark = if shown.contradicted_by.is_empty() && !shown.signed.superseded {
-        Mark::Good
+    let mark = if summary.contradicted_by.is_empty() && !summary.signed.superseded {
+        Mark::Success
     } else {
         Mark::Warning
     };
-    marked(screen, mark, key, &told)
+    marked_line(screen, mark, key, &msg_args)
 }
 
-pub(super) fn all_facts(shown: &Shown, compared: DigitsState, screen: &Screen) -> Vec<Fact> {
+pub(super) fn all_facts(
+    summary: &ProofContents,
+    digits_state: CheckDigitsMatch,
+    screen: &Screen,
+) -> Vec<Fact> {
     let language = screen.language;
     let mut facts = Vec::new();
-    if let (Some(title), Some(kind)) = (&shown.title, &shown.kind) {
+    if let (Some(title), Some(kind)) = (&summary.title, &summary.kind) {
         let title = terminal::line(title.as_untrusted());
-        let version = shown
+        let version = summary
             .version
             .as_ref()
             .map(|version| terminal::line(version.as_untrusted()));
@@ -128,73 +133,80 @@ pub(super) fn all_facts(shown: &Shown, compared: DigitsState, screen: &Screen) -
             .collect();
         facts.push(Fact::new(screen, "proof-entry", parts.join(" · ")));
     }
-    if let Some(digest) = &shown.digest {
+    if let Some(digest) = &summary.digest {
         facts.push(Fact::new(screen, "proof-digest", digest));
     }
     facts.push(Fact::new(
         screen,
         "proof-witnessed",
-        witnesses(shown, screen),
+        describe_witnesses(summary, screen),
     ));
     facts.push(Fact::new(
         screen,
         "proof-digits",
-        digits(&shown.publisher, compared, screen),
+        describe_digits(&summary.publisher, digits_state, screen),
     ));
     facts
 }
 
-fn witnesses(shown: &Shown, screen: &Screen) -> String {
+fn describe_witnesses(summary: &ProofContents, screen: &Screen) -> String {
     let language = screen.language;
-    let Some(since) = shown.witnessed_since else {
+    let Some(since) = summary.witnessed_since else {
         return language.say("proof-witnessed-by-none");
     };
-    let mut early: Vec<_> = shown.witnesses.iter().collect();
-    early.sort_by_key(|witness| witness.issued.unix());
-    let names: Vec<String> = early
+    let mut earliest_first: Vec<_> = summary.witnesses.iter().collect();
+    earliest_first.sort_by_key(|witness| witness.issued.unix());
+    let names: Vec<String> = earliest_first
         .iter()
         .take(NAMES_MAX)
-        .map(|witness| name(&witness.publisher))
+        .map(|witness| publisher_name(&witness.publisher))
         .collect();
-    let (count, more) = (shown.witnesses.len(), shown.witnesses.len() - names.len());
-    let mut told =
-        args!["count" => count, "day" => day_of(language, since), "names" => names.join(", ")];
+    let (count, more) = (
+        summary.witnesses.len(),
+        summary.witnesses.len() - names.len(),
+    );
+    let mut msg_args =
+        args!["count" => count, "day" => utc_day(language, since), "names" => names.join(", ")];
     if more == 0 {
-        return language.text("proof-witnessed-by", &told);
+        return language.text("proof-witnessed-by", &msg_args);
     }
-    told.set("more", more);
-    language.text("proof-witnessed-by-many", &told)
+    msg_args.set("more", more);
+    language.text("proof-witnessed-by-many", &msg_args)
 }
 
-pub(super) fn digits(publisher: &ShownPublisher, compared: DigitsState, screen: &Screen) -> String {
-    let key = match compared {
-        DigitsState::Same => "proof-digits-same",
-        DigitsState::Different => "proof-digits-different",
-        DigitsState::Unchecked => "proof-digits-unchecked",
+pub(super) fn describe_digits(
+    publisher: &ProofPublisher,
+    digits_state: CheckDigitsMatch,
+    screen: &Screen,
+) -> String {
+    let key = match digits_state {
+        CheckDigitsMatch::Same => "proof-digits-same",
+        CheckDigitsMatch::Different => "proof-digits-different",
+        CheckDigitsMatch::Unchecked => "proof-digits-unchecked",
     };
     screen.language.text(
         key,
-        &args!["digits" => &publisher.check_digits, "name" => name(publisher)],
+        &args!["digits" => &publisher.check_digits, "name" => publisher_name(publisher)],
     )
 }
 
-pub(super) fn contradiction(shown: &Shown, screen: &Screen) -> String {
-    if shown.contradicted_by.is_empty() {
+pub(super) fn render_contradiction(summary: &ProofContents, screen: &Screen) -> String {
+    if summary.contradicted_by.is_empty() {
         return String::new();
     }
-    let names: Vec<String> = shown
+    let names: Vec<String> = summary
         .contradicted_by
         .iter()
-        .map(|witness| name(&witness.publisher))
+        .map(|witness| publisher_name(&witness.publisher))
         .collect();
-    let told = args!["names" => names.join(", "), "seq" => shown.signed.seq.to_string(), "name" => name(&shown.publisher)];
-    marked(screen, Mark::Warning, "proof-contradicted", &told)
+    let msg_args = args!["names" => names.join(", "), "seq" => summary.signed.seq.to_string(), "name" => publisher_name(&summary.publisher)];
+    marked_line(screen, Mark::Warning, "proof-contradicted", &msg_args)
 }
 
-pub(super) fn name(publisher: &ShownPublisher) -> String {
-    let name = terminal::line(publisher.name.as_untrusted());
+pub(super) fn publisher_name(publisher: &ProofPublisher) -> String {
+    let clean = terminal::line(publisher.name.as_untrusted());
     match &publisher.ags {
-        Some(ags) => format!("{name} ({})", terminal::line(ags)),
-        None => name,
+        Some(ags) => format!("{clean} ({})", terminal::line(ags)),
+        None => clean,
     }
 }

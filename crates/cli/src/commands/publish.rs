@@ -9,21 +9,21 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    Answer, Change, DraftText, Expected, Foreign, Operation, ProblemLevel, PublishData,
-    PublishRequest, terminal,
+    ApiResponse, Change, DraftText, ExpectedHead, Operation, ProblemLevel, PublishData,
+    PublishRequest, UntrustedText, terminal,
 };
 use kreisnetz_authoring::drafts;
-use kreisnetz_authoring::drafts::published::{Published, read_drafts};
-use kreisnetz_home::config::Loaded;
+use kreisnetz_authoring::drafts::published::{PublishedDrafts, read_drafts};
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{PLAIN_MODE, replace};
 use kreisnetz_present::wording::labels;
 use unicode_width::UnicodeWidthStr;
 
-use crate::args::number;
-use crate::connect::node;
+use crate::args::parse_number;
+use crate::connect::require_node;
 use crate::draft_paths::DraftPaths;
-use crate::render::layout::{command, hanging, marked, padded, said, undo};
+use crate::render::layout::{command, hanging, marked_line, message_line, padded, undo};
 use crate::render::members::lapsing;
 use crate::render::problem;
 use crate::render::screen::{Layout, Mark, Screen};
@@ -39,16 +39,16 @@ const IMPORT_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 const FILES_SHOWN_MAX: usize = 20;
 
 /// Unlisted files are grouped by folder, using this many leading path components.
-const FOLDER_PARTS: usize = 2;
+const FOLDER_DEPTH: usize = 2;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
 pub(super) struct PublishArgs {
     #[arg(value_name = "SLUG")]
     slugs: Vec<String>,
-    #[arg(long, value_name = "SEQ", value_parser = crate::args::expected)]
-    expect: Option<Expected>,
-    #[arg(long, value_name = "N", value_parser = number)]
+    #[arg(long, value_name = "SEQ", value_parser = crate::args::parse_expected)]
+    expect: Option<ExpectedHead>,
+    #[arg(long, value_name = "N", value_parser = parse_number)]
     wait: Option<u64>,
     #[arg(long, value_name = "COUNTY")]
     from: Option<String>,
@@ -57,13 +57,13 @@ pub(super) struct PublishArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
-    let shown = if session.needs_confirmation() {
+    let plan_digest = if session.needs_confirmation() {
         Some(confirm(session, &args).await?)
     } else {
         None
     };
     session.start("publish")?;
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let timeout = (args.from.as_ref().map(|_| IMPORT_TIMEOUT))
         .or(args.wait.map(|_| WAIT_TIMEOUT))
         .filter(|_| session.global.timeout.is_none());
@@ -79,18 +79,18 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
             Some(0) => None,
             wait => wait,
         },
-        shown,
+        shown: plan_digest,
         dry_run: session.global.dry_run,
         ..request(session.loaded, &args)?
     };
     if request.from.is_some() {
         // With `--from`, the node itself writes the drafts and the list of published drafts.
-        let answer = client.call(&request).await?;
-        session.print(&answer, |_, screen| {
-            if answer.data.dry_run {
-                plan(&answer.data, screen)
+        let response = client.call(&request).await?;
+        session.print(&response, |_, screen| {
+            if response.data.dry_run {
+                render_plan(&response.data, screen)
             } else {
-                text(&answer, screen)
+                render(&response, screen)
             }
         })?;
         return Ok(0);
@@ -109,44 +109,45 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         )?;
     }
     // Mark the drafts' state as unknown until the response arrives, in case we are interrupted.
-    let before = Published::of(&folder);
+    let before = PublishedDrafts::load(&folder);
     if !request.dry_run {
         // Publishing must go ahead even if the list of published drafts cannot be written, e.g. on
         // a full disk.
-        let _ = before.forget_entries(&folder, &request.drafts, &request.slugs);
+        let _ = before.invalidate_entries(&folder, &request.drafts, &request.slugs);
     }
-    let mut published = client.call(&request).await;
+    let mut result = client.call(&request).await;
     // An error with `held_by` means that the head was signed and stored, but has too few replicas.
-    let is_signed = published.as_ref().map_or_else(
+    let is_signed = result.as_ref().map_or_else(
         |failure| failure.context().contains_key("held_by"),
-        |answer| !answer.data.dry_run,
+        |response| !response.data.dry_run,
     );
-    let data = published.as_ref().ok().map(|answer| &answer.data);
+    let data = result.as_ref().ok().map(|response| &response.data);
     // An explicit rejection means that nothing changed. Without a response, the outcome is unknown.
-    let is_refused = published.as_ref().is_err_and(|failure| {
+    let is_rejected = result.as_ref().is_err_and(|failure| {
         !matches!(
-            failure.slug(),
+            failure.code(),
             ErrorCode::Internal | ErrorCode::Timeout | ErrorCode::OutcomeUnknown
         )
     });
-    if is_refused && !request.dry_run {
+    if is_rejected && !request.dry_run {
         let _ = before.write(&folder);
     }
-    if is_signed && let Err(failure) = before.note(&folder, &request.drafts, &request.slugs, data) {
-        published = published.map(|answer| {
-            answer.warn(
+    if is_signed && let Err(failure) = before.record(&folder, &request.drafts, &request.slugs, data)
+    {
+        result = result.map(|response| {
+            response.warn(
                 "drafts_not_noted",
                 Some(failure.message(session.output.language)),
             )
         });
     }
-    let mut answer = published?;
-    DraftPaths::new(session.loaded, session.global).complete_problems(&mut answer.data.problems);
-    session.print(&answer, |_, screen| {
-        if args.confirm && answer.data.dry_run {
-            plan(&answer.data, screen) + &confirmation(true, screen)
+    let mut response = result?;
+    DraftPaths::new(session.loaded, session.global).expand_problems(&mut response.data.problems);
+    session.print(&response, |_, screen| {
+        if args.confirm && response.data.dry_run {
+            render_plan(&response.data, screen) + &render_confirmation(true, screen)
         } else {
-            text(&answer, screen) + &confirmation(args.confirm, screen)
+            render(&response, screen) + &render_confirmation(args.confirm, screen)
         }
     })?;
     Ok(0)
@@ -159,18 +160,19 @@ async fn confirm(session: &mut Session<'_>, args: &PublishArgs) -> Result<String
         dry_run: true,
         ..request(session.loaded, args)?
     };
-    let mut planned = node(session).await?.call(&preview).await?.data;
-    DraftPaths::new(session.loaded, session.global).complete_problems(&mut planned.problems);
+    let mut planned = require_node(session).await?.call(&preview).await?.data;
+    DraftPaths::new(session.loaded, session.global).expand_problems(&mut planned.problems);
     if !planned.changes.is_empty() {
-        let shown = plan(&planned, session.screen) + &confirmation(args.confirm, session.screen);
-        session.confirm_plan(&shown, "publish-go-on")?;
+        let summary = render_plan(&planned, session.screen)
+            + &render_confirmation(args.confirm, session.screen);
+        session.confirm_plan(&summary, "publish-go-on")?;
     }
     Ok(planned.shown)
 }
 
 /// Builds the request from the drafts. With `--confirm`, updates the `county` draft in the request
 /// to today's date.
-fn request(loaded: &Loaded, args: &PublishArgs) -> Result<PublishRequest, Failure> {
+fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, Failure> {
     let mut request = PublishRequest {
         slugs: args.slugs.clone(),
         from: args.from.clone(),
@@ -181,7 +183,7 @@ fn request(loaded: &Loaded, args: &PublishArgs) -> Result<PublishRequest, Failur
         request.drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
     }
     if args.confirm {
-        let county = drafts::confirm(&mut request.drafts, Clock::of_environment()?.today())?;
+        let county = drafts::confirm(&mut request.drafts, Clock::from_env()?.today())?;
         request.slugs = vec![county.slug.clone()];
     }
     Ok(request)
@@ -189,17 +191,17 @@ fn request(loaded: &Loaded, args: &PublishArgs) -> Result<PublishRequest, Failur
 
 /// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
 /// command that applies them.
-pub(super) fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let mut text = plan(data, screen);
+pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let mut out = render_plan(data, screen);
     if data.changes.is_empty() {
-        return text;
+        return out;
     }
     if data.dry_run {
-        return text + &how(data, screen);
+        return out + &render_apply_command(data, screen);
     }
     if data.held_by.is_empty() {
-        text.push_str(&marked(
+        out.push_str(&marked_line(
             screen,
             Mark::Warning,
             "publish-not-held",
@@ -212,7 +214,7 @@ pub(super) fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
             .map(|publisher| terminal::line(&publisher.slug))
             .collect();
         let held = args!["count" => names.len(), "names" => names.join(", ")];
-        text.push_str(&marked(screen, Mark::Good, "publish-held", &held));
+        out.push_str(&marked_line(screen, Mark::Success, "publish-held", &held));
     }
     for change in &data.changes {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
@@ -223,24 +225,24 @@ pub(super) fn text(answer: &Answer<PublishData>, screen: &Screen) -> String {
                 &args!["count" => count, "slug" => slug],
             );
             let more = language.text("show-command", &args!["ref" => &change.reference]);
-            text.push_str(&hanging(screen, "", 0, &held, Some(&more)));
+            out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
         }
     }
-    text + &undo(screen, data.undo.as_deref())
+    out + &undo(screen, data.undo.as_deref())
 }
 
 /// Renders the statement made by `publish --confirm`. Empty for any other publication.
-fn confirmation(is_confirmation: bool, screen: &Screen) -> String {
+fn render_confirmation(is_confirmation: bool, screen: &Screen) -> String {
     if is_confirmation {
-        said(screen, "publish-confirms", &Args::default())
+        message_line(screen, "publish-confirms", &Args::default())
     } else {
         String::new()
     }
 }
 
 /// Renders the applied or planned changes, and any draft problems.
-pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
-    let told = args![
+pub(super) fn render_plan(data: &PublishData, screen: &Screen) -> String {
+    let msg_args = args![
         "name" => &data.publisher.name,
         "before" => data.seq_before.to_string(),
         "after" => data.seq_after.to_string(),
@@ -248,20 +250,20 @@ pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
     let mut problems: String = data
         .problems
         .iter()
-        .map(|fault| problem::line(fault, screen))
+        .map(|issue| problem::line(issue, screen))
         .collect();
-    let faulty: BTreeSet<&str> = data
+    let invalid_files: BTreeSet<&str> = data
         .problems
         .iter()
-        .filter(|fault| fault.level == ProblemLevel::Error)
-        .map(|fault| fault.file.as_str())
+        .filter(|issue| issue.level == ProblemLevel::Error)
+        .map(|issue| issue.file.as_str())
         .collect();
-    if !faulty.is_empty() {
-        problems.push_str(&marked(
+    if !invalid_files.is_empty() {
+        problems.push_str(&marked_line(
             screen,
             Mark::Error,
             "publish-left-out",
-            &args!["count" => faulty.len()],
+            &args!["count" => invalid_files.len()],
         ));
     }
     if data.changes.is_empty() {
@@ -270,7 +272,7 @@ pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
         } else {
             "publish-nothing"
         };
-        return said(screen, key, &told) + &problems;
+        return message_line(screen, key, &msg_args) + &problems;
     }
     let key = match (data.dry_run, data.seq_before) {
         (true, 0) => "publish-would-first",
@@ -279,14 +281,14 @@ pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
         (false, _) => "publish-done",
     };
     let heading = if data.dry_run {
-        said(screen, key, &told)
+        message_line(screen, key, &msg_args)
     } else {
-        marked(screen, Mark::Good, key, &told)
+        marked_line(screen, Mark::Success, key, &msg_args)
     };
     let files: String = if data.dry_run {
         data.changes
             .iter()
-            .map(|change| files(change, screen))
+            .map(|change| render_files(change, screen))
             .collect()
     } else {
         String::new()
@@ -299,12 +301,12 @@ pub(super) fn plan(data: &PublishData, screen: &Screen) -> String {
 }
 
 /// Lists the files attached to an entry.
-fn files(change: &Change, screen: &Screen) -> String {
+fn render_files(change: &Change, screen: &Screen) -> String {
     if change.files.is_empty() {
         return String::new();
     }
     let slug = change.reference.rsplit('/').next().unwrap_or_default();
-    let mut text = said(
+    let mut text = message_line(
         screen,
         "publish-files",
         &args!["slug" => slug, "count" => change.files.len()],
@@ -331,15 +333,15 @@ fn files(change: &Change, screen: &Screen) -> String {
     let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
     for file in more {
         let parts: Vec<&str> = file.path.split('/').collect();
-        let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_PARTS)].join("/");
+        let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_DEPTH)].join("/");
         let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
         (*count, *bytes) = (*count + 1, *bytes + file.size_bytes);
     }
     for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
-        let told = args!["folder" => terminal::line(folder), "count" => *count, "size" => size(screen.language, *bytes)];
+        let msg_args = args!["folder" => terminal::line(folder), "count" => *count, "size" => size(screen.language, *bytes)];
         text.push_str(&format!(
             "    {}\n",
-            screen.language.text("publish-files-folder", &told)
+            screen.language.text("publish-files-folder", &msg_args)
         ));
     }
     text
@@ -360,7 +362,7 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
         } else {
             size(screen.language, change.bytes)
         };
-        match screen.form() {
+        match screen.layout() {
             Layout::Accessible => format!(
                 "{}: {}, {} {} {bytes}",
                 operation(change, screen),
@@ -386,14 +388,14 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
 }
 
 /// Returns the value of `--expect` for a plan.
-pub(super) fn expected(data: &PublishData) -> String {
+pub(super) fn expect_value(data: &PublishData) -> String {
     let (epoch, seq) = (data.epoch, data.seq_before);
-    kreisnetz_api::Expected::Position { epoch, seq }.to_string()
+    kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()
 }
 
 fn row(change: &Change, screen: &Screen) -> [String; 3] {
     let slug = change.reference.rsplit('/').next().unwrap_or_default();
-    let plain = |version: &Foreign| terminal::line(version.as_untrusted());
+    let plain = |version: &UntrustedText| terminal::line(version.as_untrusted());
     let version = match (&change.version_before, &change.version_after) {
         (Some(before), Some(after)) if before != after => screen.language.text(
             "version-change",
@@ -410,20 +412,20 @@ fn row(change: &Change, screen: &Screen) -> [String; 3] {
 }
 
 fn operation(change: &Change, screen: &Screen) -> String {
-    let (sign, key) = match change.op {
+    let (symbol, key) = match change.op {
         Operation::Add => ("+", "publish-add"),
         Operation::Change => ("~", "publish-change"),
         Operation::Withdraw => ("-", "publish-withdraw"),
     };
-    if screen.form() == Layout::Accessible {
+    if screen.layout() == Layout::Accessible {
         screen.language.say(key)
     } else {
-        sign.to_owned()
+        symbol.to_owned()
     }
 }
 
-fn how(data: &PublishData, screen: &Screen) -> String {
-    let before = expected(data);
+fn render_apply_command(data: &PublishData, screen: &Screen) -> String {
+    let before = expect_value(data);
     match data.changes.as_slice() {
         [change] if change.op == Operation::Withdraw => {
             let slug = change.reference.rsplit('/').next().unwrap_or_default();

@@ -1,20 +1,22 @@
 //! `publisher`: shows a publisher's identity, heads and contradictions.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, day_of};
-use kreisnetz_api::{AdmissionRule, Answer, HeadLink, HeadNote, PublisherData, PublisherRequest};
+use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::{
+    AdmissionRule, ApiResponse, HeadInfo, HeadLink, PublisherData, PublisherRequest,
+};
 use kreisnetz_present::wording::heads;
 use kreisnetz_present::wording::labels;
 
 use super::pending;
 use crate::connect::open;
-use crate::render::layout::{Fact, facts, marked};
+use crate::render::layout::{Fact, facts, marked_line};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Maximum number of heads shown on a terminal.
-const HEADS_SHOWN: usize = 10;
+const HEADS_SHOWN_MAX: usize = 10;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publisher", alias = "anbieter")]
@@ -35,40 +37,49 @@ enum PublisherAction {
 pub(super) async fn run(session: &mut Session<'_>, args: PublisherArgs) -> Result<u8, Failure> {
     session.start("publisher")?;
     let PublisherAction::Show { county } = args.action;
-    let answer = open(session)
+    let response = open(session)
         .await?
         .call(&PublisherRequest { county })
         .await?;
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Renders a publisher's identity, membership, heads and any conflict.
-pub(super) fn text(answer: &Answer<PublisherData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let (name, regard) = (
+pub(super) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let (name, admission) = (
         labels::publisher(&data.publisher),
         labels::admission(screen.language, data.publisher.admission),
     );
-    let mut text = match screen.form() {
-        Layout::Accessible => format!("{name}\n{regard}\n"),
-        Layout::Terminal | Layout::Pipe => format!("{}   {regard}\n", screen.strong(&name)),
+    let mut out = match screen.layout() {
+        Layout::Accessible => format!("{name}\n{admission}\n"),
+        Layout::Terminal | Layout::Pipe => format!("{}   {admission}\n", screen.bold(&name)),
     };
-    text.push_str(&facts(screen, &all_facts(data, screen)));
+    out.push_str(&facts(screen, &all_facts(data, screen)));
     if data.publisher.disputed {
-        let none = Args::default();
-        text.push_str(&marked(screen, Mark::Warning, "publisher-disputed", &none));
+        let no_args = Args::default();
+        out.push_str(&marked_line(
+            screen,
+            Mark::Warning,
+            "publisher-disputed",
+            &no_args,
+        ));
     }
-    text.push_str(&section(screen, "publisher-heads", &heads(data, screen)));
-    text + &conflict(data, screen)
+    out.push_str(&section(
+        screen,
+        "publisher-heads",
+        &render_heads(data, screen),
+    ));
+    out + &render_conflict(data, screen)
 }
 
 fn section(screen: &Screen, key: &str, table: &str) -> String {
-    match screen.form() {
+    match screen.layout() {
         _ if table.is_empty() => String::new(),
         Layout::Pipe => table.to_owned(),
         Layout::Terminal | Layout::Accessible => {
-            format!("{}\n{table}", screen.strong(&screen.language.say(key)))
+            format!("{}\n{table}", screen.bold(&screen.language.say(key)))
         }
     }
 }
@@ -77,18 +88,19 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     let mut facts = vec![
         Fact::new(screen, "publisher-id", &data.publisher.id),
         Fact::new(screen, "publisher-digits", &data.check_digits),
-        Fact::new(screen, "publisher-path", reason(data, screen)),
+        Fact::new(screen, "publisher-path", membership_reason(data, screen)),
     ];
     facts.extend(data.silent_since.map(|since| {
-        let day = kreisnetz_api::i18n::day_of(screen.language, since);
+        let day = kreisnetz_api::i18n::utc_day(screen.language, since);
         Fact::new(screen, "publisher-silent", day)
     }));
-    facts.extend(
-        data.path
-            .lacks
-            .iter()
-            .map(|note| Fact::new(screen, "publisher-missing", pending::lack(note, screen))),
-    );
+    facts.extend(data.path.lacks.iter().map(|note| {
+        Fact::new(
+            screen,
+            "publisher-missing",
+            pending::describe_requirement(note, screen),
+        )
+    }));
     facts.extend(
         (data.path.vouchers.iter())
             .map(|voucher| Fact::new(screen, "publisher-voucher", labels::publisher(voucher))),
@@ -102,7 +114,7 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
 }
 
 /// Describes why the publisher is a member, or its standing if it is not.
-fn reason(data: &PublisherData, screen: &Screen) -> String {
+fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
     let key = match (path.rule, path.standing) {
         (AdmissionRule::Founding, _) => "publisher-admitted",
@@ -114,7 +126,7 @@ fn reason(data: &PublisherData, screen: &Screen) -> String {
     screen.language.say(key)
 }
 
-fn heads(data: &PublisherData, screen: &Screen) -> String {
+fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     let columns = vec![
         Column::number(screen, "column-seq"),
         Column::number(screen, "column-epoch"),
@@ -123,18 +135,18 @@ fn heads(data: &PublisherData, screen: &Screen) -> String {
         Column::reference(screen, "column-link"),
     ];
     let mut table = Table::new(screen, columns);
-    let shown = if screen.form() == Layout::Pipe {
+    let limit = if screen.layout() == Layout::Pipe {
         usize::MAX
     } else {
-        HEADS_SHOWN
+        HEADS_SHOWN_MAX
     };
-    for head in data.heads.iter().take(shown) {
+    for head in data.heads.iter().take(limit) {
         table.row(head_cells(head, screen));
     }
-    match data.heads.len().saturating_sub(shown) {
-        0 => table.text(),
+    match data.heads.len().saturating_sub(limit) {
+        0 => table.render(),
         count => {
-            table.text()
+            table.render()
                 + &screen
                     .language
                     .text("publisher-heads-more", &args!["count" => count])
@@ -143,7 +155,7 @@ fn heads(data: &PublisherData, screen: &Screen) -> String {
     }
 }
 
-fn head_cells(head: &HeadNote, screen: &Screen) -> Vec<Cell> {
+fn head_cells(head: &HeadInfo, screen: &Screen) -> Vec<Cell> {
     let (link, value) = match head.link {
         HeadLink::First => ("head-first", "first"),
         HeadLink::Linked => ("head-linked", "linked"),
@@ -151,23 +163,23 @@ fn head_cells(head: &HeadNote, screen: &Screen) -> Vec<Cell> {
         HeadLink::Oldest => ("head-oldest", "oldest"),
     };
     vec![
-        Cell::same(head.seq.to_string()),
-        Cell::same(head.epoch.to_string()),
-        Cell::of(
-            day_of(screen.language, head.issued),
+        Cell::literal(head.seq.to_string()),
+        Cell::literal(head.epoch.to_string()),
+        Cell::new(
+            utc_day(screen.language, head.issued),
             head.issued.to_string(),
         ),
-        Cell::same(head.count.to_string()),
-        Cell::of(screen.language.say(link), value),
+        Cell::literal(head.count.to_string()),
+        Cell::new(screen.language.say(link), value),
     ]
 }
 
-fn conflict(data: &PublisherData, screen: &Screen) -> String {
-    let Some(conflict) = &data.conflict else {
+fn render_conflict(data: &PublisherData, screen: &Screen) -> String {
+    let Some(fork) = &data.conflict else {
         return String::new();
     };
-    let args = args!["name" => &data.publisher.name, "seq" => conflict.seq.to_string()];
-    let heads = heads::conflict(screen.language, &conflict.heads)
-        .map(|fact| Fact::named(&fact.name, fact.text));
-    marked(screen, Mark::Warning, "publisher-conflict", &args) + &facts(screen, &heads)
+    let args = args!["name" => &data.publisher.name, "seq" => fork.seq.to_string()];
+    let heads = heads::conflict(screen.language, &fork.heads)
+        .map(|fact| Fact::with_label(&fact.name, fact.text));
+    marked_line(screen, Mark::Warning, "publisher-conflict", &args) + &facts(screen, &heads)
 }

@@ -9,17 +9,17 @@ use std::path::{Path, PathBuf};
 use kreisnetz_admin::recover::{self, Operator, RecoverRequest};
 use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, day_of};
-use kreisnetz_api::{Answer, CatalogSource, LeafChange, RecoverData};
+use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::{ApiResponse, CatalogSource, LeafChange, RecoverData};
 use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::{DASH, decode, io_failure, read_beginning};
+use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
 use rustix::fs::{MemfdFlags, memfd_create};
 use zeroize::Zeroizing;
 
 use crate::invocation::Invocation;
-use crate::render::layout::{Fact, facts, hanging, marked, next, said};
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
@@ -59,7 +59,7 @@ pub(super) fn drop_root_with_sheets(
     sheets: &[PathBuf],
 ) -> Result<(), Failure> {
     let home = invocation.home();
-    home.give_to_service_user()?;
+    home.chown_to_service_user()?;
     if !home.is_used_by_root() {
         return home.become_owner(&[]);
     }
@@ -67,7 +67,7 @@ pub(super) fn drop_root_with_sheets(
     let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
     for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
         let bytes =
-            read_beginning(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
+            read_prefix(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
         let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
         let copy = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
         let mut copy = File::from(copy);
@@ -113,74 +113,75 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         dry_run: global.dry_run,
         language: screen.language,
     };
-    let answer = recover::perform(loaded, request, session, Clock::of_environment()?)?;
+    let response = recover::run(loaded, request, session, Clock::from_env()?)?;
     session.start("recover")?;
-    session.print(&answer, |answer, screen| {
-        text(&answer.data, global.yes, screen)
+    session.print(&response, |response, screen| {
+        render(&response.data, global.yes, screen)
     })?;
     Ok(0)
 }
 
 impl Operator for Session<'_> {
-    fn key(&mut self, number: usize) -> Result<RecoveryKey, Failure> {
+    fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure> {
         SecretScreen::new(self).read_key(number)
     }
 
-    fn confirm(&mut self, preview: &Answer<RecoverData>) -> Result<(), Failure> {
+    fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
         if self.global.yes {
             return Ok(());
         }
-        let shown = question(preview, self.screen);
-        let question = if preview.data.retire {
+        let summary = render_prompt(preview, self.screen);
+        let prompt_key = if preview.data.retire {
             "retire-go-on"
         } else {
             "recover-go-on"
         };
-        self.confirm_plan(&shown, question)
+        self.confirm_plan(&summary, prompt_key)
     }
 }
 
 /// Renders the preview and its warnings for the confirmation prompt.
-fn question(answer: &Answer<RecoverData>, screen: &Screen) -> String {
-    let warnings = answer.warnings.iter().map(|warning| {
+fn render_prompt(response: &ApiResponse<RecoverData>, screen: &Screen) -> String {
+    let warnings = response.warnings.iter().map(|warning| {
         let text = warning.text(screen.language);
         hanging(screen, &screen.mark(Mark::Warning), 2, &text, None)
     });
-    preview(&answer.data, screen) + &warnings.collect::<String>()
+    render_preview(&response.data, screen) + &warnings.collect::<String>()
 }
 
 /// Renders the result. Set `with_preview` if the user has not seen the preview yet.
-fn text(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
+fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
     let Some(peer_id) = &data.peer_id else {
-        return preview(data, screen) + &said(screen, "nothing-written", &Args::default());
+        return render_preview(data, screen)
+            + &message_line(screen, "nothing-written", &Args::default());
     };
     let before = if with_preview {
-        preview(data, screen)
+        render_preview(data, screen)
     } else {
         String::new()
     };
     if data.retire {
         let command = args!["command" => data.next.join(" · ")];
         return before
-            + &marked(screen, Mark::Good, "retire-done", &Args::default())
-            + &next(screen, "retire-next", &command);
+            + &marked_line(screen, Mark::Success, "retire-done", &Args::default())
+            + &next_hint(screen, "retire-next", &command);
     }
     before
-        + &marked(
+        + &marked_line(
             screen,
-            Mark::Good,
+            Mark::Success,
             "recover-done",
             &args!["epoch" => data.epoch.to_string()],
         )
         + &facts(screen, &[Fact::new(screen, "recover-peer-id", peer_id)])
-        + &next(
+        + &next_hint(
             screen,
             "recover-next",
             &args!["command" => data.next.join(" · ")],
         )
 }
 
-fn preview(data: &RecoverData, screen: &Screen) -> String {
+fn render_preview(data: &RecoverData, screen: &Screen) -> String {
     let language = screen.language;
     let source = match data.source {
         CatalogSource::Home => "recover-source-home",
@@ -191,11 +192,11 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
     };
     let day = data
         .source_issued
-        .map(|issued| day_of(language, issued))
+        .map(|issued| utc_day(language, issued))
         .unwrap_or_default();
     let peers = args!["asked" => data.peers_asked, "answered" => data.peers_answered];
     let digits = args!["digits" => &data.network_check_digits];
-    let mut text = said(
+    let mut text = message_line(
         screen,
         "recover-title",
         &args!["name" => data.name.as_untrusted()],
@@ -229,7 +230,7 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
     };
     let more = |total: usize| match total.saturating_sub(LISTED_MAX) {
         0 => String::new(),
-        count => said(screen, "recover-more", &args!["count" => count]),
+        count => message_line(screen, "recover-more", &args!["count" => count]),
     };
     let mut entries: Vec<_> = data.entries.iter().collect();
     entries.sort_by_key(|entry| entry.withdrawn.is_some());
@@ -238,11 +239,11 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
             .into_iter()
             .take(LISTED_MAX)
             .map(|entry| match (&entry.withdrawn, &entry.title) {
-                (Some(reason), _) => Fact::named(&entry.slug, withdrawn(reason)),
-                (None, Some(title)) => Fact::named(&entry.slug, title.as_untrusted()),
-                (None, None) => Fact::named(&entry.slug, &entry.kind),
+                (Some(reason), _) => Fact::with_label(&entry.slug, withdrawn(reason)),
+                (None, Some(title)) => Fact::with_label(&entry.slug, title.as_untrusted()),
+                (None, None) => Fact::with_label(&entry.slug, &entry.kind),
             });
-    text += &said(
+    text += &message_line(
         screen,
         "recover-entries",
         &args!["count" => data.entries.len()],
@@ -251,7 +252,7 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
     text += &more(data.entries.len());
     if !data.dropped.is_empty() {
         let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
-        text += &said(
+        text += &message_line(
             screen,
             "recover-dropped",
             &args!["slugs" => listed.join(", ")],
@@ -268,24 +269,24 @@ fn preview(data: &RecoverData, screen: &Screen) -> String {
                 LeafChange::Removed => language.say("recover-removed"),
                 LeafChange::Withdrawn => withdrawn(ignored.reason.as_deref().unwrap_or_default()),
             };
-            Fact::named(&ignored.slug, change)
+            Fact::with_label(&ignored.slug, change)
         });
-        text += &marked(screen, Mark::Warning, "recover-ignored", &Args::default());
+        text += &marked_line(screen, Mark::Warning, "recover-ignored", &Args::default());
         text += &facts(screen, &changes.collect::<Vec<_>>());
         text += &more(data.ignored.len());
     }
     if !data.ended_vouches.is_empty() {
         let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
         let names = args!["names" => listed.join(", ")];
-        text += &marked(screen, Mark::Warning, "recover-vouches", &names);
+        text += &marked_line(screen, Mark::Warning, "recover-vouches", &names);
         text += &more(data.ended_vouches.len());
         text += &data.lapsing.as_ref().map_or_else(
-            || said(screen, "lapsing-unknown", &Args::default()),
+            || message_line(screen, "lapsing-unknown", &Args::default()),
             |publishers| lapsing(publishers, screen),
         );
     }
     if !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
-        text += &said(screen, "recover-check", &Args::default());
+        text += &message_line(screen, "recover-check", &Args::default());
     }
     text
 }

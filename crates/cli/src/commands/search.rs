@@ -8,26 +8,26 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
-    Answer, Foreign, Freshness, SaidBy, SameNote, SearchData, SearchHit, SearchRequest,
-    quoted_words, terminal,
+    ApiResponse, DeclaredBy, Equivalence, Freshness, SearchData, SearchHit, SearchRequest,
+    UntrustedText, quoted_words, terminal,
 };
-use kreisnetz_entries::text::slug_of;
-use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, labels, notices};
 
-use crate::args::{number, word};
+use crate::args::{parse_number, value_name};
 use crate::connect::open;
 use crate::output::OutputFormat;
-use crate::render::layout::{command, hanging, next, said};
+use crate::render::layout::{command, hanging, message_line, next_hint};
 use crate::render::screen::{Layout, Screen};
-use crate::render::table::{Cell, Column, Table, cut};
+use crate::render::table::{Cell, Column, Table, truncate};
 use crate::session::Session;
 
 /// Maximum number of other entries in a suggested `compare` command.
-const SIDE_BY_SIDE_MAX: usize = 3;
+const COMPARE_OTHERS_MAX: usize = 3;
 
 /// Minimum terminal height for showing facets below the hits.
-const NARROWING_ROWS_MIN: usize = 36;
+const FACET_HEIGHT_MIN: usize = 36;
 
 /// Minimum number of hits listed, regardless of terminal height.
 const HITS_MIN: usize = 3;
@@ -55,7 +55,7 @@ pub(crate) struct Query {
     publisher: Vec<String>,
     #[arg(long)]
     adopted_by: Option<String>,
-    #[arg(long, value_name = "N", value_parser = number)]
+    #[arg(long, value_name = "N", value_parser = parse_number)]
     min_adopters: Option<u64>,
     #[arg(long, value_delimiter = ',', ignore_case = true)]
     has: Vec<Has>,
@@ -69,7 +69,7 @@ pub(crate) struct Query {
     sort: Option<Sort>,
     #[arg(long, value_name = "20", value_parser = clap::value_parser!(u64).range(1..=1000))]
     limit: Option<u64>,
-    #[arg(long, value_name = "0", value_parser = number)]
+    #[arg(long, value_name = "0", value_parser = parse_number)]
     offset: Option<u64>,
     #[arg(long)]
     fail_empty: bool,
@@ -111,14 +111,14 @@ pub(super) async fn run(
     let mut screen = *session.screen;
     screen.height = screen.height.filter(|_| args.limit.is_none());
     let request = request(session, args);
-    let answer = open(session).await?.call(&request).await?;
-    if fail_empty && answer.data.total == 0 {
-        return Err(Failure::new(ErrorCode::NoHits).with("query", &answer.data.query));
+    let response = open(session).await?.call(&request).await?;
+    if fail_empty && response.data.total == 0 {
+        return Err(Failure::new(ErrorCode::NoHits).with("query", &response.data.query));
     }
-    let list = format!("search {}", answer.data.query);
-    session.remember(
+    let list = format!("search {}", response.data.query);
+    session.remember_rows(
         list.trim_end(),
-        answer
+        response
             .data
             .items
             .iter()
@@ -127,14 +127,16 @@ pub(super) async fn run(
 
     session
         .output
-        .answer(&answer, &session.global.fields, || text(&answer, &screen))?;
+        .write_response(&response, &session.global.fields, || {
+            render(&response, &screen)
+        })?;
     // `--fields` prints bare columns, also on a terminal.
     if !session.global.fields.is_empty() {
         (screen.is_terminal, screen.accessible) = (false, false);
     }
-    let advice = advice(&answer.data, &screen);
-    if session.output.form == OutputFormat::Text && !advice.is_empty() {
-        session.output.say(advice.trim_end());
+    let notes = pipe_notes(&response.data, &screen);
+    if session.output.format == OutputFormat::Text && !notes.is_empty() {
+        session.output.note(notes.trim_end());
     }
     Ok(0)
 }
@@ -149,11 +151,11 @@ fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         publisher: args.publisher,
         adopted_by: args.adopted_by,
         min_adopters: args.min_adopters,
-        has: args.has.into_iter().map(word).collect(),
+        has: args.has.into_iter().map(value_name).collect(),
         facet: args.facet,
         since: args.since,
         all: args.all,
-        sort: args.sort.map(word),
+        sort: args.sort.map(value_name),
         limit: args.limit,
         offset: args.offset.unwrap_or(0),
         lang: session.lang(),
@@ -163,17 +165,17 @@ fn request(session: &Session<'_>, args: Query) -> SearchRequest {
 /// Renders the hits, a summary and the next steps. On a terminal, lists only as many hits as fit,
 /// so that the best one stays visible.
 #[must_use]
-pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
+    let data = &response.data;
     let all = data.items.len();
-    match screen.form() {
+    match screen.layout() {
         Layout::Pipe => table(data, screen),
-        _ if all == 0 => nothing(data, screen),
+        _ if all == 0 => render_empty(data, screen),
         Layout::Accessible => table(data, screen) + "\n" + &footer(data, all, screen),
         Layout::Terminal => {
             let blocks: Vec<_> = (1..)
                 .zip(&data.items)
-                .map(|(number, hit)| block(number, hit, screen))
+                .map(|(number, hit)| render_hit(number, hit, screen))
                 .collect();
             let page =
                 |shown: usize| blocks[..shown].concat() + "\n" + &footer(data, shown, screen);
@@ -188,24 +190,26 @@ pub fn text(answer: &Answer<SearchData>, screen: &Screen) -> String {
 
 /// Returns the notes that piped output omits, to be printed on stderr.
 #[must_use]
-pub fn advice(data: &SearchData, screen: &Screen) -> String {
-    match screen.form() {
-        Layout::Pipe if data.items.is_empty() => nothing(data, screen),
+pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
+    match screen.layout() {
+        Layout::Pipe if data.items.is_empty() => render_empty(data, screen),
         Layout::Pipe => {
-            not_found(data, screen) + &more(data, data.items.len(), screen) + &hidden(data, screen)
+            not_found_note(data, screen)
+                + &more_hits_note(data, data.items.len(), screen)
+                + &hidden_note(data, screen)
         }
         Layout::Terminal | Layout::Accessible => String::new(),
     }
 }
 
 /// Renders an empty result, with suggestions.
-fn nothing(data: &SearchData, screen: &Screen) -> String {
+fn render_empty(data: &SearchData, screen: &Screen) -> String {
     let mut text = summary(data, screen);
     if data.total > 0 {
-        return text + &said(screen, "search-past-end", &Args::default());
+        return text + &message_line(screen, "search-past-end", &Args::default());
     }
     if !data.filters.is_empty() || data.hidden_expired > 0 {
-        text += &said(screen, "search-next-none", &Args::default());
+        text += &message_line(screen, "search-next-none", &Args::default());
     }
     for word in &data.suggestions {
         text += &command(
@@ -217,7 +221,7 @@ fn nothing(data: &SearchData, screen: &Screen) -> String {
     let words = shell_safe(&data.query);
     if !words.is_empty() {
         let topic = data.not_found.first().unwrap_or(&words);
-        let slug: String = slug_of(&format!("gesuch {topic}"))
+        let slug: String = slugify(&format!("gesuch {topic}"))
             .chars()
             .take(40)
             .collect();
@@ -232,15 +236,15 @@ fn nothing(data: &SearchData, screen: &Screen) -> String {
 
 /// Strips shell metacharacters, since the text becomes part of a suggested command.
 fn shell_safe(text: &str) -> String {
-    let words = text.split(|sign: char| !sign.is_alphanumeric() && !"-,.".contains(sign));
+    let words = text.split(|c: char| !c.is_alphanumeric() && !"-,.".contains(c));
     // A word with a leading hyphen would be parsed as a flag.
-    joined(
+    join_nonempty(
         words.map(|word| word.trim_start_matches('-').to_owned()),
         " ",
     )
 }
 
-fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
+fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     let (entry, language) = (&hit.entry, screen.language);
     let mut facts = vec![
         terminal::line(&entry.reference),
@@ -249,21 +253,21 @@ fn block(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     facts.extend((entry.publisher.disputed).then(|| language.say("admission-disputed")));
     facts.extend(notices::badges(language, hit));
     facts.push(costs(hit, screen));
-    let room = screen.width.saturating_sub(4);
+    let width = screen.width.saturating_sub(4);
     let lines = [
         entry
             .summary
             .as_ref()
-            .map(|summary| cut(&line(summary), room))
+            .map(|summary| truncate(&line(summary), width))
             .unwrap_or_default(),
-        joined(facts, " · "),
+        join_nonempty(facts, " · "),
         labels::mirror(language, entry),
         other_publishers(&hit.same_list, screen),
         hit.why.text(language),
     ];
     let mut text = format!(
         "{number:<3} {}\n",
-        screen.strong(&cut(&line(&entry.title), room))
+        screen.bold(&truncate(&line(&entry.title), width))
     );
     text.extend(
         lines
@@ -280,34 +284,38 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let mut text = summary(data, screen);
     if screen
         .height
-        .is_none_or(|height| height >= NARROWING_ROWS_MIN)
+        .is_none_or(|height| height >= FACET_HEIGHT_MIN)
     {
-        text.push_str(&facets::text(data, screen));
+        text.push_str(&facets::render(data, screen));
     }
-    text.push_str(&more(data, listed, screen));
+    text.push_str(&more_hits_note(data, listed, screen));
     if let Some(hit) = data.items.iter().find(|hit| !hit.same_list.is_empty()) {
         let refs = hit
             .same_list
             .iter()
             .filter_map(|note| note.reference.as_deref())
-            .take(SIDE_BY_SIDE_MAX);
+            .take(COMPARE_OTHERS_MAX);
         let refs = std::iter::once(hit.entry.reference.as_str())
             .chain(refs)
             .map(terminal::line)
             .collect::<Vec<_>>()
             .join(" ");
-        text.push_str(&next(screen, "search-next-same", &args!["refs" => refs]));
+        text.push_str(&next_hint(
+            screen,
+            "search-next-same",
+            &args!["refs" => refs],
+        ));
     }
-    let entry = if screen.form() == Layout::Terminal {
+    let entry = if screen.layout() == Layout::Terminal {
         "1"
     } else {
         &first.entry.reference
     };
-    text + &next(screen, "search-next", &args!["ref" => entry])
+    text + &next_hint(screen, "search-next", &args!["ref" => entry])
 }
 
 /// Returns a note that there are more hits, if any follow the `listed` hits shown from this page.
-fn more(data: &SearchData, listed: usize, screen: &Screen) -> String {
+fn more_hits_note(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let skipped = data
         .items
         .first()
@@ -317,13 +325,13 @@ fn more(data: &SearchData, listed: usize, screen: &Screen) -> String {
         return String::new();
     }
     let args = args!["shown" => listed, "total" => data.total, "offset" => shown.to_string()];
-    said(screen, "search-more", &args)
+    message_line(screen, "search-more", &args)
 }
 
-fn hidden(data: &SearchData, screen: &Screen) -> String {
+fn hidden_note(data: &SearchData, screen: &Screen) -> String {
     match data.hidden_expired {
         0 => String::new(),
-        count => said(screen, "search-hidden-only", &args!["count" => count]),
+        count => message_line(screen, "search-hidden-only", &args!["count" => count]),
     }
 }
 
@@ -336,16 +344,16 @@ fn table(data: &SearchData, screen: &Screen) -> String {
         Column::text(screen, "column-updated"),
         Column::text(screen, "column-standing"),
         Column::text(screen, "column-title"),
-        Column::text(screen, "column-effort").aloud(),
-        Column::text(screen, "show-same").aloud(),
-        Column::text(screen, "mirror-column").aloud(),
-        Column::text(screen, "search-why").aloud(),
+        Column::text(screen, "column-effort").accessible_only(),
+        Column::text(screen, "show-same").accessible_only(),
+        Column::text(screen, "mirror-column").accessible_only(),
+        Column::text(screen, "search-why").accessible_only(),
     ];
     let mut table = Table::new(screen, columns);
     for hit in &data.items {
         table.row(row(hit, screen));
     }
-    table.text()
+    table.render()
 }
 
 fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
@@ -357,17 +365,17 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         _ => labels::freshness(language, entry),
     };
     vec![
-        Cell::same(&entry.reference),
-        Cell::of(labels::kind(language, &entry.kind), &entry.kind),
-        Cell::of(
-            adopters::in_use(language, entry.adopters, &[]),
+        Cell::literal(&entry.reference),
+        Cell::new(labels::kind(language, &entry.kind), &entry.kind),
+        Cell::new(
+            adopters::usage_summary(language, entry.adopters, &[]),
             in_use.to_string(),
         ),
-        Cell::of(
+        Cell::new(
             ago(language, entry.updated, screen.now),
             entry.updated.to_string(),
         ),
-        Cell::of(
+        Cell::new(
             standing,
             match entry.freshness {
                 Freshness::Withdrawn => "recalled",
@@ -377,14 +385,14 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
                 // A mirrored entry is not its publisher's work, so the publisher's membership
                 // status is not shown.
                 _ if entry.mirror.is_some() => "mirrored",
-                _ => labels::admission_value(entry.publisher.admission),
+                _ => labels::admission_json_name(entry.publisher.admission),
             },
         ),
-        Cell::same(entry.title.as_untrusted()),
-        Cell::same(costs(hit, screen)),
-        Cell::same(other_publishers(&hit.same_list, screen)),
-        Cell::same(labels::mirror(language, entry)),
-        Cell::same(hit.why.text(language)),
+        Cell::literal(entry.title.as_untrusted()),
+        Cell::literal(costs(hit, screen)),
+        Cell::literal(other_publishers(&hit.same_list, screen)),
+        Cell::literal(labels::mirror(language, entry)),
+        Cell::literal(hit.why.text(language)),
     ]
 }
 
@@ -395,7 +403,7 @@ fn costs(hit: &SearchHit, screen: &Screen) -> String {
 
 fn summary(data: &SearchData, screen: &Screen) -> String {
     let language = screen.language;
-    let words = quoted_words(language, data.words.iter().map(Foreign::as_untrusted));
+    let words = quoted_words(language, data.words.iter().map(UntrustedText::as_untrusted));
     let args = args!["hits" => data.total, "catalogs" => data.catalogs, "ms" => data.took_ms, "words" => words];
     let found = language.text(
         if data.words.is_empty() {
@@ -407,25 +415,25 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
     );
     let text = match data.hidden_expired {
         0 => hanging(screen, "", 0, &found, None),
-        count => said(
+        count => message_line(
             screen,
             "search-hidden",
             &args!["found" => found, "count" => count],
         ),
     };
-    text + &not_found(data, screen)
+    text + &not_found_note(data, screen)
 }
 
-fn not_found(data: &SearchData, screen: &Screen) -> String {
+fn not_found_note(data: &SearchData, screen: &Screen) -> String {
     if data.not_found.is_empty() {
         return String::new();
     }
     let words = quoted_words(screen.language, data.not_found.iter().map(String::as_str));
-    said(screen, "search-not-found", &args!["words" => words])
+    message_line(screen, "search-not-found", &args!["words" => words])
 }
 
 /// Names the first other publisher and counts the rest. Empty if there are none.
-fn other_publishers(notes: &[SameNote], screen: &Screen) -> String {
+fn other_publishers(notes: &[Equivalence], screen: &Screen) -> String {
     let names: Vec<String> = notes
         .iter()
         .filter_map(|note| Some(terminal::line(note.publisher.as_ref()?.name.as_untrusted())))
@@ -433,7 +441,10 @@ fn other_publishers(notes: &[SameNote], screen: &Screen) -> String {
     let Some(first) = names.first() else {
         return String::new();
     };
-    let key = if notes.iter().all(|note| note.said_by == Some(SaidBy::Both)) {
+    let key = if notes
+        .iter()
+        .all(|note| note.said_by == Some(DeclaredBy::Both))
+    {
         "search-same"
     } else {
         "search-same-source"

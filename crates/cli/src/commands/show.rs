@@ -5,18 +5,18 @@ mod file;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, day_of, size};
-use kreisnetz_api::{Admission, Answer, FetchRequest, File, ShowData, ShowRequest, terminal};
-use kreisnetz_present::wording::text::{joined, line, shortened};
+use kreisnetz_api::i18n::{Args, args, size, utc_day};
+use kreisnetz_api::{Admission, ApiResponse, FetchRequest, File, ShowData, ShowRequest, terminal};
+use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{self, adopters, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
 use crate::asset_files::fetch;
-use crate::connect::{node, open};
-use crate::render::layout::{Fact, facts, hanging, next_commands, paragraphs, said, sources};
+use crate::connect::{open, require_node};
+use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
-use crate::shell::shell_word;
+use crate::shell::shell_quote;
 
 /// Minimum terminal height assumed for the overview, including one row for the prompt.
 const ROWS_MIN: usize = 24;
@@ -61,46 +61,50 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     if args.output.is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("show_output")
-            .with("ref", shell_word(&args.reference)));
+            .with("ref", shell_quote(&args.reference)));
     }
     let request = ShowRequest {
         reference: session.reference(&args.reference)?,
         diff: args.diff,
         lang: session.lang(),
     };
-    let mut answer = open(session).await?.call(&request).await?;
+    let mut response = open(session).await?.call(&request).await?;
     let mut exit = 0;
-    let has_files = answer.data.entry.files.is_some_and(|files| files.count > 0);
-    if args.files && has_files && answer.data.files.is_empty() {
-        match fetch_list(session, &answer.data.entry.reference).await {
-            Ok(files) => answer.data.files = files,
+    let has_files = response
+        .data
+        .entry
+        .files
+        .is_some_and(|files| files.count > 0);
+    if args.files && has_files && response.data.files.is_empty() {
+        match fetch_file_list(session, &response.data.entry.reference).await {
+            Ok(files) => response.data.files = files,
             Err(failure) => {
-                exit = failure.exit();
-                let why = failure.message(session.output.language);
-                answer = answer.warn("files_not_listed", Some(why));
+                exit = failure.exit_code();
+                let reason = failure.message(session.output.language);
+                response = response.warn("files_not_listed", Some(reason));
             }
         }
     }
-    session.print(&answer, |_, screen| {
+    session.print(&response, |_, screen| {
         let entry = if args.diff {
-            changes(&answer, screen)
+            render_changes(&response, screen)
         } else if args.all {
-            all(&answer, screen)
+            render_full(&response, screen)
         } else if args.files {
-            files(&answer.data, screen)
+            render_files(&response.data, screen)
         } else if args.versions {
-            heading(&answer.data, screen)
+            heading(&response.data, screen)
         } else {
-            text(&answer, screen)
+            render(&response, screen)
         };
-        entry + &details(&answer.data, screen, args.files, args.versions)
+        entry + &details(&response.data, screen, args.files, args.versions)
     })?;
     Ok(exit)
 }
 
 /// Fetches the manifest, but none of the files.
-async fn fetch_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<File>, Failure> {
-    let client = node(session).await?;
+async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<File>, Failure> {
+    let client = require_node(session).await?;
     let request = FetchRequest {
         reference: reference.to_owned(),
         entry: None,
@@ -112,15 +116,15 @@ async fn fetch_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<Fi
 
 /// Renders the key facts and next steps, fitted to one screen.
 #[must_use]
-pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    let data = &response.data;
     let mut fixed = Vec::from_iter(entry::files(screen.language, data));
     fixed.extend(entry::contacts(screen.language, data));
     let page = |overview: &[wording::Fact], screen: &Screen| {
         [
             heading(data, screen),
             introduction(data, screen),
-            listed(screen, &[overview, &fixed].concat()),
+            render_facts(screen, &[overview, &fixed].concat()),
             credits(data, screen),
             next_steps(data, screen, true),
         ]
@@ -133,47 +137,47 @@ pub fn text(answer: &Answer<ShowData>, screen: &Screen) -> String {
     };
     let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
     // Warnings go to stderr, but take up space on the same screen.
-    let notes = answer.warnings.iter().map(|warning| {
+    let notes = response.warnings.iter().map(|warning| {
         rows(
             &screen
                 .language
                 .text("note-line", &args!["text" => warning.text(screen.language)]),
         )
     });
-    let room = screen.height.unwrap_or_default().max(ROWS_MIN)
+    let available_rows = screen.height.unwrap_or_default().max(ROWS_MIN)
         - 1
         - notes.sum::<usize>().min(NOTE_LINES_MAX);
     let fits = |overview: &[wording::Fact]| {
-        screen.form() != Layout::Terminal
-            || page(overview, &measured).lines().map(rows).sum::<usize>() <= room
+        screen.layout() != Layout::Terminal
+            || page(overview, &measured).lines().map(rows).sum::<usize>() <= available_rows
     };
-    page(&fitted(data, screen, fits), screen)
+    page(&fit_overview(data, screen, fits), screen)
 }
 
 /// Shrinks the overview until it fits: first by listing fewer items, then by truncating texts, and
 /// finally by dropping trailing facts.
-fn fitted(
+fn fit_overview(
     data: &ShowData,
     screen: &Screen,
     fits: impl Fn(&[wording::Fact]) -> bool,
 ) -> Vec<wording::Fact> {
     let overview = |items| entry::overview(screen.language, data, items);
-    if let Some(whole) = (1..=ITEMS_MAX)
+    if let Some(untruncated) = (1..=ITEMS_MAX)
         .rev()
         .map(overview)
         .find(|facts| fits(facts))
     {
-        return whole;
+        return untruncated;
     }
     let mut facts = overview(1);
     let costs = screen.language.say("heading-costs");
-    for most in FACT_CHARS.rev().step_by(10) {
+    for limit in FACT_CHARS.rev().step_by(10) {
         // Don't truncate a solution's costs, which could cut off their confidence level.
         for fact in facts
             .iter_mut()
             .filter(|fact| !data.entry.is_solution() || fact.name != costs)
         {
-            fact.text = shortened(&fact.text, most);
+            fact.text = truncate_words(&fact.text, limit);
         }
         if fits(&facts) {
             break;
@@ -186,8 +190,8 @@ fn fitted(
 
 /// Renders the full entry.
 #[must_use]
-pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
-    let (data, language) = (&answer.data, screen.language);
+pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    let (data, language) = (&response.data, screen.language);
     let mut text = heading(data, screen) + &introduction(data, screen);
     if let Some(description) = &data.description {
         text.push_str(&format!(
@@ -197,14 +201,14 @@ pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
     }
     text.push_str(&format!(
         "\n{}",
-        listed(screen, &entry::everything(language, data))
+        render_facts(screen, &entry::all_facts(language, data))
     ));
     for adopter in data.all_adopters() {
         let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
         let report = adopters::report(language, &adopter.experience).join("\n");
         text.push_str(&format!(
             "\n{}\n{}",
-            screen.strong(&name),
+            screen.bold(&name),
             paragraphs(screen, &report)
         ));
     }
@@ -213,22 +217,22 @@ pub fn all(answer: &Answer<ShowData>, screen: &Screen) -> String {
 
 /// Renders the header of the file list, with an explanation if the list is empty.
 #[must_use]
-pub fn files(data: &ShowData, screen: &Screen) -> String {
+pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
     let Some(summary) = entry::files(screen.language, data) else {
-        return text + &said(screen, "show-no-files", &Args::default());
+        return text + &message_line(screen, "show-no-files", &Args::default());
     };
-    let text = text + &listed(screen, &[summary]);
+    let text = text + &render_facts(screen, &[summary]);
     if data.files.is_empty() {
-        return text + &said(screen, "show-files-not-listed", &Args::default());
+        return text + &message_line(screen, "show-files-not-listed", &Args::default());
     }
     text
 }
 
 /// Renders the changes since the version that this county adopted.
 #[must_use]
-pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    let data = &response.data;
     let lines: Vec<String> = data
         .diff
         .iter()
@@ -237,8 +241,8 @@ pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
         .map(|change| hanging(screen, "  ~ ", 4, &change, None))
         .collect();
     let summary = match lines.len() {
-        0 => said(screen, "show-diff-none", &Args::default()),
-        count => said(screen, "show-diff", &args!["count" => count]),
+        0 => message_line(screen, "show-diff-none", &Args::default()),
+        count => message_line(screen, "show-diff", &args!["count" => count]),
     };
     heading(data, screen) + &summary + &lines.concat()
 }
@@ -246,24 +250,24 @@ pub fn changes(answer: &Answer<ShowData>, screen: &Screen) -> String {
 /// Renders the entry's name and the warnings that every view must include.
 #[must_use]
 pub fn heading(data: &ShowData, screen: &Screen) -> String {
-    let shown = &data.entry;
-    let name = joined(
+    let summary = &data.entry;
+    let name = join_nonempty(
         [
-            Some(terminal::line(&shown.reference)),
-            shown.version.as_ref().map(line),
+            Some(terminal::line(&summary.reference)),
+            summary.version.as_ref().map(line),
         ],
         " ",
     );
-    let mut title = line(&shown.title);
-    if shown.lang != screen.language.tag() {
-        title.push_str(&format!(" ({})", terminal::line(&shown.lang)));
+    let mut title = line(&summary.title);
+    if summary.lang != screen.language.tag() {
+        title.push_str(&format!(" ({})", terminal::line(&summary.lang)));
     }
-    let mut text = if screen.form() == Layout::Accessible {
+    let mut text = if screen.layout() == Layout::Accessible {
         format!("{name}\n{title}\n")
     } else if name.width() + 3 + title.width() <= screen.columns() {
-        format!("{}   {title}\n", screen.strong(&name))
+        format!("{}   {title}\n", screen.bold(&name))
     } else {
-        format!("{}\n{}", screen.strong(&name), paragraphs(screen, &title))
+        format!("{}\n{}", screen.bold(&name), paragraphs(screen, &title))
     };
     for warning in entry::warnings(screen.language, data) {
         text.push_str(&hanging(
@@ -280,19 +284,19 @@ pub fn heading(data: &ShowData, screen: &Screen) -> String {
 fn introduction(data: &ShowData, screen: &Screen) -> String {
     let lines = [
         data.entry.summary.as_ref().map(line),
-        Some(entry::origin(screen.language, data)),
+        Some(entry::byline(screen.language, data)),
     ];
-    paragraphs(screen, &joined(lines, "\n"))
+    paragraphs(screen, &join_nonempty(lines, "\n"))
 }
 
 /// Renders a list of facts. Repeated labels are shown only once, except for screen readers.
-fn listed(screen: &Screen, worded: &[wording::Fact]) -> String {
+fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
     let mut lines = Vec::new();
-    for group in worded.chunk_by(|a, b| a.name == b.name && screen.form() != Layout::Accessible) {
-        for (place, fact) in group.iter().enumerate() {
-            let line = Fact::named(if place == 0 { &fact.name } else { "" }, &fact.text);
+    for group in items.chunk_by(|a, b| a.name == b.name && screen.layout() != Layout::Accessible) {
+        for (index, fact) in group.iter().enumerate() {
+            let line = Fact::with_label(if index == 0 { &fact.name } else { "" }, &fact.text);
             lines.push(match &fact.see {
-                Some(reference) => line.see(
+                Some(reference) => line.with_hint(
                     screen
                         .language
                         .text("show-command", &args!["ref" => reference]),
@@ -313,9 +317,9 @@ fn credits(data: &ShowData, screen: &Screen) -> String {
 }
 
 fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
-    let shown = &data.entry;
-    let is_own = shown.publisher.admission == Admission::Own;
-    let is_offered = shown.is_offered();
+    let entry = &data.entry;
+    let is_own = entry.publisher.admission == Admission::Own;
+    let is_offered = entry.is_offered();
     let ours = data
         .adopters_list
         .iter()
@@ -329,7 +333,7 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         ("next-all", is_overview),
         (
             "next-files",
-            !is_overview && shown.files.is_some_and(|files| files.count > 0),
+            !is_overview && entry.files.is_some_and(|files| files.count > 0),
         ),
         ("next-subject", subject.is_some()),
         (
@@ -344,15 +348,15 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         ("next-adopt", is_offered && ours.is_none()),
         (
             "next-diff",
-            ours.is_some_and(|ours| ours.version != shown.version),
+            ours.is_some_and(|ours| ours.version != entry.version),
         ),
     ];
-    let args = args!["ref" => &shown.reference, "other" => subject.or(data.alternative.as_deref()).unwrap_or_default()];
+    let args = args!["ref" => &entry.reference, "other" => subject.or(data.alternative.as_deref()).unwrap_or_default()];
     let keys: Vec<&str> = steps
         .into_iter()
         .filter_map(|(key, applies)| applies.then_some(key))
         .collect();
-    next_commands(screen, &keys, &args)
+    next_hints(screen, &keys, &args)
 }
 
 /// Renders one line per file or version.
@@ -383,7 +387,7 @@ fn details(data: &ShowData, screen: &Screen, files: bool, versions: bool) -> Str
                 .map(|version| terminal::line(version.as_untrusted()))
                 .unwrap_or_default();
             let at = match version.at {
-                Some(at) if screen.is_terminal => day_of(screen.language, at),
+                Some(at) if screen.is_terminal => utc_day(screen.language, at),
                 at => at.map(|at| at.to_string()).unwrap_or_default(),
             };
             text.push_str(&detail_line(

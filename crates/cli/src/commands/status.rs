@@ -7,11 +7,11 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{ago, args, day_of};
+use kreisnetz_api::i18n::{ago, args, utc_day};
 use kreisnetz_api::{
-    Answer, Check, ForeignHeads, Level, NodeState, Source, StatusData, StatusRequest, terminal,
+    ApiResponse, Check, ForeignHeads, Level, NodeState, Source, StatusData, StatusRequest, terminal,
 };
-use kreisnetz_home::config::{Loaded, Sources, load, load_without_files};
+use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
 use kreisnetz_present::wording::{heads, labels};
 
 use self::monitoring::Monitor;
@@ -22,7 +22,7 @@ use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
 
 /// Polling interval of `status --wait`.
-const WAIT_STEP: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 const MINUTE: u64 = 60;
 
@@ -77,10 +77,11 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
 
 /// Returns minimal settings for querying a running node when the settings files are invalid. The
 /// node keeps using the settings it has loaded, and reports the errors in its status.
-fn fallback_settings(sources: Sources) -> Option<Loaded> {
+fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
     let loaded = load_without_files(sources).ok()?;
-    let answers = |socket: PathBuf| UnixStream::connect(socket).is_ok();
-    (answers(loaded.read_socket()) || loaded.group_socket().is_some_and(answers)).then_some(loaded)
+    let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();
+    (is_listening(loaded.read_socket()) || loaded.group_socket().is_some_and(is_listening))
+        .then_some(loaded)
 }
 
 async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure> {
@@ -88,29 +89,33 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     let request = StatusRequest {
         lang: session.lang(),
     };
-    let asked = async {
+    let result = async {
         if args.wait {
             wait_until_ready(session, request).await
         } else {
             open(session).await?.call(&request).await
         }
     };
-    let asked = asked.await;
+    let result = result.await;
     if let Some(monitor) = args.monitor() {
-        let found = asked.as_ref().map(|answer| &answer.data);
-        let (line, exit) = monitoring::line(monitor, found, session.output.language);
+        let status = result.as_ref().map(|response| &response.data);
+        let (line, exit) = monitoring::line(monitor, status, session.output.language);
         session.output.text(&line)?;
         return Ok(exit);
     }
-    let answer = asked?;
-    let render = if session.global.quiet { faults } else { text };
-    session.print(&answer, render)?;
-    Ok(exit_of(&answer))
+    let response = result?;
+    let render = if session.global.quiet {
+        render_failing_checks
+    } else {
+        render
+    };
+    session.print(&response, render)?;
+    Ok(exit_code(&response))
 }
 
 /// Maps the node's state to an exit code. A response from the store means that no node is running.
-fn exit_of(answer: &Answer<StatusData>) -> u8 {
-    let slug = match (answer.source, answer.data.state) {
+fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
+    let slug = match (response.source, response.data.state) {
         (Source::Store, _) => ErrorCode::NodeNotRunning,
         (_, NodeState::Ready) => return 0,
         (_, NodeState::Degraded) => ErrorCode::Degraded,
@@ -123,42 +128,44 @@ fn exit_of(answer: &Answer<StatusData>) -> u8 {
 async fn wait_until_ready(
     session: &Session<'_>,
     request: StatusRequest,
-) -> Result<Answer<StatusData>, Failure> {
-    let (client, until) = (
+) -> Result<ApiResponse<StatusData>, Failure> {
+    let (client, deadline) = (
         session.client(),
         session.timeout().map(|timeout| Instant::now() + timeout),
     );
     loop {
-        let asked = client.call(&request).await;
-        let is_over = until.is_some_and(|until| Instant::now() >= until);
-        match asked {
-            Ok(answer) if answer.data.state == NodeState::Ready || is_over => return Ok(answer),
+        let result = client.call(&request).await;
+        let timed_out = deadline.is_some_and(|deadline| Instant::now() >= deadline);
+        match result {
+            Ok(response) if response.data.state == NodeState::Ready || timed_out => {
+                return Ok(response);
+            }
             Err(failure)
                 if !matches!(
-                    failure.slug(),
+                    failure.code(),
                     ErrorCode::NodeNotRunning | ErrorCode::NodeStarting | ErrorCode::NodeBusy
                 ) =>
             {
                 return Err(failure);
             }
-            Err(_) if is_over => {
+            Err(_) if timed_out => {
                 return Err(Failure::new(ErrorCode::Timeout)
                     .with("seconds", session.timeout().unwrap_or_default().as_secs()));
             }
-            _ => tokio::time::sleep(WAIT_STEP).await,
+            _ => tokio::time::sleep(POLL_INTERVAL).await,
         }
     }
 }
 
 /// Renders the node's state, key facts and failing checks.
-pub(super) fn text(answer: &Answer<StatusData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    let data = &response.data;
     let (state, publisher, program) = (
         state(data, screen),
         labels::publisher(&data.publisher),
         program(data, screen),
     );
-    let mut text = match screen.form() {
+    let mut out = match screen.layout() {
         Layout::Accessible => {
             let named = [
                 ("status-state", state),
@@ -171,16 +178,16 @@ pub(super) fn text(answer: &Answer<StatusData>, screen: &Screen) -> String {
             )
         }
         Layout::Terminal | Layout::Pipe => {
-            format!("{}   {publisher}   {program}\n", screen.strong(&state))
+            format!("{}   {publisher}   {program}\n", screen.bold(&state))
         }
     };
-    text.push_str(&facts(screen, &all_facts(answer, screen)));
-    text.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
-    text.push_str(&format!(
+    out.push_str(&facts(screen, &all_facts(response, screen)));
+    out.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
+    out.push_str(&format!(
         "{}\n",
-        screen.strong(&screen.language.say("status-health"))
+        screen.bold(&screen.language.say("status-health"))
     ));
-    text + &health(answer, screen)
+    out + &health(response, screen)
 }
 
 /// Lists the heads that were signed elsewhere, each with its changes. Empty if there are none.
@@ -189,7 +196,7 @@ pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
         return String::new();
     }
     let indented = |indent, line: &str| hanging(screen, &" ".repeat(indent), indent, line, None);
-    let mut text = screen.strong(&screen.language.say("status-foreign")) + "\n";
+    let mut text = screen.bold(&screen.language.say("status-foreign")) + "\n";
     for head in &foreign.listed {
         let (title, lines) = heads::foreign(screen.language, head, foreign.unsaved);
         text.push_str(&indented(2, &title));
@@ -200,13 +207,13 @@ pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
 }
 
 /// Renders the failing checks. Empty if all pass.
-fn faults(answer: &Answer<StatusData>, screen: &Screen) -> String {
-    answer
+fn render_failing_checks(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    response
         .data
         .checks
         .iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| line(check, screen))
+        .map(|check| check_line(check, screen))
         .collect()
 }
 
@@ -233,11 +240,11 @@ fn program(data: &StatusData, screen: &Screen) -> String {
     screen.language.text(key, &args)
 }
 
-fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
-    let (data, language) = (&answer.data, screen.language);
+fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
+    let (data, language) = (&response.data, screen.language);
     let mut facts = vec![
         Fact::new(screen, "publisher-digits", &data.keys.check_digits),
-        network(answer, screen),
+        network(response, screen),
     ];
     facts.push(Fact::new(screen, "status-catalog", catalog(data, screen)));
     if let (Some(held_by), true) = (data.catalog.held_by, data.catalog.seq > 0) {
@@ -274,7 +281,8 @@ fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
     }
     if let Some(count @ 1..) = data.proposals {
         let waiting = language.text("status-proposals-waiting", &args!["count" => count]);
-        facts.push(Fact::new(screen, "status-proposals", waiting).see("kreisnetz draft list"));
+        facts
+            .push(Fact::new(screen, "status-proposals", waiting).with_hint("kreisnetz draft list"));
     }
     if let Some(unread) = data.inbox.unread {
         let fact = Fact::new(
@@ -283,7 +291,7 @@ fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
             language.text("status-unread", &args!["count" => unread]),
         );
         facts.push(if unread > 0 {
-            fact.see("kreisnetz inbox")
+            fact.with_hint("kreisnetz inbox")
         } else {
             fact
         });
@@ -291,9 +299,9 @@ fn all_facts(answer: &Answer<StatusData>, screen: &Screen) -> Vec<Fact> {
     facts
 }
 
-fn network(answer: &Answer<StatusData>, screen: &Screen) -> Fact {
-    let (data, language) = (&answer.data, screen.language);
-    if answer.source == Source::Store {
+fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
+    let (data, language) = (&response.data, screen.language);
+    if response.source == Source::Store {
         return Fact::new(
             screen,
             "status-network",
@@ -309,22 +317,22 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     let Some(issued) = catalog.issued else {
         return screen.language.say("status-head-none");
     };
-    let told = args![
+    let msg_args = args![
         "epoch" => catalog.epoch.to_string(),
         "seq" => catalog.seq.to_string(),
         "entries" => catalog.entries,
-        "issued" => day_of(screen.language, issued),
+        "issued" => utc_day(screen.language, issued),
     ];
-    screen.language.text("status-head", &told)
+    screen.language.text("status-head", &msg_args)
 }
 
 /// Advice about this county's vouches and lapsed members. These are not health checks, since the
 /// node works regardless.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
-    let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], shown| {
+    let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], limit| {
         let names = publishers.iter().map(labels::publisher);
-        let names = kreisnetz_present::wording::text::listed(language, names, shown);
+        let names = kreisnetz_present::wording::text::format_list(language, names, limit);
         let text = language.text(key, &args!["names" => names]);
         (!publishers.is_empty()).then(|| Fact::new(screen, label, text))
     };
@@ -343,50 +351,54 @@ fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
         members.sole_supports.len(),
     );
     let lapsed = listed(["status-lapsed", "status-lapsed-names"], &members.lapsed, 5);
-    let lapsed = lapsed.map(|fact| fact.see("kreisnetz pending"));
+    let lapsed = lapsed.map(|fact| fact.with_hint("kreisnetz pending"));
     [vouches, supports, lapsed].into_iter().flatten().collect()
 }
 
 fn members(data: &StatusData, screen: &Screen) -> Fact {
     let members = &data.members;
-    let told = args!["admitted" => members.admitted, "pending" => members.pending, "disputed" => members.disputed];
+    let msg_args = args!["admitted" => members.admitted, "pending" => members.pending, "disputed" => members.disputed];
     let key = if members.disputed > 0 {
         "status-members-trouble"
     } else {
         "status-members-count"
     };
-    let fact = Fact::new(screen, "status-members", screen.language.text(key, &told));
+    let fact = Fact::new(
+        screen,
+        "status-members",
+        screen.language.text(key, &msg_args),
+    );
     if members.pending > 0 {
-        fact.see("kreisnetz help admission")
+        fact.with_hint("kreisnetz help admission")
     } else {
         fact
     }
 }
 
-fn health(answer: &Answer<StatusData>, screen: &Screen) -> String {
-    let faults = faults(answer, screen);
-    if faults.is_empty() {
-        let told = screen
+fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    let failing = render_failing_checks(response, screen);
+    if failing.is_empty() {
+        let message = screen
             .language
-            .text("status-fine", &args!["count" => answer.data.checks.len()]);
-        return format!("  {}{told}\n", screen.mark(Mark::Good));
+            .text("status-fine", &args!["count" => response.data.checks.len()]);
+        return format!("  {}{message}\n", screen.mark(Mark::Success));
     }
-    faults
+    failing
 }
 
-pub(super) fn line(check: &Check, screen: &Screen) -> String {
-    let told = format!(
+pub(super) fn check_line(check: &Check, screen: &Screen) -> String {
+    let message = format!(
         "{}: {}",
         terminal::line(&check.id),
         terminal::line(&check.message)
     );
     let hint = check.hint.as_deref().map(terminal::line);
-    let (begin, indent) = if screen.form() == Layout::Accessible {
+    let (prefix, indent) = if screen.layout() == Layout::Accessible {
         (mark(check, screen), 0)
     } else {
         (format!("  {}", mark(check, screen)), 4)
     };
-    hanging(screen, &begin, indent, &told, hint.as_deref())
+    hanging(screen, &prefix, indent, &message, hint.as_deref())
 }
 
 fn mark(check: &Check, screen: &Screen) -> String {
@@ -394,6 +406,6 @@ fn mark(check: &Check, screen: &Screen) -> String {
         (Level::Error, _) => Mark::Error,
         (Level::Warning, _) => Mark::Warning,
         (Level::Ok, Some(_)) => Mark::Note,
-        (Level::Ok, None) => Mark::Good,
+        (Level::Ok, None) => Mark::Success,
     })
 }

@@ -14,8 +14,8 @@ mod writing;
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Admission, AdoptionCounts, Answer, Document, Entry, Foreign, Freshness, Moment, Publisher,
-    PublisherKind, Source,
+    Admission, AdoptionCounts, ApiResponse, Document, Entry, Freshness, Moment, Publisher,
+    PublisherKind, Source, UntrustedText,
 };
 
 use crate::render::screen::Screen;
@@ -37,8 +37,8 @@ fn screen(language: Language) -> Screen {
     }
 }
 
-fn answer<T: Document>(data: T) -> Answer<T> {
-    Answer::new(data, moment("2026-11-23T13:00:00Z"), Source::Node)
+fn wrap_response<T: Document>(data: T) -> ApiResponse<T> {
+    ApiResponse::new(data, moment("2026-11-23T13:00:00Z"), Source::Node)
 }
 
 fn county(slug: &str, name: &str, ags: &str) -> Publisher {
@@ -61,7 +61,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         title: slug.into(),
         summary: None,
         lang: "de".into(),
-        version: Some(Foreign::from("2.4.0")),
+        version: Some(UntrustedText::from("2.4.0")),
         seq: 21,
         digest: "1".repeat(64),
         publisher,

@@ -3,12 +3,12 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, day};
 use kreisnetz_api::{
-    Admission, Answer, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
+    Admission, ApiResponse, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
 };
 use kreisnetz_present::wording::labels;
 
-use crate::connect::{node, open};
-use crate::render::layout::{Fact, facts, said, undo};
+use crate::connect::{open, require_node};
+use crate::render::layout::{Fact, facts, message_line, undo};
 use crate::render::members::lapsing;
 use crate::render::screen::{Layout, Screen};
 use crate::session::Session;
@@ -30,7 +30,7 @@ pub(super) struct TrustArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8, Failure> {
     session.start("trust")?;
-    let answer = match args.rule() {
+    let response = match args.rule() {
         Some(rule) => set_rule(session, args.county, rule).await?,
         None => {
             open(session)
@@ -41,14 +41,14 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
                 .await?
         }
     };
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Sets the local policy for a publisher. Asks for confirmation before recording that the check
 /// digits were compared, or if other publishers would lose membership.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let mut request = SetTrustRequest {
         county,
         rule: Some(rule.to_owned()),
@@ -61,7 +61,7 @@ async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiR
                     county: request.county,
                 })
                 .await?;
-            session.confirm_statement(&text(&current, session.screen), "trust-go-on")?;
+            session.confirm_statement(&render(&current, session.screen), "trust-go-on")?;
             current.data.publisher
         } else {
             let plan = client.call(&request).await?.data;
@@ -91,24 +91,24 @@ impl TrustArgs {
 }
 
 /// Renders a publisher's check digits and the local policy for it.
-pub(super) fn text(answer: &Answer<TrustData>, screen: &Screen) -> String {
-    let data = &answer.data;
+pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> String {
+    let data = &response.data;
     let local = match data.local {
         LocalRule::None => "trust-local-none",
         LocalRule::Allowed => "trust-local-allowed",
         LocalRule::Blocked => "trust-local-blocked",
     };
     let name = labels::publisher(&data.publisher);
-    let mut text = match screen.form() {
+    let mut out = match screen.layout() {
         Layout::Accessible => format!("{name}\n"),
-        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.strong(&name)),
+        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
     };
     if data.publisher.admission == Admission::Own {
         let rows = [
             Fact::new(screen, "vouch-ours", &data.own_check_digits),
             Fact::new(screen, "publisher-id", &data.publisher.id),
         ];
-        return text + &facts(screen, &rows);
+        return out + &facts(screen, &rows);
     }
     let mut rows = vec![
         Fact::new(screen, "vouch-theirs", &data.check_digits),
@@ -145,16 +145,16 @@ pub(super) fn text(answer: &Answer<TrustData>, screen: &Screen) -> String {
                 .text("trust-later", &args!["day" => day(screen.language, until)]),
         ));
     }
-    text.push_str(&facts(screen, &rows));
+    out.push_str(&facts(screen, &rows));
     if data.decided.is_none() {
-        return text + &said(screen, "trust-how", &Args::default());
+        return out + &message_line(screen, "trust-how", &Args::default());
     }
-    text.push_str(&lapsing(&data.lapsing, screen));
+    out.push_str(&lapsing(&data.lapsing, screen));
     let key = if data.dry_run {
         "trust-would"
     } else {
         "trust-written"
     };
-    text.push_str(&said(screen, key, &args!["file" => &data.file]));
-    text + &undo(screen, data.undo.as_deref())
+    out.push_str(&message_line(screen, key, &args!["file" => &data.file]));
+    out + &undo(screen, data.undo.as_deref())
 }

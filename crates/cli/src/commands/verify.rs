@@ -5,16 +5,19 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, DigitsState, FileState, Shown, Source, VerifiedFile, VerifyData, terminal,
+    ApiResponse, CheckDigitsMatch, ProofContents, ProofState, Source, VerifiedFile, VerifyData,
+    terminal,
 };
 use kreisnetz_catalog::PROOF_BYTES_MAX;
 use kreisnetz_home::Home;
 use kreisnetz_query::proof_report;
 
-use super::proof::{all_facts, contradiction, digits, name, says};
+use super::proof::{
+    all_facts, describe_digits, publisher_name, render_claim, render_contradiction,
+};
 use crate::connect::{mark_superseded, open};
 use crate::invocation::{Invocation, block_on};
-use crate::render::layout::{Fact, facts, marked, said};
+use crate::render::layout::{Fact, facts, marked_line, message_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -51,14 +54,14 @@ async fn run(session: &mut Session<'_>, args: VerifyArgs) -> Result<u8, Failure>
         ));
     }
     session.start("verify")?;
-    let compared = compare_epochs(session, &mut items).await;
+    let epoch_check = check_epochs(session, &mut items).await;
     let count = |state| items.iter().filter(|item| item.state == state).count() as u64;
     let (valid, invalid, contradicted) = (
-        count(FileState::Valid),
-        count(FileState::Invalid),
-        count(FileState::Contradicted),
+        count(ProofState::Valid),
+        count(ProofState::Invalid),
+        count(ProofState::Contradicted),
     );
-    let mut answer = Answer::new(
+    let mut response = ApiResponse::new(
         VerifyData {
             items,
             valid,
@@ -68,27 +71,27 @@ async fn run(session: &mut Session<'_>, args: VerifyArgs) -> Result<u8, Failure>
         session.output.now,
         Source::Node,
     );
-    if compared.is_err_and(|failure| failure.slug() != ErrorCode::NotInitialised) {
-        answer = answer.warn("epochs_unchecked", None);
+    if epoch_check.is_err_and(|failure| failure.code() != ErrorCode::NotInitialised) {
+        response = response.warn("epochs_unchecked", None);
     }
-    session.print(&answer, text)?;
-    Ok(exit_of(&answer.data))
+    session.print(&response, render)?;
+    Ok(exit_code(&response.data))
 }
 
-async fn compare_epochs(session: &Session<'_>, items: &mut [VerifiedFile]) -> Result<(), Failure> {
+async fn check_epochs(session: &Session<'_>, items: &mut [VerifiedFile]) -> Result<(), Failure> {
     // `verify` does not drop root, and opening a store may write to the home.
     if Home::new(session.home()).is_used_by_root() && !session.client().is_running().await {
         return Err(Failure::new(ErrorCode::NodeNotRunning));
     }
-    let access = open(session).await?;
-    for shown in items.iter_mut().filter_map(|item| item.shown.as_mut()) {
-        mark_superseded(shown, &access).await?;
+    let backend = open(session).await?;
+    for summary in items.iter_mut().filter_map(|item| item.shown.as_mut()) {
+        mark_superseded(summary, &backend).await?;
     }
     Ok(())
 }
 
 /// Conflicts take precedence. A mix of valid and invalid files is a partial success.
-fn exit_of(data: &VerifyData) -> u8 {
+fn exit_code(data: &VerifyData) -> u8 {
     match (data.contradicted, data.invalid, data.valid) {
         (1.., _, _) => ErrorCode::Conflict.exit(),
         (0, 0, _) => 0,
@@ -98,73 +101,77 @@ fn exit_of(data: &VerifyData) -> u8 {
 }
 
 /// Renders each file's claim, or the reason why it is invalid.
-pub(super) fn text(answer: &Answer<VerifyData>, screen: &Screen) -> String {
-    let files: Vec<String> = answer
+pub(super) fn render(response: &ApiResponse<VerifyData>, screen: &Screen) -> String {
+    let files: Vec<String> = response
         .data
         .items
         .iter()
-        .map(|item| one(item, screen))
+        .map(|item| render_file(item, screen))
         .collect();
-    let limits = if files.is_empty() || answer.data.valid == 0 {
+    let limits = if files.is_empty() || response.data.valid == 0 {
         String::new()
     } else {
-        said(screen, "proof-limits", &Args::default())
+        message_line(screen, "proof-limits", &Args::default())
     };
     files.join("\n") + &limits
 }
 
-fn one(item: &VerifiedFile, screen: &Screen) -> String {
+fn render_file(item: &VerifiedFile, screen: &Screen) -> String {
     let (file, language) = (terminal::line(&item.file), screen.language);
-    if let Some(fault) = &item.fault {
-        let why = language.try_text(&format!("proof-fault-{}", fault.part), &Args::default());
-        let why = why.unwrap_or_else(|| terminal::line(&fault.message));
-        let mut text = marked(
+    if let Some(error) = &item.fault {
+        let reason = language.try_text(&format!("proof-fault-{}", error.part), &Args::default());
+        let reason = reason.unwrap_or_else(|| terminal::line(&error.message));
+        let mut text = marked_line(
             screen,
             Mark::Error,
             "verify-invalid",
-            &args!["file" => &file, "why" => why],
+            &args!["file" => &file, "why" => reason],
         );
-        if let Some(shown) = item
+        if let Some(summary) = item
             .shown
             .as_ref()
-            .filter(|_| item.digits == DigitsState::Different)
+            .filter(|_| item.digits == CheckDigitsMatch::Different)
         {
             let digits = Fact::new(
                 screen,
                 "proof-digits",
-                digits(&shown.publisher, item.digits, screen),
+                describe_digits(&summary.publisher, item.digits, screen),
             );
             text.push_str(&facts(screen, &[digits]));
         }
         return text;
     }
-    let Some(shown) = &item.shown else {
+    let Some(summary) = &item.shown else {
         return String::new();
     };
-    let mut text = says(shown, &file, screen);
-    text.push_str(&facts(screen, &all_facts(shown, item.digits, screen)));
-    text.push_str(&superseded(shown, screen));
-    if item.state == FileState::Contradicted {
-        text.push_str(&contradiction(shown, screen));
+    let mut text = render_claim(summary, &file, screen);
+    text.push_str(&facts(screen, &all_facts(summary, item.digits, screen)));
+    text.push_str(&render_superseded(summary, screen));
+    if item.state == ProofState::Contradicted {
+        text.push_str(&render_contradiction(summary, screen));
     }
     text
 }
 
 /// Warns about signatures whose keys have since been replaced by a recovery.
-fn superseded(shown: &Shown, screen: &Screen) -> String {
+fn render_superseded(summary: &ProofContents, screen: &Screen) -> String {
     let mut text = String::new();
-    if shown.signed.superseded {
-        let args =
-            args!["name" => name(&shown.publisher), "epoch" => shown.signed.epoch.to_string()];
-        text.push_str(&marked(screen, Mark::Warning, "proof-superseded", &args));
+    if summary.signed.superseded {
+        let args = args!["name" => publisher_name(&summary.publisher), "epoch" => summary.signed.epoch.to_string()];
+        text.push_str(&marked_line(
+            screen,
+            Mark::Warning,
+            "proof-superseded",
+            &args,
+        ));
     }
-    let names: Vec<String> = (shown.witnesses.iter().chain(&shown.contradicted_by))
+    let names: Vec<String> = (summary.witnesses.iter().chain(&summary.contradicted_by))
         .filter(|witness| witness.superseded)
-        .map(|witness| name(&witness.publisher))
+        .map(|witness| publisher_name(&witness.publisher))
         .collect();
     if !names.is_empty() {
         let args = args!["names" => names.join(", ")];
-        text.push_str(&marked(
+        text.push_str(&marked_line(
             screen,
             Mark::Warning,
             "proof-witnesses-superseded",

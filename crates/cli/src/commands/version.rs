@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, Source, VersionData};
+use kreisnetz_api::{ApiResponse, Source, VersionData};
 
 use crate::invocation::Invocation;
 use crate::render::screen::Screen;
@@ -16,15 +16,15 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result
     invocation.home().become_owner(&[])?;
     invocation.with_session(|session| {
         session.start("version")?;
-        let answer = Answer::new(VersionData::current(), session.output.now, Source::Node);
-        session.print(&answer, text).map(|()| 0)
+        let response = ApiResponse::new(VersionData::current(), session.output.now, Source::Node);
+        session.print(&response, render).map(|()| 0)
     })
 }
 
 /// Renders name, version, revision, target and licence on one line.
-fn text(answer: &Answer<VersionData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let mut told = args![
+fn render(response: &ApiResponse<VersionData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let mut msg_args = args![
         "version" => &data.version,
         "target" => &data.target,
         "format" => data.format.to_string(),
@@ -33,10 +33,10 @@ fn text(answer: &Answer<VersionData>, screen: &Screen) -> String {
     ];
     let key = match &data.revision {
         Some(revision) => {
-            told.set("revision", revision);
+            msg_args.set("revision", revision);
             "version-revision"
         }
         None => "version-plain",
     };
-    screen.language.text(key, &told) + "\n"
+    screen.language.text(key, &msg_args) + "\n"
 }

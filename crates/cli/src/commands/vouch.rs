@@ -3,21 +3,21 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    Answer, ApiResult, Expected, PublishData, TrustRequest, VouchCounts, VouchData, VouchGiven,
-    VouchNote, VouchRequest, VouchesRequest, WithdrawRequest,
+    ApiResponse, ApiResult, ExpectedHead, IssuedVouch, PublishData, TrustRequest, VouchData,
+    VouchItem, VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
 };
 use kreisnetz_present::wording::labels;
 
-use crate::args::expected;
-use crate::connect::{node, open};
-use crate::render::layout::{Fact, facts, marked, next, said, undo};
+use crate::args::parse_expected;
+use crate::connect::{open, require_node};
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Withdrawal reason for `vouch --withdraw`. Use `withdraw` to give a different one.
-const MISTAKE: &str = "mistake";
+const WITHDRAW_REASON: &str = "mistake";
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "vouch", alias = "buergen")]
@@ -26,18 +26,18 @@ pub(super) struct VouchArgs {
     county: Option<String>,
     #[arg(long, value_name = "phone,letter,meeting", value_delimiter = ',')]
     method: Vec<String>,
-    #[arg(long, value_name = "SEQ", value_parser = expected)]
-    expect: Option<Expected>,
+    #[arg(long, value_name = "SEQ", value_parser = parse_expected)]
+    expect: Option<ExpectedHead>,
     #[arg(long, requires = "county", conflicts_with = "method")]
     withdraw: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8, Failure> {
-    let answer = match args.county {
+    let response = match args.county {
         Some(county) if args.withdraw => {
-            let answer = withdraw(session, county, args.expect).await?;
+            let response = withdraw(session, county, args.expect).await?;
             session.start("vouch")?;
-            return session.print(&answer, super::publish::text).map(|()| 0);
+            return session.print(&response, super::publish::render).map(|()| 0);
         }
         Some(county) => {
             let request = VouchRequest {
@@ -63,13 +63,13 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
         }
     };
     session.start("vouch")?;
-    session.print(&answer, text)?;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Shows both publishers' check digits, and vouches once the user confirms having compared them.
 async fn vouch(session: &mut Session<'_>, request: VouchRequest) -> ApiResult<VouchData> {
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let planned = client.call(&request).await?;
     let Some(plan) = planned
         .data
@@ -86,7 +86,7 @@ async fn vouch(session: &mut Session<'_>, request: VouchRequest) -> ApiResult<Vo
         ..request
     };
     if !session.global.yes {
-        session.confirm_statement(&vouch_plan(&planned.data, session.screen), "vouch-go-on")?;
+        session.confirm_statement(&render_plan(&planned.data, session.screen), "vouch-go-on")?;
     }
     client.call(&request).await
 }
@@ -96,24 +96,24 @@ async fn vouch(session: &mut Session<'_>, request: VouchRequest) -> ApiResult<Vo
 async fn withdraw(
     session: &mut Session<'_>,
     county: String,
-    expect: Option<Expected>,
+    expect: Option<ExpectedHead>,
 ) -> ApiResult<PublishData> {
-    let client = node(session).await?;
-    let named = client.call(&TrustRequest { county }).await?.data.publisher;
+    let client = require_node(session).await?;
+    let target = client.call(&TrustRequest { county }).await?.data.publisher;
     let own = client.call(&VouchesRequest::default()).await?.data.items;
     let slug = own
         .iter()
-        .find(|vouch| vouch.id == named.id)
-        .and_then(slug_of);
+        .find(|vouch| vouch.id == target.id)
+        .and_then(entry_slug);
     let slug = slug.ok_or_else(|| {
         Failure::new(ErrorCode::NotFound)
             .detail("vouch")
             .hint("vouch")
-            .with("county", &named.slug)
+            .with("county", &target.slug)
     })?;
     let request = WithdrawRequest {
         slug,
-        reason: MISTAKE.to_owned(),
+        reason: WITHDRAW_REASON.to_owned(),
         expect,
         dry_run: true,
         ..WithdrawRequest::default()
@@ -126,7 +126,7 @@ async fn withdraw(
         let text = session
             .screen
             .language
-            .text("vouch-withdraw", &args!["name" => &named.slug]);
+            .text("vouch-withdraw", &args!["name" => &target.slug]);
         let lapsing = lapsing(&planned.data.lapsing, session.screen);
         session.confirm_statement(&format!("{text}\n{lapsing}"), "vouch-withdraw-go-on")?;
     }
@@ -139,7 +139,7 @@ async fn withdraw(
 }
 
 /// Extracts the entry slug from the vouch's `publisher/slug` reference.
-fn slug_of(vouch: &VouchNote) -> Option<String> {
+fn entry_slug(vouch: &VouchItem) -> Option<String> {
     vouch
         .reference
         .split_once('/')
@@ -147,60 +147,60 @@ fn slug_of(vouch: &VouchNote) -> Option<String> {
 }
 
 /// Renders a new or planned vouch, or the list of this county's vouches.
-fn text(answer: &Answer<VouchData>, screen: &Screen) -> String {
-    let data = &answer.data;
+fn render(response: &ApiResponse<VouchData>, screen: &Screen) -> String {
+    let data = &response.data;
     let Some(given) = &data.given else {
-        return vouches(data, screen);
+        return render_list(data, screen);
     };
     if data.dry_run {
-        return vouch_plan(data, screen)
-            + &said(
+        return render_plan(data, screen)
+            + &message_line(
                 screen,
                 "vouch-would",
                 &args!["seq" => given.seq_after.to_string()],
             );
     }
-    let told =
+    let msg_args =
         args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string()];
     let is_new = given.seq_after > given.seq_before;
-    let mut text = marked(
+    let mut out = marked_line(
         screen,
-        Mark::Good,
+        Mark::Success,
         if is_new {
             "vouch-done"
         } else {
             "vouch-unchanged"
         },
-        &told,
+        &msg_args,
     );
-    text.push_str(&consequences(given, screen));
-    text.push_str(&undo(screen, given.undo.as_deref()));
-    text + &next(screen, "vouch-next", &args!["id" => &given.publisher.id])
+    out.push_str(&render_consequences(given, screen));
+    out.push_str(&undo(screen, given.undo.as_deref()));
+    out + &next_hint(screen, "vouch-next", &args!["id" => &given.publisher.id])
 }
 
 /// Renders a planned vouch with both publishers' check digits, for the user to compare before
 /// confirming.
-fn vouch_plan(data: &VouchData, screen: &Screen) -> String {
+fn render_plan(data: &VouchData, screen: &Screen) -> String {
     let Some(given) = &data.given else {
         return String::new();
     };
-    let mut text = said(
+    let mut text = message_line(
         screen,
         "vouch-plan",
         &args!["name" => labels::publisher(&given.publisher)],
     );
     text.push_str(&facts(screen, &plan_facts(data, given, screen)));
-    text.push_str(&consequences(given, screen));
-    text + &said(screen, "vouch-compare", &Args::default())
+    text.push_str(&render_consequences(given, screen));
+    text + &message_line(screen, "vouch-compare", &Args::default())
 }
 
-fn consequences(given: &VouchGiven, screen: &Screen) -> String {
+fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
     let replaces = (given.replaces.as_ref())
-        .map(|id| marked(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]));
+        .map(|id| marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]));
     replaces.unwrap_or_default() + &lapsing(&given.lapsing, screen)
 }
 
-fn plan_facts(data: &VouchData, given: &VouchGiven, screen: &Screen) -> Vec<Fact> {
+fn plan_facts(data: &VouchData, given: &IssuedVouch, screen: &Screen) -> Vec<Fact> {
     let methods: Vec<String> = given
         .methods
         .iter()
@@ -215,41 +215,41 @@ fn plan_facts(data: &VouchData, given: &VouchGiven, screen: &Screen) -> Vec<Fact
     ]
 }
 
-fn vouches(data: &VouchData, screen: &Screen) -> String {
+fn render_list(data: &VouchData, screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "column-entry"),
         Column::text(screen, "column-publisher"),
         Column::text(screen, "column-counts"),
-        Column::text(screen, "column-digits").beyond_terminal(),
+        Column::text(screen, "column-digits").hide_on_terminal(),
     ];
     let mut table = Table::new(screen, columns);
     for item in &data.items {
         table.row(vouch_row(item, screen));
     }
-    table.text()
+    table.render()
 }
 
-fn vouch_row(item: &VouchNote, screen: &Screen) -> Vec<Cell> {
+fn vouch_row(item: &VouchItem, screen: &Screen) -> Vec<Cell> {
     let name = item
         .publisher
         .as_ref()
         .map_or_else(|| item.id.clone(), labels::publisher);
     let (key, value) = counts(item.counts);
     vec![
-        Cell::same(&item.reference),
-        Cell::of(name, &item.id),
-        Cell::of(screen.language.say(key), value),
-        Cell::same(&item.check_digits),
+        Cell::literal(&item.reference),
+        Cell::new(name, &item.id),
+        Cell::new(screen.language.say(key), value),
+        Cell::literal(&item.check_digits),
     ]
 }
 
-const fn counts(counts: VouchCounts) -> (&'static str, &'static str) {
+const fn counts(counts: VouchValidity) -> (&'static str, &'static str) {
     match counts {
-        VouchCounts::Yes => ("counts-yes", "yes"),
-        VouchCounts::Duplicate => ("counts-duplicate", "duplicate"),
-        VouchCounts::OverLimit => ("counts-over_limit", "over_limit"),
-        VouchCounts::Unknown => ("counts-unknown", "unknown"),
-        VouchCounts::Mismatch => ("counts-mismatch", "mismatch"),
-        VouchCounts::NotEligible => ("counts-not_eligible", "not_eligible"),
+        VouchValidity::Yes => ("counts-yes", "yes"),
+        VouchValidity::Duplicate => ("counts-duplicate", "duplicate"),
+        VouchValidity::OverLimit => ("counts-over_limit", "over_limit"),
+        VouchValidity::Unknown => ("counts-unknown", "unknown"),
+        VouchValidity::Mismatch => ("counts-mismatch", "mismatch"),
+        VouchValidity::NotEligible => ("counts-not_eligible", "not_eligible"),
     }
 }

@@ -8,18 +8,18 @@ use kreisnetz_api::i18n::{Args, instant};
 use kreisnetz_api::{Event, EventItem, EventsRequest, terminal};
 use kreisnetz_present::wording::{labels, notices};
 
-use crate::args::number;
-use crate::connect::node;
+use crate::args::parse_number;
+use crate::connect::require_node;
 use crate::invocation::Invocation;
 use crate::output::OutputFormat;
 use crate::render::screen::{Layout, Screen};
 use crate::session::Session;
 
 /// Maximum duration of a long poll.
-const WAIT_SECONDS: u64 = 15;
+const LONG_POLL_SECONDS: u64 = 15;
 
 /// Retry delay when the node is busy.
-const AGAIN: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "watch", alias = "beobachten")]
@@ -32,7 +32,7 @@ pub(super) struct WatchArgs {
     kind: Vec<String>,
     #[arg(long)]
     mine: bool,
-    #[arg(long, value_name = "SEQ", value_parser = number)]
+    #[arg(long, value_name = "SEQ", value_parser = parse_number)]
     since: Option<u64>,
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     count: Option<u64>,
@@ -46,7 +46,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: WatchArgs) -> Result<u8
 /// Prints changes until `--count` is reached or the process is interrupted.
 async fn run(session: &mut Session<'_>, args: WatchArgs) -> Result<u8, Failure> {
     session.start("watch")?;
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     let reference = args
         .reference
         .as_deref()
@@ -54,33 +54,33 @@ async fn run(session: &mut Session<'_>, args: WatchArgs) -> Result<u8, Failure> 
         .transpose()?;
     let mut request = EventsRequest {
         after: args.since,
-        wait: WAIT_SECONDS,
+        wait: LONG_POLL_SECONDS,
         publisher: args.publisher,
         kind: args.kind,
         reference,
         mine: args.mine,
     };
-    let mut left = args.count.unwrap_or(u64::MAX);
+    let mut remaining = args.count.unwrap_or(u64::MAX);
     let mut printed = BTreeSet::new();
     loop {
-        let answer = match client.call(&request).await {
-            Ok(answer) => answer,
-            Err(failure) if failure.slug() == ErrorCode::NodeBusy => {
-                tokio::time::sleep(AGAIN).await;
+        let response = match client.call(&request).await {
+            Ok(response) => response,
+            Err(failure) if failure.code() == ErrorCode::NodeBusy => {
+                tokio::time::sleep(RETRY_DELAY).await;
                 continue;
             }
             Err(failure) => return Err(failure),
         };
-        request.after = Some(answer.data.next);
-        for warning in &answer.warnings {
+        request.after = Some(response.data.next);
+        for warning in &response.warnings {
             let text = warning.text(session.output.language);
-            session.output.say(&text);
+            session.output.note(&text);
         }
-        let notices = answer.data.notices.iter().filter(|item| {
+        let notices = response.data.notices.iter().filter(|item| {
             (item.notice.as_ref()).is_some_and(|notice| printed.insert(notice.id.clone()))
         });
-        for item in answer.data.items.iter().chain(notices) {
-            match session.output.form {
+        for item in response.data.items.iter().chain(notices) {
+            match session.output.format {
                 OutputFormat::Text => session.output.text(&line(item, session.screen))?,
                 OutputFormat::Json | OutputFormat::Events => {
                     session.output.event(&Event::Item {
@@ -89,8 +89,8 @@ async fn run(session: &mut Session<'_>, args: WatchArgs) -> Result<u8, Failure> 
                     })?
                 }
             }
-            left -= 1;
-            if left == 0 {
+            remaining -= 1;
+            if remaining == 0 {
                 return Ok(0);
             }
         }
@@ -108,9 +108,9 @@ fn line(item: &EventItem, screen: &Screen) -> String {
     let about: Vec<String> = item.about.iter().map(|name| terminal::line(name)).collect();
     let reference = terminal::line(&item.reference);
     if let Some(notice) = &item.notice {
-        if screen.form() == Layout::Pipe {
+        if screen.layout() == Layout::Pipe {
             let (at, what) = (item.signed_at, notice.what.name());
-            let detail = super::inbox::plain(notice);
+            let detail = super::inbox::plain_detail(notice);
             return format!(
                 "{at}\t{what}\t{reference}\t{version}\t\t{}\n",
                 terminal::line(&detail)
@@ -122,7 +122,7 @@ fn line(item: &EventItem, screen: &Screen) -> String {
             instant(language, item.signed_at, screen.now)
         );
     }
-    if screen.form() == Layout::Pipe {
+    if screen.layout() == Layout::Pipe {
         let cells = [
             item.signed_at.to_string(),
             item.event.name().to_owned(),

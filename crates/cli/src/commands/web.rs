@@ -5,13 +5,13 @@ use std::process::{Command, Stdio};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Answer, Source, WebData};
+use kreisnetz_api::{ApiResponse, Source, WebData};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Web;
 use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 
-use crate::connect::node;
+use crate::connect::require_node;
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
@@ -23,7 +23,7 @@ pub(super) struct WebArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     session.start("web")?;
-    node(session).await?;
+    require_node(session).await?;
     let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
     if !web.enabled && socket.is_none() {
         // Users in the node's group cannot read the home's settings, so for them it is unknown
@@ -47,9 +47,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
         url: web.enabled.then(|| url(web)),
         socket: socket.map(|path| path.display().to_string()),
     };
-    let answer = Answer::new(data, session.output.now, Source::Node);
-    let (WebData { url, socket }, language) = (&answer.data, session.output.language);
-    session.print(&answer, |_, _| {
+    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    let (WebData { url, socket }, language) = (&response.data, session.output.language);
+    session.print(&response, |_, _| {
         url.as_ref()
             .map(|url| format!("{url}\n"))
             .unwrap_or_default()
@@ -57,15 +57,18 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     if let Some(socket) = socket {
         session
             .output
-            .say(&language.text("note-web-socket", &args!["socket" => socket]));
+            .note(&language.text("note-web-socket", &args!["socket" => socket]));
     }
     let browser = session
         .loaded
         .variables()
         .get("BROWSER")
         .map_or("xdg-open", String::as_str);
-    if args.open && !session.global.dry_run && !url.as_ref().is_some_and(|url| open(browser, url)) {
-        session.output.say(&language.say("note-web-no-browser"));
+    if args.open
+        && !session.global.dry_run
+        && !url.as_ref().is_some_and(|url| open_browser(browser, url))
+    {
+        session.output.note(&language.say("note-web-no-browser"));
     }
     Ok(0)
 }
@@ -76,14 +79,14 @@ fn url(web: &Web) -> String {
         (Ok(address), _) if address.ip().is_unspecified() => {
             format!("http://localhost:{}/", address.port())
         }
-        (Ok(address), Some(name)) if !Hosts::new(&web.allowed_hosts).knows(&web.listen) => {
+        (Ok(address), Some(name)) if !Hosts::new(&web.allowed_hosts).accepts(&web.listen) => {
             format!("http://{name}:{}/", address.port())
         }
         _ => format!("http://{}/", web.listen),
     }
 }
 
-fn open(browser: &str, url: &str) -> bool {
+fn open_browser(browser: &str, url: &str) -> bool {
     Command::new(browser)
         .arg(url)
         .stdin(Stdio::null())

@@ -2,15 +2,15 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Expected, MirrorsRequest, PublishData, WithdrawRequest, choice};
+use kreisnetz_api::{ExpectedHead, MirrorsRequest, PublishData, WithdrawRequest, choice};
 use kreisnetz_authoring::drafts::mirror;
-use kreisnetz_authoring::drafts::published::Published;
+use kreisnetz_authoring::drafts::published::PublishedDrafts;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use super::publish;
-use crate::args::expected;
-use crate::connect::node;
-use crate::render::layout::{command, marked};
+use crate::args::parse_expected;
+use crate::connect::require_node;
+use crate::render::layout::{command, marked_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -23,44 +23,44 @@ pub(super) struct WithdrawArgs {
     source: Option<String>,
     #[arg(long, value_name = "CODE")]
     reason: Option<String>,
-    #[arg(long, value_name = "SEQ", value_parser = expected)]
-    expect: Option<Expected>,
+    #[arg(long, value_name = "SEQ", value_parser = parse_expected)]
+    expect: Option<ExpectedHead>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result<u8, Failure> {
-    let shown = if session.needs_confirmation() {
+    let plan_digest = if session.needs_confirmation() {
         Some(confirm(session, &args).await?)
     } else {
         None
     };
     session.start("withdraw")?;
     let request = WithdrawRequest {
-        shown,
+        shown: plan_digest,
         ..request(&args, session.global.dry_run)?
     };
-    let client = node(session).await?;
+    let client = require_node(session).await?;
     // Query before withdrawing. Afterwards, the entries withdrawn now could not be told apart from
     // those withdrawn earlier.
     let mirror = match request.source.as_deref().filter(|_| !request.dry_run) {
         Some(source) => Some((source, client.call(&MirrorsRequest {}).await?.data)),
         None => None,
     };
-    let mut answer = client.call(&request).await?;
+    let mut response = client.call(&request).await?;
     if let Some((source, before)) = mirror
         && let Err(failure) = session
             .drafts()
-            .and_then(|place| mirror::delete_drafts(&place, source, &before))
+            .and_then(|drafts_folder| mirror::delete_drafts(&drafts_folder, source, &before))
     {
-        let why = failure.message(session.output.language);
-        answer = answer.warn("mirror_drafts_kept", Some(why));
+        let reason = failure.message(session.output.language);
+        response = response.warn("mirror_drafts_kept", Some(reason));
     }
-    if !has_published_drafts(session, &answer.data) {
-        answer.data.undo = None;
+    if !has_published_drafts(session, &response.data) {
+        response.data.undo = None;
     }
-    session.print(&answer, |_, screen| {
+    session.print(&response, |_, screen| {
         match request.source.as_deref().filter(|_| request.dry_run) {
-            Some(source) => mirror_end_plan(&answer.data, source, screen),
-            None => publish::text(&answer, screen),
+            Some(source) => render_mirror_plan(&response.data, source, screen),
+            None => publish::render(&response, screen),
         }
     })?;
     Ok(0)
@@ -70,23 +70,23 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
 /// digest.
 async fn confirm(session: &mut Session<'_>, args: &WithdrawArgs) -> Result<String, Failure> {
     let preview = request(args, true)?;
-    let planned = node(session).await?.call(&preview).await?;
-    let mut shown = publish::plan(&planned.data, session.screen);
+    let planned = require_node(session).await?.call(&preview).await?;
+    let mut summary = publish::render_plan(&planned.data, session.screen);
     if planned
         .warnings
         .iter()
         .any(|warning| warning.slug == "erasure_limits")
     {
-        shown += &erasure_limits(session.screen);
+        summary += &erasure_limits(session.screen);
     }
-    session.confirm_plan(&shown, "withdraw-go-on")?;
+    session.confirm_plan(&summary, "withdraw-go-on")?;
     Ok(planned.data.shown)
 }
 
 /// Whether `publish` would restore the withdrawn entries: their drafts exist and were not edited.
 fn has_published_drafts(session: &Session<'_>, withdrawn: &PublishData) -> bool {
     let folder = session.home().join(&session.config().node.drafts);
-    let published = Published::of(&folder);
+    let published = PublishedDrafts::load(&folder);
     withdrawn.changes.iter().all(|change| {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         published.is_unedited(&folder, slug)
@@ -116,12 +116,12 @@ fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failur
 /// Renders a warning about the limits of erasure, shown before the confirmation prompt.
 fn erasure_limits(screen: &Screen) -> String {
     let key = "warning-erasure_limits";
-    marked(screen, Mark::Warning, key, &Args::default())
+    marked_line(screen, Mark::Warning, key, &Args::default())
 }
 
 /// Renders a dry run of `withdraw --source`, with the command that applies it.
-fn mirror_end_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
-    let target = format!("--source {}", crate::shell::shell_word(source));
-    let arguments = args!["slug" => target, "before" => publish::expected(data)];
-    publish::plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
+fn render_mirror_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
+    let target = format!("--source {}", crate::shell::shell_quote(source));
+    let arguments = args!["slug" => target, "before" => publish::expect_value(data)];
+    publish::render_plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
 }

@@ -3,13 +3,13 @@
 //! The names come from the message `command-name`.
 
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_present::wording::text::joined;
+use kreisnetz_present::wording::text::join_nonempty;
 
 /// Translates a command line, which may start with the program name. Arguments are unchanged.
-pub(crate) fn translated(language: Language, line: &str) -> String {
+pub(crate) fn translate(language: Language, line: &str) -> String {
     if let Some((first, rest)) = line.split_once(" && ") {
         return [first, rest]
-            .map(|part| translated(language, part))
+            .map(|part| translate(language, part))
             .join(" && ");
     }
     let command = line.strip_prefix("kreisnetz ").unwrap_or(line);
@@ -30,6 +30,6 @@ pub(crate) fn translated(language: Language, line: &str) -> String {
 }
 
 /// Translates several command lines and joins them on one line.
-pub(crate) fn in_a_row(language: Language, lines: &[String]) -> String {
-    joined(lines.iter().map(|line| translated(language, line)), " · ")
+pub(crate) fn translate_joined(language: Language, lines: &[String]) -> String {
+    join_nonempty(lines.iter().map(|line| translate(language, line)), " · ")
 }

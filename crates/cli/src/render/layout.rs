@@ -5,7 +5,7 @@ use kreisnetz_api::terminal;
 use kreisnetz_entries::county;
 use unicode_width::UnicodeWidthStr;
 
-use super::command_names::translated;
+use super::command_names::translate;
 use super::screen::{Layout, Mark, Screen};
 use crate::fit;
 
@@ -18,7 +18,7 @@ const VALUE_MIN: usize = 20;
 pub(crate) struct Fact {
     name: String,
     value: String,
-    see: Option<String>,
+    hint: Option<String>,
 }
 
 impl Fact {
@@ -27,47 +27,50 @@ impl Fact {
         Self {
             name: screen.language.say(key),
             value: terminal::line(value.as_ref()),
-            see: None,
+            hint: None,
         }
     }
 
     /// Creates a fact with a literal label.
-    pub(crate) fn named(name: &str, value: impl AsRef<str>) -> Self {
+    pub(crate) fn with_label(name: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: name.to_owned(),
             value: terminal::line(value.as_ref()),
-            see: None,
+            hint: None,
         }
     }
 
     /// Attaches a command that shows further details.
-    pub(crate) fn see(mut self, command: impl Into<String>) -> Self {
-        self.see = Some(command.into());
+    pub(crate) fn with_hint(mut self, command: impl Into<String>) -> Self {
+        self.hint = Some(command.into());
         self
     }
 }
 
 /// Renders one fact per line, with aligned values.
 pub(crate) fn facts(screen: &Screen, facts: &[Fact]) -> String {
-    let least = screen
+    let min_width = screen
         .language
         .say("layout-names")
         .parse()
         .unwrap_or_default();
-    let names = facts
+    let label_width = facts
         .iter()
         .map(|fact| fact.name.width() + 2)
         .max()
         .unwrap_or_default()
-        .max(least);
-    facts.iter().map(|fact| line(screen, fact, names)).collect()
+        .max(min_width);
+    facts
+        .iter()
+        .map(|fact| line(screen, fact, label_width))
+        .collect()
 }
 
-fn line(screen: &Screen, fact: &Fact, names: usize) -> String {
-    let see = fact.see.as_deref();
-    match screen.form() {
-        Layout::Accessible => hanging(screen, &format!("{}: ", fact.name), 0, &fact.value, see),
-        Layout::Terminal if INDENT + names + VALUE_MIN > screen.width => {
+fn line(screen: &Screen, fact: &Fact, label_width: usize) -> String {
+    let hint = fact.hint.as_deref();
+    match screen.layout() {
+        Layout::Accessible => hanging(screen, &format!("{}: ", fact.name), 0, &fact.value, hint),
+        Layout::Terminal if INDENT + label_width + VALUE_MIN > screen.width => {
             let name = if fact.name.is_empty() {
                 String::new()
             } else {
@@ -78,43 +81,47 @@ fn line(screen: &Screen, fact: &Fact, names: usize) -> String {
                 &" ".repeat(2 * INDENT),
                 2 * INDENT,
                 &fact.value,
-                see,
+                hint,
             )
         }
         Layout::Terminal | Layout::Pipe => {
-            let begin = format!("{}{}", " ".repeat(INDENT), padded(&fact.name, names));
-            hanging(screen, &begin, INDENT + names, &fact.value, see)
+            let prefix = format!("{}{}", " ".repeat(INDENT), padded(&fact.name, label_width));
+            hanging(screen, &prefix, INDENT + label_width, &fact.value, hint)
         }
     }
 }
 
-/// Wraps `text` after the prefix `begin` with a hanging indent, and appends the command `see`.
+/// Wraps `text` after the prefix `prefix` with a hanging indent, and appends the command `hint`.
 ///
-/// `indent` is the display width of `begin`, which may contain colour codes.
+/// `indent` is the display width of `prefix`, which may contain colour codes.
 pub(crate) fn hanging(
     screen: &Screen,
-    begin: &str,
+    prefix: &str,
     indent: usize,
     text: &str,
-    see: Option<&str>,
+    hint: Option<&str>,
 ) -> String {
-    let see = see.map(|see| translated(screen.language, see));
-    let room = screen.columns().saturating_sub(indent);
-    let mut lines = wrapped(text, room);
-    if let (Layout::Accessible, Some(see)) = (screen.form(), &see) {
-        lines.push(screen.language.text("layout-see", &args!["command" => see]));
-    } else if let Some(see) = see {
-        let see = format!("→ {see}");
+    let hint = hint.map(|hint| translate(screen.language, hint));
+    let available = screen.columns().saturating_sub(indent);
+    let mut lines = wrapped(text, available);
+    if let (Layout::Accessible, Some(hint)) = (screen.layout(), &hint) {
+        lines.push(
+            screen
+                .language
+                .text("layout-see", &args!["command" => hint]),
+        );
+    } else if let Some(hint) = hint {
+        let hint = format!("→ {hint}");
         match lines.last_mut() {
-            Some(last) if last.width() + 1 + see.width() <= room => {
+            Some(last) if last.width() + 1 + hint.width() <= available => {
                 last.push(' ');
-                last.push_str(&see);
+                last.push_str(&hint);
             }
-            _ => lines.push(see),
+            _ => lines.push(hint),
         }
     }
-    let below = format!("\n{}", " ".repeat(indent));
-    format!("{begin}{}\n", lines.join(&below))
+    let line_break = format!("\n{}", " ".repeat(indent));
+    format!("{prefix}{}\n", lines.join(&line_break))
 }
 
 /// Wraps `text` at spaces to `width` columns. Longer words, such as references, are not split.
@@ -125,7 +132,7 @@ pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
 
 /// Sanitises untrusted paragraphs, then wraps and indents them.
 pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
-    let begin = " ".repeat(INDENT);
+    let prefix = " ".repeat(INDENT);
     let clean = terminal::block(text);
     clean
         .trim_end()
@@ -134,28 +141,28 @@ pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
             if line.is_empty() {
                 "\n".to_owned()
             } else {
-                hanging(screen, &begin, INDENT, line, None)
+                hanging(screen, &prefix, INDENT, line, None)
             }
         })
         .collect()
 }
 
 /// Renders the message `key` as a next-step hint. Empty when piped.
-pub(crate) fn next(screen: &Screen, key: &str, args: &Args) -> String {
-    match screen.form() {
+pub(crate) fn next_hint(screen: &Screen, key: &str, args: &Args) -> String {
+    match screen.layout() {
         Layout::Pipe => String::new(),
         Layout::Terminal | Layout::Accessible => command(screen, key, args),
     }
 }
 
 /// Renders several next-step hints, one per line. Empty when piped.
-pub(crate) fn next_commands(screen: &Screen, keys: &[&str], args: &Args) -> String {
-    if screen.form() == Layout::Pipe || keys.is_empty() {
+pub(crate) fn next_hints(screen: &Screen, keys: &[&str], args: &Args) -> String {
+    if screen.layout() == Layout::Pipe || keys.is_empty() {
         return String::new();
     }
-    let begin = screen.language.say("next-heading") + " ";
+    let prefix = screen.language.say("next-heading") + " ";
     let commands: Vec<String> = keys.iter().map(|key| command(screen, key, args)).collect();
-    format!("{begin}{}", commands.join(&" ".repeat(begin.width())))
+    format!("{prefix}{}", commands.join(&" ".repeat(prefix.width())))
 }
 
 /// Renders the message `key` without wrapping, so that the command in it can be copied.
@@ -164,7 +171,7 @@ pub(crate) fn command(screen: &Screen, key: &str, args: &Args) -> String {
 }
 
 /// Renders the message `key`, prefixed with a status mark.
-pub(crate) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
+pub(crate) fn marked_line(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
     hanging(
         screen,
         &screen.mark(mark),
@@ -175,7 +182,7 @@ pub(crate) fn marked(screen: &Screen, mark: Mark, key: &str, args: &Args) -> Str
 }
 
 /// Renders the message `key`, wrapped.
-pub(crate) fn said(screen: &Screen, key: &str, args: &Args) -> String {
+pub(crate) fn message_line(screen: &Screen, key: &str, args: &Args) -> String {
     hanging(screen, "", 0, &screen.language.text(key, args), None)
 }
 
@@ -188,7 +195,7 @@ pub(crate) fn sources(screen: &Screen) -> String {
 
 /// Renders the undo command, if any.
 pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
-    undo.map(|undo| translated(screen.language, undo))
+    undo.map(|undo| translate(screen.language, undo))
         .map(|undo| command(screen, "undo", &args!["command" => undo]))
         .unwrap_or_default()
 }

@@ -4,7 +4,7 @@ use kreisnetz_api::Publisher;
 use kreisnetz_api::i18n::args;
 use kreisnetz_present::wording::labels;
 
-use crate::render::layout::{hanging, marked};
+use crate::render::layout::{hanging, marked_line};
 use crate::render::screen::{Mark, Screen};
 
 /// Lists the publishers that would lose membership. Empty if there are none.
@@ -13,7 +13,7 @@ pub(crate) fn lapsing(publishers: &[Publisher], screen: &Screen) -> String {
         return String::new();
     }
     let count = args!["count" => publishers.len()];
-    let mut text = marked(screen, Mark::Warning, "lapsing", &count);
+    let mut text = marked_line(screen, Mark::Warning, "lapsing", &count);
     for publisher in publishers {
         text += &hanging(screen, "    ", 6, &labels::publisher(publisher), None);
     }

@@ -13,9 +13,9 @@ pub(crate) fn line(problem: &Problem, screen: &Screen) -> String {
         ProblemLevel::Warning => Mark::Warning,
         ProblemLevel::Note => Mark::Note,
     });
-    let mut told = terminal::line(&problem.file);
+    let mut prefix = terminal::line(&problem.file);
     for number in [problem.line, problem.column].into_iter().flatten() {
-        told.push_str(&format!(":{number}"));
+        prefix.push_str(&format!(":{number}"));
     }
     let sentence = problem.text(screen.language);
     let key = problem
@@ -23,9 +23,9 @@ pub(crate) fn line(problem: &Problem, screen: &Screen) -> String {
         .as_deref()
         .map(terminal::line)
         .filter(|key| !key.is_empty() && !sentence.contains(key.as_str()));
-    told.push_str(": ");
+    prefix.push_str(": ");
     if let Some(key) = key {
-        told.push_str(&format!("{key}: "));
+        prefix.push_str(&format!("{key}: "));
     }
-    hanging(screen, &format!("  {mark}"), 4, &(told + &sentence), None)
+    hanging(screen, &format!("  {mark}"), 4, &(prefix + &sentence), None)
 }

@@ -37,7 +37,7 @@ pub enum Layout {
 /// Status symbol at the start of a line.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Mark {
-    Good,
+    Success,
     Warning,
     Error,
     Note,
@@ -46,7 +46,7 @@ pub(crate) enum Mark {
 impl Screen {
     /// Returns the layout. Accessible mode takes precedence over piping.
     #[must_use]
-    pub const fn form(&self) -> Layout {
+    pub const fn layout(&self) -> Layout {
         match (self.accessible, self.is_terminal) {
             (true, _) => Layout::Accessible,
             (false, true) => Layout::Terminal,
@@ -57,26 +57,26 @@ impl Screen {
     /// Returns the line prefix for `mark`: a symbol, or a word in accessible mode. Includes a
     /// trailing space.
     pub(crate) fn mark(&self, mark: Mark) -> String {
-        let (sign, key, code) = match mark {
-            Mark::Good => ("✓", "sign-good", "32"),
+        let (symbol, key, code) = match mark {
+            Mark::Success => ("✓", "sign-good", "32"),
             Mark::Warning => ("!", "sign-warning", "33"),
             Mark::Error => ("✗", "sign-error", "31"),
             Mark::Note => ("·", "mark-note", "2"),
         };
-        match self.form() {
+        match self.layout() {
             Layout::Accessible => format!("{}: ", self.language.say(key)),
-            Layout::Terminal | Layout::Pipe => format!("{} ", self.painted(sign, code)),
+            Layout::Terminal | Layout::Pipe => format!("{} ", self.paint(symbol, code)),
         }
     }
 
     /// Makes `text` bold if colour is enabled.
-    pub(crate) fn strong(&self, text: &str) -> String {
-        self.painted(text, "1")
+    pub(crate) fn bold(&self, text: &str) -> String {
+        self.paint(text, "1")
     }
 
     /// Returns the width at which to wrap text.
     pub(crate) const fn columns(&self) -> usize {
-        match self.form() {
+        match self.layout() {
             Layout::Terminal => self.width,
             // Don't wrap for programs and screen readers.
             Layout::Pipe | Layout::Accessible => usize::MAX,
@@ -89,7 +89,7 @@ impl Screen {
             .is_none_or(|height| crate::fit::rows(text, self.width) < height)
     }
 
-    fn painted(&self, text: &str, code: &str) -> String {
+    fn paint(&self, text: &str, code: &str) -> String {
         if self.color && !self.accessible {
             format!("\u{1b}[{code}m{text}\u{1b}[0m")
         } else {

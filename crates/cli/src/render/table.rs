@@ -1,7 +1,7 @@
 //! Tables: aligned columns on a terminal, tab-separated when piped, and `name: value` lines for
 //! screen readers.
 
-mod across;
+mod wrapping;
 
 use kreisnetz_api::terminal;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
@@ -19,7 +19,7 @@ const TEXT_MIN: usize = 8;
 
 /// Content type of a column.
 #[derive(Clone, Copy, Eq, PartialEq)]
-enum Holds {
+enum ColumnKind {
     Reference,
     Text,
     Number,
@@ -27,8 +27,8 @@ enum Holds {
 
 pub(crate) struct Column {
     heading: String,
-    holds: Holds,
-    forms: &'static [Layout],
+    kind: ColumnKind,
+    layouts: &'static [Layout],
 }
 
 /// A table cell, with a display text and a machine-readable value.
@@ -48,73 +48,73 @@ pub(crate) struct Table<'a> {
 impl Column {
     /// Creates a column that is never truncated. `key` is the message key of its heading.
     pub(crate) fn reference(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, Holds::Reference)
+        Self::new(screen, key, ColumnKind::Reference)
     }
 
     /// Creates a text column.
     pub(crate) fn text(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, Holds::Text)
+        Self::new(screen, key, ColumnKind::Text)
     }
 
     /// Creates a text column with `reference` as its heading.
     pub(crate) fn named(reference: &str) -> Self {
         Self {
             heading: terminal::line(reference),
-            holds: Holds::Text,
-            forms: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
+            kind: ColumnKind::Text,
+            layouts: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
         }
     }
 
     /// Creates a right-aligned numeric column.
     pub(crate) fn number(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, Holds::Number)
+        Self::new(screen, key, ColumnKind::Number)
     }
 
     /// Creates a row number column, which is shown only on a terminal.
     pub(crate) fn row_number() -> Self {
         Self {
             heading: "#".to_owned(),
-            holds: Holds::Text,
-            forms: &[Layout::Terminal],
+            kind: ColumnKind::Text,
+            layouts: &[Layout::Terminal],
         }
     }
 
     /// Hides the column on a terminal, to save space.
-    pub(crate) const fn beyond_terminal(mut self) -> Self {
-        self.forms = &[Layout::Pipe, Layout::Accessible];
+    pub(crate) const fn hide_on_terminal(mut self) -> Self {
+        self.layouts = &[Layout::Pipe, Layout::Accessible];
         self
     }
 
     /// Shows the column only to screen readers. Terminals show the content below the row, and
     /// programs can get it from JSON.
-    pub(crate) const fn aloud(mut self) -> Self {
-        self.forms = &[Layout::Accessible];
+    pub(crate) const fn accessible_only(mut self) -> Self {
+        self.layouts = &[Layout::Accessible];
         self
     }
 
     /// Shows the column only in piped output.
-    pub(crate) const fn for_programs(mut self) -> Self {
-        self.forms = &[Layout::Pipe];
+    pub(crate) const fn pipe_only(mut self) -> Self {
+        self.layouts = &[Layout::Pipe];
         self
     }
 
-    fn new(screen: &Screen, key: &str, holds: Holds) -> Self {
+    fn new(screen: &Screen, key: &str, kind: ColumnKind) -> Self {
         Self {
             heading: screen.language.say(key),
-            holds,
-            forms: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
+            kind,
+            layouts: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
         }
     }
 }
 
 impl Cell {
     /// Creates a cell whose display text and machine-readable value are the same.
-    pub(crate) fn same(text: impl AsRef<str>) -> Self {
-        Self::of(text.as_ref(), text.as_ref())
+    pub(crate) fn literal(text: impl AsRef<str>) -> Self {
+        Self::new(text.as_ref(), text.as_ref())
     }
 
     /// Creates a cell with display text `text` and machine-readable value `plain`.
-    pub(crate) fn of(text: impl AsRef<str>, plain: impl AsRef<str>) -> Self {
+    pub(crate) fn new(text: impl AsRef<str>, plain: impl AsRef<str>) -> Self {
         Self {
             text: terminal::line(text.as_ref()),
             plain: terminal::line(plain.as_ref()),
@@ -138,83 +138,90 @@ impl<'a> Table<'a> {
     }
 
     /// Adds a row with extra text, which a terminal shows below it, aligned with the second column.
-    /// `title` is truncated and `more` is wrapped.
-    pub(crate) fn row_over(&mut self, cells: Vec<Cell>, title: &str, more: &[String]) {
+    /// `title` is truncated and `details` is wrapped.
+    pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
         self.rows.push(cells);
         self.below.push((
             terminal::line(title),
-            more.iter().map(|text| terminal::line(text)).collect(),
+            details.iter().map(|text| terminal::line(text)).collect(),
         ));
     }
 
     /// Renders the table. Empty if it has no rows.
-    pub(crate) fn text(&self) -> String {
+    pub(crate) fn render(&self) -> String {
         if self.rows.is_empty() {
             return String::new();
         }
-        match self.screen.form() {
-            Layout::Terminal => self.aligned(),
-            Layout::Pipe => self.rows.iter().map(|row| self.tabbed(row)).collect(),
+        match self.screen.layout() {
+            Layout::Terminal => self.render_aligned(),
+            Layout::Pipe => self
+                .rows
+                .iter()
+                .map(|row| self.render_tabbed(row))
+                .collect(),
             Layout::Accessible => self
                 .rows
                 .iter()
-                .map(|row| self.spoken(row))
+                .map(|row| self.render_accessible(row))
                 .collect::<Vec<_>>()
                 .join("\n"),
         }
     }
 
-    fn shown<'b>(&'b self, row: &'b [Cell]) -> impl Iterator<Item = (&'b Column, &'b Cell)> {
+    fn visible_cells<'b>(
+        &'b self,
+        row: &'b [Cell],
+    ) -> impl Iterator<Item = (&'b Column, &'b Cell)> {
         self.columns
             .iter()
             .zip(row)
-            .filter(|(column, _)| column.forms.contains(&self.screen.form()))
+            .filter(|(column, _)| column.layouts.contains(&self.screen.layout()))
     }
 
-    fn tabbed(&self, row: &[Cell]) -> String {
+    fn render_tabbed(&self, row: &[Cell]) -> String {
         let cells: Vec<&str> = self
-            .shown(row)
+            .visible_cells(row)
             .map(|(_, cell)| cell.plain.as_str())
             .collect();
         cells.join("\t") + "\n"
     }
 
-    fn spoken(&self, row: &[Cell]) -> String {
-        self.shown(row)
+    fn render_accessible(&self, row: &[Cell]) -> String {
+        self.visible_cells(row)
             .filter(|(_, cell)| !cell.text.is_empty())
             .map(|(column, cell)| format!("{}: {}\n", column.heading, cell.text))
             .collect()
     }
 
-    fn aligned(&self) -> String {
+    fn render_aligned(&self) -> String {
         let widths = self.widths();
         if widths.iter().map(|width| width + GAP).sum::<usize>() > self.screen.width + GAP {
-            return self.stacked();
+            return self.render_stacked();
         }
         let visible: Vec<&Column> = self
             .columns
             .iter()
-            .filter(|column| column.forms.contains(&Layout::Terminal))
+            .filter(|column| column.layouts.contains(&Layout::Terminal))
             .collect();
         let headings: Vec<&str> = visible
             .iter()
             .map(|column| column.heading.as_str())
             .collect();
-        let mut text = self.screen.strong(&joined(&visible, &headings, &widths)) + "\n";
+        let mut text = self.screen.bold(&join_cells(&visible, &headings, &widths)) + "\n";
         let indent = widths.first().map_or(0, |width| width + GAP);
         for (number, row) in self.rows.iter().enumerate() {
             let cells: Vec<&str> = self
-                .shown(row)
+                .visible_cells(row)
                 .map(|(_, cell)| cell.text.as_str())
                 .collect();
-            text.push_str(&joined(&visible, &cells, &widths));
+            text.push_str(&join_cells(&visible, &cells, &widths));
             text.push('\n');
-            let room = self.screen.width.saturating_sub(indent);
-            let Some((title, more)) = self.below.get(number) else {
+            let available = self.screen.width.saturating_sub(indent);
+            let Some((title, details)) = self.below.get(number) else {
                 continue;
             };
-            let lines = std::iter::once(cut(title, room))
-                .chain(more.iter().flat_map(|text| wrapped(text, room)));
+            let lines = std::iter::once(truncate(title, available))
+                .chain(details.iter().flat_map(|text| wrapped(text, available)));
             text.extend(
                 lines
                     .filter(|line| !line.is_empty())
@@ -225,12 +232,12 @@ impl<'a> Table<'a> {
     }
 
     /// Renders each row as a separate block, for terminals too narrow for the columns.
-    fn stacked(&self) -> String {
+    fn render_stacked(&self) -> String {
         let mut text = String::new();
         let indented = |line: &str| hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
         for (number, row) in self.rows.iter().enumerate() {
             let cells: Vec<_> = self
-                .shown(row)
+                .visible_cells(row)
                 .filter(|(_, cell)| !cell.text.is_empty())
                 .collect();
             let is_numbered = cells
@@ -238,7 +245,7 @@ impl<'a> Table<'a> {
                 .is_some_and(|(column, _)| column.heading == "#");
             let (name, others) = cells.split_at(cells.len().min(1 + usize::from(is_numbered)));
             let name: Vec<&str> = name.iter().map(|(_, cell)| cell.text.as_str()).collect();
-            text += &(self.screen.strong(&name.join(" ")) + "\n");
+            text += &(self.screen.bold(&name.join(" ")) + "\n");
             let others: Vec<String> = others
                 .iter()
                 .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
@@ -248,7 +255,7 @@ impl<'a> Table<'a> {
                 .below
                 .get(number)
                 .into_iter()
-                .flat_map(|(title, more)| std::iter::once(title).chain(more));
+                .flat_map(|(title, details)| std::iter::once(title).chain(details));
             text.extend(
                 below
                     .chain([&others])
@@ -264,8 +271,8 @@ impl<'a> Table<'a> {
             .columns
             .iter()
             .enumerate()
-            .filter(|(_, column)| column.forms.contains(&Layout::Terminal));
-        let mut widths: Vec<(usize, Holds)> = visible
+            .filter(|(_, column)| column.layouts.contains(&Layout::Terminal));
+        let mut widths: Vec<(usize, ColumnKind)> = visible
             .map(|(index, column)| {
                 let cells = self
                     .rows
@@ -277,12 +284,12 @@ impl<'a> Table<'a> {
                     .max()
                     .unwrap_or_default();
                 (
-                    if column.holds == Holds::Text {
+                    if column.kind == ColumnKind::Text {
                         widest.min(TEXT_MAX.max(self.screen.width / 2))
                     } else {
                         widest
                     },
-                    column.holds,
+                    column.kind,
                 )
             })
             .collect();
@@ -292,56 +299,58 @@ impl<'a> Table<'a> {
             .sum::<usize>()
             .saturating_sub(GAP);
         let mut excess = total.saturating_sub(self.screen.width);
-        for (width, holds) in widths.iter_mut().rev() {
-            if *holds == Holds::Text && *width > TEXT_MIN {
-                let less = excess.min(*width - TEXT_MIN);
-                *width -= less;
-                excess -= less;
+        for (width, kind) in widths.iter_mut().rev() {
+            if *kind == ColumnKind::Text && *width > TEXT_MIN {
+                let reduction = excess.min(*width - TEXT_MIN);
+                *width -= reduction;
+                excess -= reduction;
             }
         }
         widths.into_iter().map(|(width, _)| width).collect()
     }
 }
 
-fn joined(columns: &[&Column], cells: &[&str], widths: &[usize]) -> String {
+fn join_cells(columns: &[&Column], cells: &[&str], widths: &[usize]) -> String {
     let cells = columns
         .iter()
         .zip(cells)
         .zip(widths)
-        .map(|((column, cell), width)| match column.holds {
-            Holds::Number => format!("{}{cell}", " ".repeat(width.saturating_sub(cell.width()))),
-            Holds::Reference => padded(cell, *width),
-            Holds::Text => padded(&cut(cell, *width), *width),
+        .map(|((column, cell), width)| match column.kind {
+            ColumnKind::Number => {
+                format!("{}{cell}", " ".repeat(width.saturating_sub(cell.width())))
+            }
+            ColumnKind::Reference => padded(cell, *width),
+            ColumnKind::Text => padded(&truncate(cell, *width), *width),
         });
     let line = cells.collect::<Vec<_>>().join(&" ".repeat(GAP));
     line.trim_end().to_owned()
 }
 
 /// Truncates `text` to `width` columns, ending in `…` if it was cut.
-pub(crate) fn cut(text: &str, width: usize) -> String {
+pub(crate) fn truncate(text: &str, width: usize) -> String {
     if text.width() <= width {
         return text.to_owned();
     }
-    let mut kept = String::new();
+    let mut truncated = String::new();
     let mut used = 1;
     for character in text.chars() {
         used += character.width().unwrap_or_default();
         if used > width {
             break;
         }
-        kept.push(character);
+        truncated.push(character);
     }
-    kept + "…"
+    truncated + "…"
 }
 
 #[cfg(test)]
 mod tests {
-    use super::cut;
+    use super::truncate;
 
     #[test]
     fn truncates_by_display_width() {
-        assert_eq!(cut("Übergröße", 9), "Übergröße");
-        assert_eq!(cut("Übergröße", 5), "Über…");
-        assert_eq!(cut("漢字漢字", 5), "漢字…");
+        assert_eq!(truncate("Übergröße", 9), "Übergröße");
+        assert_eq!(truncate("Übergröße", 5), "Über…");
+        assert_eq!(truncate("漢字漢字", 5), "漢字…");
     }
 }

@@ -6,7 +6,7 @@
 use kreisnetz_api::Day;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_present::sheet::{Cell, Sheet};
-use kreisnetz_present::wording::text::shortened;
+use kreisnetz_present::wording::text::truncate_words;
 use rust_xlsxwriter::{
     ExcelDateTime, Format, FormatAlign, FormatBorder, IgnoreError, Workbook, XlsxError,
 };
@@ -21,7 +21,7 @@ const COLUMN_CHARS: (usize, usize) = (11, 42);
 /// Maximum number of lines per row, given the format's height limit of 409 points.
 const ROW_LINES_MAX: usize = 27;
 /// Number of columns per printed page.
-const COLUMNS_A_PAGE: u16 = 8;
+const COLUMNS_PER_PAGE: u16 = 8;
 /// Paper size code.
 const A4: u8 = 9;
 
@@ -30,7 +30,7 @@ const A4: u8 = 9;
 /// # Errors
 ///
 /// Fails if the table has more than 1,048,575 rows or 16,384 columns.
-pub(crate) fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
+pub(crate) fn encode(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
     let top = Format::new()
@@ -74,7 +74,10 @@ pub(crate) fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxEr
     for (row, cells) in (1..).zip(&table.rows) {
         sheet.set_row_height(
             row,
-            height(cells.iter().map(|cell| cell.typed(language)), &widths),
+            height(
+                cells.iter().map(|cell| cell.to_input_string(language)),
+                &widths,
+            ),
         )?;
         for (column, cell) in (0..).zip(cells) {
             match cell {
@@ -82,7 +85,7 @@ pub(crate) fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxEr
                 Cell::Text(words) => sheet.write_string_with_format(
                     row,
                     column,
-                    shortened(words, CELL_CHARS_MAX),
+                    truncate_words(words, CELL_CHARS_MAX),
                     &text,
                 )?,
                 Cell::Number(value) => {
@@ -104,7 +107,7 @@ pub(crate) fn bytes(table: &Sheet, language: Language) -> Result<Vec<u8>, XlsxEr
     sheet
         .set_paper_size(A4)
         .set_landscape()
-        .set_print_fit_to_pages(columns.div_ceil(COLUMNS_A_PAGE), 0)
+        .set_print_fit_to_pages(columns.div_ceil(COLUMNS_PER_PAGE), 0)
         .set_repeat_rows(0, 0)?
         .set_repeat_columns(0, 0)?;
     sheet.set_freeze_panes(1, 1)?;
@@ -122,7 +125,7 @@ fn width(table: &Sheet, column: usize, language: Language) -> usize {
         .rows
         .iter()
         .filter_map(|row| row.get(column))
-        .map(|cell| cell.typed(language).chars().count());
+        .map(|cell| cell.to_input_string(language).chars().count());
     let words = table.headings[column]
         .split(' ')
         .map(|word| word.chars().count());

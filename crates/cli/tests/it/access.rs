@@ -5,13 +5,13 @@ use std::os::unix::fs::{PermissionsExt, chown, symlink};
 
 use rustix::fs::inotify;
 
-use crate::town::{NOBODY, Node, Ran, Town, service, through};
+use crate::town::{CommandOutput, NOBODY, Node, Town, service, wrap_command};
 
 const UNIT: &str = include_str!("../../../../packaging/systemd/kreisnetz.service");
 
 /// Runs a command without the capabilities that let root ignore file modes.
-fn run_unprivileged(node: &Node, words: &[&str]) -> Ran {
-    let mut command = through(&["unshare", "--user"], &node.command(words));
+fn run_unprivileged(node: &Node, args: &[&str]) -> CommandOutput {
+    let mut command = wrap_command(&["unshare", "--user"], &node.command(args));
     command.output().unwrap().into()
 }
 
@@ -23,7 +23,7 @@ fn root_opens_nothing_in_the_home() {
     fs::write(&secret, "").unwrap();
     fs::set_permissions(&secret, Permissions::from_mode(0o640)).unwrap();
     let node = &mut town.nodes[0];
-    node.give_to(NOBODY);
+    node.chown_to(NOBODY);
     node.user = None;
     // Leave the group as root's, as `chown USER` without a group would.
     chown(&node.home, None, Some(0)).unwrap();
@@ -55,14 +55,14 @@ fn root_opens_nothing_in_the_home() {
 
 #[test]
 fn unreadable_files_are_errors() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish();
-    node.draft("raeume", &service("Räume"));
+    node.write_draft("raeume", &service("Räume"));
     let backups = town.folder();
     fs::create_dir(node.home.join("drafts/proposals")).unwrap();
     fs::write(node.home.join("drafts/proposals/bus.toml"), service("Bus")).unwrap();
-    for (path, mode, words) in [
+    for (path, mode, args) in [
         ("drafts", 0o400, &["draft", "lint"][..]),
         (
             "drafts",
@@ -75,11 +75,11 @@ fn unreadable_files_are_errors() {
             fs::set_permissions(node.home.join(path), Permissions::from_mode(mode)).unwrap();
         };
         set_mode(mode);
-        let ran = run_unprivileged(node, words);
+        let output = run_unprivileged(node, args);
         set_mode(0o700);
         assert!(
-            ran.code == 14 && ran.err.contains(path),
-            "{words:?}: {ran:?}"
+            output.code == 14 && output.stderr.contains(path),
+            "{args:?}: {output:?}"
         );
     }
 }
@@ -88,7 +88,7 @@ fn unreadable_files_are_errors() {
 fn dangling_links_are_errors() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
-    for (name, words) in [
+    for (name, args) in [
         ("policy.toml", ["config", "check"]),
         ("counties.csv", ["config", "check"]),
         ("config.toml", ["config", "check"]),
@@ -97,21 +97,24 @@ fn dangling_links_are_errors() {
         let path = node.home.join(name);
         let _ = fs::rename(&path, town.folder().join(name));
         symlink("unmounted/target", &path).unwrap();
-        let ran = node.run(&words);
-        assert!(ran.code != 0 && ran.err.contains(name), "{name}: {ran:?}");
+        let output = node.run(&args);
+        assert!(
+            output.code != 0 && output.stderr.contains(name),
+            "{name}: {output:?}"
+        );
         fs::remove_file(path).unwrap();
     }
 }
 
 #[test]
 fn backup_names_skipped_links() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish();
     symlink("county.toml", node.home.join("drafts/link.toml")).unwrap();
     let folder = town.folder();
     let made = node.run(&["backup", "create", folder.to_str().unwrap()]);
-    assert!(made.ok().out.contains("drafts/link.toml"));
+    assert!(made.ok().stdout.contains("drafts/link.toml"));
 }
 
 #[test]
@@ -119,7 +122,7 @@ fn systemd_retries_transient_failures() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let read_only = r#"mount -o bind,ro "$KREISNETZ_HOME" "$KREISNETZ_HOME" && exec "$0" "$@""#;
-    node.start_through(
+    node.start_wrapped(
         &[
             "unshare",
             "--map-root-user",
@@ -130,10 +133,10 @@ fn systemd_retries_transient_failures() {
         ],
         &[],
     );
-    assert_eq!(node.wait_end(), Some(14));
+    assert_eq!(node.wait_exit(), Some(14));
     // An address that the machine does not have yet.
     node.start_with(&[("KREISNETZ_NETWORK__LISTEN", "/ip4/192.0.2.1/tcp/4480")]);
-    assert_eq!(node.wait_end(), Some(13));
+    assert_eq!(node.wait_exit(), Some(13));
     let mut final_codes = UNIT
         .lines()
         .filter_map(|line| line.strip_prefix("RestartPreventExitStatus="))

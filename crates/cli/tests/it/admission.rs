@@ -9,9 +9,9 @@ const STRANGER: &str = "bernkastel-wittlich";
 
 /// Returns the row for `STRANGER` in the node's `pending` list.
 fn pending(node: &Node) -> Option<Value> {
-    let answer = node.run(&["pending", "--json"]).ok().json();
-    assert_eq!(answer["schema"], "kreisnetz.pending/1");
-    answer["data"]["items"]
+    let response = node.run(&["pending", "--json"]).ok().json();
+    assert_eq!(response["schema"], "kreisnetz.pending/1");
+    response["data"]["items"]
         .as_array()
         .unwrap()
         .iter()
@@ -40,15 +40,15 @@ fn slugs(publishers: &Value) -> Vec<&str> {
     publishers.map(|it| it["slug"].as_str().unwrap()).collect()
 }
 
-fn wait_found(node: &Node) {
+fn wait_searchable(node: &Node) {
     wait_for(&format!("the catalog at {}", node.slug), || {
-        node.finds("Grillplatz") == ["bernkastel-wittlich/landraeume"]
+        node.search("Grillplatz") == ["bernkastel-wittlich/landraeume"]
     });
 }
 
 #[test]
 fn membership_ends_only_by_withdrawal() {
-    let mut town = Town::of(3);
+    let mut town = Town::started(3);
     town.join("07231", STRANGER);
     let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
         unreachable!()
@@ -56,7 +56,7 @@ fn membership_ends_only_by_withdrawal() {
     stranger.publish_service("landraeume", "LandRäume");
     for node in [uelzen, luechow, coesfeld] {
         wait_for("the stranger to be pending", || pending(node).is_some());
-        assert!(node.finds("Grillplatz").is_empty());
+        assert!(node.search("Grillplatz").is_empty());
     }
     let plan = uelzen.run(&["vouch", STRANGER, "--dry-run", "--json"]).ok();
     assert_eq!(
@@ -68,19 +68,23 @@ fn membership_ends_only_by_withdrawal() {
         .fails(2, "missing_input");
     vouch(uelzen);
     vouch(luechow);
-    wait_for("two vouches of one Land at Coesfeld", || {
+    wait_for("Coesfeld to see two vouches from one Land", || {
         let lacks = pending(coesfeld).unwrap()["lacks"].clone();
         lacks[0]["have"] == 2 && lacks[1]["have"] == 1 && lacks[1]["what"] == "laender"
     });
     assert_eq!(pending(uelzen).unwrap()["next"], Value::Null);
     vouch(coesfeld);
-    [uelzen, luechow, coesfeld].into_iter().for_each(wait_found);
-    wait_for("the own admission", || pending(stranger).is_none());
+    [uelzen, luechow, coesfeld]
+        .into_iter()
+        .for_each(wait_searchable);
+    wait_for("the newcomer to see its admission", || {
+        pending(stranger).is_none()
+    });
     assert_eq!(
         slugs(&stranger.status()["members"]["sole_supports"]),
         ["coesfeld", "luechow-dannenberg", "uelzen"]
     );
-    let status = stranger.run(&["status"]).out;
+    let status = stranger.run(&["status"]).stdout;
     assert!(status.contains("3; 5 are advised"), "{status}");
 
     // Coesfeld shuts down permanently.
@@ -90,10 +94,10 @@ fn membership_ends_only_by_withdrawal() {
     let dropped = town.nodes[2].recover(&["--drop", "vouch-*", "--offline", "--dry-run"]);
     assert_eq!(slugs(&dropped.ok().json()["data"]["lapsing"]), [STRANGER]);
     town.nodes.remove(2);
-    town.pass_days(3_653);
+    town.advance_days(3_653);
     for node in &mut town.nodes {
         node.start();
-        node.wait_answers();
+        node.wait_responsive();
     }
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
         unreachable!()
@@ -109,24 +113,26 @@ fn membership_ends_only_by_withdrawal() {
     let planned = uelzen.run(&[&block[..], &["--dry-run"]].concat()).ok();
     assert_eq!(slugs(&planned.json()["data"]["lapsing"]), [STRANGER]);
     let withdraw = |flag| luechow.run(&["vouch", STRANGER, "--withdraw", flag]).ok();
-    let planned = withdraw("--dry-run").out;
+    let planned = withdraw("--dry-run").stdout;
     assert!(planned.contains("Bernkastel-Wittlich (07231)"), "{planned}");
     withdraw("--yes");
     for node in [uelzen, luechow] {
         wait_for("the lapse", || {
             pending(node).is_some_and(|item| item["standing"] == "lapsed")
         });
-        assert!(node.finds("Grillplatz").is_empty(), "{}", node.slug);
+        assert!(node.search("Grillplatz").is_empty(), "{}", node.slug);
         assert_eq!(slugs(&node.status()["members"]["lapsed"]), [STRANGER]);
     }
     wait_for("the former member to learn of it", || {
-        stranger.failing().contains(&"not_admitted".to_owned())
+        stranger
+            .failing_checks()
+            .contains(&"not_admitted".to_owned())
     });
 }
 
 #[test]
 fn disputed_members_are_marked_and_counted_once() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.join("3354", "luechow-dannenberg");
     let [uelzen, luechow, rival] = &town.nodes[..] else {
         unreachable!()
@@ -151,14 +157,14 @@ fn disputed_members_are_marked_and_counted_once() {
         wait_for("the rival's identity", || {
             node.run(&["trust", &rival_id, "--allow"]).code == 0
         });
-        assert!(node.failing().contains(&"disputed".to_owned()));
+        assert!(node.failing_checks().contains(&"disputed".to_owned()));
     }
     for node in [luechow, rival] {
         node.run(&["adopt", "uelzen/bus", "--yes", "--no-input"])
             .ok();
         wait_for("both adoptions", || {
             let adoption = ["search", "--kind", "adoption", "--json"];
-            uelzen.run(&adoption).out.contains(&id(node))
+            uelzen.run(&adoption).stdout.contains(&id(node))
         });
         uelzen.wait_title(&format!("{}/landraeume", slug(node)), "LandRäume");
     }
@@ -182,20 +188,20 @@ fn disputed_members_are_marked_and_counted_once() {
         &["paper", &reference],
         &["export", "dcat", "--all"],
     ] {
-        let out = uelzen.run(words).ok().out;
+        let out = uelzen.run(words).ok().stdout;
         assert!(out.contains("umstritten"), "{words:?}: {out}");
     }
 }
 
 #[test]
 fn trust_and_pending_decisions_stay_local() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.join("07231", STRANGER);
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
         unreachable!()
     };
     stranger.wait_peers(1);
-    stranger.draft("landraeume", &service("LandRäume"));
+    stranger.write_draft("landraeume", &service("LandRäume"));
     stranger.publish();
     wait_for("the stranger to be pending", || {
         pending(uelzen).is_some() && pending(luechow).is_some()
@@ -256,7 +262,7 @@ fn trust_and_pending_decisions_stay_local() {
     decide(&["trust", STRANGER, "--forget"]);
     assert!(
         pending(uelzen).is_some() && trust(uelzen)["compared"] == false,
-        "all of it is taken back"
+        "--forget reverts all decisions"
     );
     assert_eq!(decide(&["pending", "accept", STRANGER])["local"], "allowed");
     wait_for("the stranger to be a member here", || {
@@ -267,10 +273,10 @@ fn trust_and_pending_decisions_stay_local() {
 
 #[test]
 fn finds_unseen_newcomer_by_id() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.nodes[0].wait_peers(1);
     let port = town.nodes[0].port.to_string();
-    town.join_after("07231", STRANGER, |node| {
+    town.join_with("07231", STRANGER, |node| {
         let path = node.home.join("charter.cbor");
         let charter = Chain::parse(&std::fs::read(&path).unwrap()).unwrap();
         let without_uelzen = kreisnetz_testkit::refounded(&charter, |terms| {
@@ -283,19 +289,25 @@ fn finds_unseen_newcomer_by_id() {
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
         unreachable!()
     };
-    stranger.draft("landraeume", &service("LandRäume"));
+    stranger.write_draft("landraeume", &service("LandRäume"));
     stranger.publish();
     wait_for("the stranger to be pending at Lüchow-Dannenberg", || {
         pending(luechow).is_some()
     });
-    assert!(pending(uelzen).is_none(), "nobody told Uelzen of it");
-    let digits = |node: &Node, whom: &str| {
-        node.run(&["trust", whom, "--json"]).ok().json()["data"]["check_digits"].clone()
+    assert!(
+        pending(uelzen).is_none(),
+        "Uelzen has not seen the newcomer yet"
+    );
+    let digits = |node: &Node, target: &str| {
+        node.run(&["trust", target, "--json"]).ok().json()["data"]["check_digits"].clone()
     };
     let id = stranger.run(&["status", "--json"]).json()["data"]["publisher"]["id"]
         .as_str()
         .unwrap()
         .to_owned();
     assert_eq!(digits(uelzen, &id), digits(stranger, "self"));
-    assert!(pending(uelzen).is_some(), "and it is listed from now on");
+    assert!(
+        pending(uelzen).is_some(),
+        "the lookup adds it to the pending list"
+    );
 }

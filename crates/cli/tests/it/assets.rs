@@ -11,10 +11,10 @@ use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_cli::client::Client;
 use serde_json::Value;
 
-use crate::town::{Node, Town, fill, wait_for, wait_until};
+use crate::town::{Node, Town, fill_disk, wait_for, wait_until};
 
 /// File count and total bytes of the test asset. Larger if `ASSETS_FULL` is set.
-fn size() -> (usize, usize) {
+fn asset_size() -> (usize, usize) {
     if std::env::var_os("ASSETS_FULL").is_some() {
         (300, 200_000_000)
     } else {
@@ -22,38 +22,38 @@ fn size() -> (usize, usize) {
     }
 }
 
-/// Generates pseudorandom bytes, seeded with `place`.
-fn content(place: usize, bytes: usize) -> Vec<u8> {
-    let mut state = place as u64 + 1;
-    let mut content = Vec::with_capacity(bytes + 8);
-    while content.len() < bytes {
+/// Generates pseudorandom bytes, seeded with `index`.
+fn random_bytes(index: usize, bytes: usize) -> Vec<u8> {
+    let mut state = index as u64 + 1;
+    let mut random_bytes = Vec::with_capacity(bytes + 8);
+    while random_bytes.len() < bytes {
         // SplitMix64 (Steele, Lea and Flood 2014).
         state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut word = state;
         word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        content.extend_from_slice(&(word ^ (word >> 31)).to_be_bytes());
+        random_bytes.extend_from_slice(&(word ^ (word >> 31)).to_be_bytes());
     }
-    content.truncate(bytes);
-    content
+    random_bytes.truncate(bytes);
+    random_bytes
 }
 
 /// Writes an asset draft with files of varied sizes. The largest takes half of `bytes`.
 pub(crate) fn write_asset(node: &Node, files: usize, bytes: usize) {
     let folder = node.home.join("drafts/kuubu/daten");
     fs::create_dir_all(folder.join("teile")).unwrap();
-    fs::write(folder.join("groß.bin"), content(0, bytes / 2)).unwrap();
+    fs::write(folder.join("groß.bin"), random_bytes(0, bytes / 2)).unwrap();
     fs::write(folder.join("leer.txt"), "").unwrap();
     fs::write(folder.join("eins.txt"), "1").unwrap();
     let each = bytes / 2 / (files - 3);
-    for place in 3..files {
+    for index in 3..files {
         fs::write(
-            folder.join(format!("teile/{place:03}.bin")),
-            content(place, each + place),
+            folder.join(format!("teile/{index:03}.bin")),
+            random_bytes(index, each + index),
         )
         .unwrap();
     }
-    node.draft("kuubu", DRAFT);
+    node.write_draft("kuubu", DRAFT);
 }
 
 pub(crate) const DRAFT: &str = r#"kind = "asset"
@@ -84,13 +84,13 @@ fn town(count: usize, uploads: &str) -> Town {
     town
 }
 
-pub(crate) fn adopt(node: &Node, more: &[&str]) -> crate::town::Ran {
+pub(crate) fn adopt(node: &Node, extra: &[&str]) -> crate::town::CommandOutput {
     let mut arguments = vec!["adopt", REF, "--yes", "--no-input", "--json"];
-    arguments.extend(more);
+    arguments.extend(extra);
     node.run(&arguments)
 }
 
-fn bytes(data: &Value, name: &str) -> u64 {
+fn u64_field(data: &Value, name: &str) -> u64 {
     data[name]
         .as_u64()
         .unwrap_or_else(|| panic!("{name}: {data}"))
@@ -123,7 +123,7 @@ fn last_progress(text: &str) -> u64 {
 }
 
 /// Returns the disk space used by a node's partial and complete files, in bytes.
-fn on_disk(node: &Node) -> u64 {
+fn blob_disk_usage(node: &Node) -> u64 {
     let of = |part: &str| {
         let entries = fs::read_dir(node.home.join("blobs").join(part))
             .into_iter()
@@ -137,7 +137,7 @@ fn on_disk(node: &Node) -> u64 {
     of("partial") + of("files")
 }
 
-fn assert_sums(folder: &Path) {
+fn assert_checksums(folder: &Path) {
     let check = Command::new("sha256sum")
         .args(["--strict", "--quiet", "-c", "SHA256SUMS"])
         .current_dir(folder)
@@ -152,14 +152,14 @@ fn assert_sums(folder: &Path) {
 
 #[test]
 fn adoption_survives_bad_holders_and_kill() {
-    let (files, all) = size();
+    let (files, all) = asset_size();
     let mut town = town(7, if files > 100 { "10MiB" } else { "2MiB" });
     town.nodes[0]
         .run(&["config", "set", "assets.upload_rate", "none"])
         .ok();
-    let is_liar = |node: &Node| node.slug == "potsdam-mittelmark";
+    let is_corrupt = |node: &Node| node.slug == "potsdam-mittelmark";
     for node in &mut town.nodes {
-        let variables: &[(&str, &str)] = if is_liar(node) {
+        let variables: &[(&str, &str)] = if is_corrupt(node) {
             &[("KREISNETZ_TEST_FILES", "corrupt")]
         } else {
             &[]
@@ -190,7 +190,7 @@ fn adoption_survives_bad_holders_and_kill() {
 
     let folder = tempfile::tempdir().unwrap();
     let to = folder.path().join("kuubu");
-    let (to_text, begun) = (to.to_str().unwrap().to_owned(), Instant::now());
+    let (to_text, started) = (to.to_str().unwrap().to_owned(), Instant::now());
     let mut first = town.nodes[1].command(&[
         "adopt",
         REF,
@@ -206,24 +206,27 @@ fn adoption_survives_bad_holders_and_kill() {
         .spawn()
         .unwrap();
     // Suspend one holder mid-transfer. Its connections stay open but carry no data.
-    wait_for("the first bytes", || on_disk(&town.nodes[1]) > 0);
+    wait_for("the first bytes", || blob_disk_usage(&town.nodes[1]) > 0);
     town.nodes[6].signal("-STOP");
     wait_until(
         "a third of the files",
-        || on_disk(&town.nodes[1]),
+        || blob_disk_usage(&town.nodes[1]),
         |bytes| *bytes > all as u64 / 3,
     );
     town.nodes[1].kill();
     let first = first.wait_with_output().unwrap();
     assert_eq!(first.status.code(), Some(11), "the node is not running");
-    let told = last_progress(&String::from_utf8(first.stdout).unwrap());
-    assert!(!to.join("SHA256SUMS").exists(), "nothing looks finished");
+    let reported = last_progress(&String::from_utf8(first.stdout).unwrap());
+    assert!(
+        !to.join("SHA256SUMS").exists(),
+        "a partial download must not look complete"
+    );
 
     town.nodes[1].start();
     town.nodes[1].wait_ready();
     assert!(
         !has_adopted(&town.nodes[1]),
-        "nothing is declared by halves"
+        "an incomplete download must not be adopted"
     );
     let plan = adopt(&town.nodes[1], &["--dry-run"]).ok().json()["data"].clone();
     let received = || {
@@ -233,43 +236,43 @@ fn adoption_survives_bad_holders_and_kill() {
     };
     let before = received();
     let adopted = adopt(&town.nodes[1], &["--to", &to_text]).ok().json()["data"].clone();
-    let came = received() - before;
+    let transferred = received() - before;
     println!(
-        "{files} files, {all} bytes: {:?} with a kill and a standstill in between",
-        begun.elapsed()
+        "{files} files, {all} bytes: {:?} including a kill and a stalled holder",
+        started.elapsed()
     );
     println!(
-        "resumed {}, fetched {}, received {came}, from {}",
+        "resumed {}, fetched {}, received {transferred}, from {}",
         adopted["resumed_bytes"], adopted["fetched_bytes"], adopted["holders"]
     );
 
-    assert_sums(&to);
+    assert_checksums(&to);
     assert_eq!(
         fs::read(to.join("daten/groß.bin")).unwrap(),
-        content(0, all / 2)
+        random_bytes(0, all / 2)
     );
     assert!(has_adopted(&town.nodes[1]));
     assert!(
-        bytes(&adopted, "resumed_bytes") > all as u64 / 8,
-        "what came before the kill is not fetched again: {adopted}"
+        u64_field(&adopted, "resumed_bytes") > all as u64 / 8,
+        "data received before the kill is not fetched again: {adopted}"
     );
     assert!(
-        bytes(&adopted, "resumed_bytes") >= told,
-        "nothing that was told to be here is fetched again: {told}, {adopted}"
+        u64_field(&adopted, "resumed_bytes") >= reported,
+        "bytes reported as progress are not fetched again: {reported}, {adopted}"
     );
     assert_eq!(
-        bytes(&adopted, "resumed_bytes"),
-        bytes(&plan, "resumed_bytes"),
-        "the plan told the truth"
+        u64_field(&adopted, "resumed_bytes"),
+        u64_field(&plan, "resumed_bytes"),
+        "the plan matches the result"
     );
     assert_eq!(
-        bytes(&adopted, "resumed_bytes") + bytes(&adopted, "fetched_bytes"),
-        bytes(&adopted, "total_bytes")
+        u64_field(&adopted, "resumed_bytes") + u64_field(&adopted, "fetched_bytes"),
+        u64_field(&adopted, "total_bytes")
     );
     let log = town.nodes[1].log();
     assert!(
-        log.contains("a holder sent a wrong group"),
-        "the liar was asked, and found out"
+        log.contains("holder sent a corrupt chunk group"),
+        "the corrupt holder was queried and detected"
     );
     let honest = adopted["holders"]
         .as_array()
@@ -281,12 +284,12 @@ fn adoption_survives_bad_holders_and_kill() {
 
     // A second run fetches nothing.
     let again = adopt(&town.nodes[1], &["--to", &to_text]).ok().json()["data"].clone();
-    assert_eq!(bytes(&again, "fetched_bytes"), 0);
+    assert_eq!(u64_field(&again, "fetched_bytes"), 0);
 }
 
 #[test]
 fn stewards_fetch_files_automatically() {
-    let town = Town::of(4);
+    let town = Town::started(4);
     town.nodes.iter().for_each(|node| node.wait_peers(3));
     write_asset(&town.nodes[0], 12, 3_000_000);
     town.nodes[0].publish();
@@ -294,7 +297,7 @@ fn stewards_fetch_files_automatically() {
     for node in &town.nodes[1..] {
         wait_for(&format!("the files at {}", node.slug), || {
             let plan = adopt(node, &["--dry-run"]);
-            plan.code == 0 && bytes(&plan.json()["data"], "fetched_bytes") == 0
+            plan.code == 0 && u64_field(&plan.json()["data"], "fetched_bytes") == 0
         });
         assert!(!has_adopted(node), "holding is not adopting");
     }
@@ -331,7 +334,7 @@ fn full_disk_or_quota_prevents_adoption() {
     }
     let folder = tempfile::tempdir().unwrap();
     adopt(&town.nodes[1], &["--to", folder.path().to_str().unwrap()]).ok();
-    assert_sums(folder.path());
+    assert_checksums(folder.path());
 
     // Files edited by the user are not overwritten.
     fs::write(folder.path().join("daten/eins.txt"), "unsere Notiz").unwrap();
@@ -344,13 +347,13 @@ fn full_disk_or_quota_prevents_adoption() {
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn a_disk_that_fills_up_while_files_come_is_a_clear_error_and_with_room_again_the_rest_comes() {
+fn download_resumes_after_disk_full() {
     let mut town = town(2, "2MiB");
     town.nodes[1]
         .run(&["config", "set", "assets.free_min", "1%"])
         .ok();
     town.nodes[0].start();
-    town.nodes[1].put_on_disk(Some("blobs"), 16);
+    town.nodes[1].mount_tmpfs(Some("blobs"), 16);
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], 12, 12_000_000);
@@ -363,19 +366,19 @@ fn a_disk_that_fills_up_while_files_come_is_a_clear_error_and_with_room_again_th
         .spawn()
         .unwrap();
     let held = || {
-        bytes(
+        u64_field(
             &adopt(&town.nodes[1], &["--dry-run"]).ok().json()["data"],
             "resumed_bytes",
         )
     };
     wait_for("a quarter of the files", || held() > 3_000_000);
-    let filler = town.nodes[1].on_disk("blobs/filler");
-    fill(&filler);
-    let ran = crate::town::Ran::from(adopting.wait_with_output().unwrap());
+    let filler = town.nodes[1].tmpfs_path("blobs/filler");
+    fill_disk(&filler);
+    let ran = crate::town::CommandOutput::from(adopting.wait_with_output().unwrap());
     ran.fails(40, "disk_full");
     assert!(
         !has_adopted(&town.nodes[1]),
-        "nothing is declared by halves"
+        "an incomplete download must not be adopted"
     );
 
     fs::remove_file(&filler).unwrap();
@@ -385,10 +388,10 @@ fn a_disk_that_fills_up_while_files_come_is_a_clear_error_and_with_room_again_th
         .json()["data"]
         .clone();
     assert!(
-        bytes(&adopted, "resumed_bytes") > 3_000_000,
-        "what came before is not fetched again: {adopted}"
+        u64_field(&adopted, "resumed_bytes") > 3_000_000,
+        "data already received is not fetched again: {adopted}"
     );
-    assert_sums(folder.path());
+    assert_checksums(folder.path());
     assert!(has_adopted(&town.nodes[1]));
 }
 
@@ -403,7 +406,7 @@ fn adoption_is_signed_only_after_fetch() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let run = town.nodes[1].home.join("run");
     let client = Client::new(run.join("read.sock"), run.join("control.sock"), None);
-    let declare = || {
+    let request_adoption = || {
         runtime.block_on(client.call(&AdoptRequest {
             reference: REF.into(),
             ..AdoptRequest::default()
@@ -411,8 +414,8 @@ fn adoption_is_signed_only_after_fetch() {
     };
 
     town.nodes[0].stop();
-    let refused = declare().unwrap_err();
-    assert_eq!(refused.slug(), ErrorCode::NoHolder, "{refused:?}");
+    let refused = request_adoption().unwrap_err();
+    assert_eq!(refused.code(), ErrorCode::NoHolder, "{refused:?}");
     assert!(
         !has_adopted(&town.nodes[1]),
         "nothing was signed without the files"
@@ -420,12 +423,12 @@ fn adoption_is_signed_only_after_fetch() {
 
     town.nodes[0].start();
     town.nodes[0].wait_ready();
-    let mut declared = Err(refused);
+    let mut result = Err(refused);
     wait_for("the adoption", || {
-        declared = declare();
-        declared.is_ok()
+        result = request_adoption();
+        result.is_ok()
     });
-    let data = declared.unwrap().data;
+    let data = result.unwrap().data;
     assert!(
         data.files
             .iter()
@@ -448,16 +451,16 @@ fn fetches_single_file_without_adopting() {
     wait_known(&[reader]);
     let shown = || reader.run(&["show", REF, "--json"]).ok().json()["data"].clone();
     let before = shown();
-    assert_eq!(bytes(&before["files"], "held_bytes"), 0);
+    assert_eq!(u64_field(&before["files"], "held_bytes"), 0);
     assert_eq!(
         before["files_list"],
         Value::Array(Vec::new()),
-        "the list of files is not here yet"
+        "the manifest has not been fetched yet"
     );
 
     let folder = tempfile::tempdir().unwrap();
     let to = folder.path().join("fünf.bin");
-    let file = |path: &str, more: &[&str]| {
+    let file = |path: &str, extra: &[&str]| {
         let mut arguments = vec![
             "show",
             REF,
@@ -467,16 +470,16 @@ fn fetches_single_file_without_adopting() {
             to.to_str().unwrap(),
             "--json",
         ];
-        arguments.extend(more);
+        arguments.extend(extra);
         reader.run(&arguments)
     };
     let plan = file("daten/teile/005.bin", &["--dry-run"]).ok().json()["data"].clone();
-    assert!(!to.exists() && bytes(&plan, "fetched_bytes") > 0);
+    assert!(!to.exists() && u64_field(&plan, "fetched_bytes") > 0);
     file("daten/teile/gibt-es-nicht.bin", &[]).fails(4, "not_found");
     let fetched = file("daten/teile/005.bin", &[]).ok().json()["data"].clone();
     assert_eq!(
-        bytes(&fetched, "fetched_bytes"),
-        bytes(&plan, "fetched_bytes"),
+        u64_field(&fetched, "fetched_bytes"),
+        u64_field(&plan, "fetched_bytes"),
         "nothing else was fetched"
     );
     assert_eq!(
@@ -489,8 +492,8 @@ fn fetches_single_file_without_adopting() {
     assert!(!has_adopted(reader));
     let after = shown();
     assert_eq!(
-        bytes(&after["files"], "held_bytes"),
-        bytes(&fetched, "fetched_bytes")
+        u64_field(&after["files"], "held_bytes"),
+        u64_field(&fetched, "fetched_bytes")
     );
     let held: Vec<&Value> = after["files_list"]
         .as_array()
@@ -506,10 +509,10 @@ fn fetches_single_file_without_adopting() {
 
 /// Measures download throughput from a single node.
 ///
-/// Run with `cargo test -p kreisnetz --test it --release how_fast -- --ignored --nocapture`.
+/// Run with `cargo test -p kreisnetz --test it --release download_throughput -- --ignored --nocapture`.
 #[test]
 #[ignore = "a measurement"]
-fn how_fast_files_come_in_one_and_in_two_thousand() {
+fn measure_download_throughput() {
     let all: usize = std::env::var("ASSETS_BYTES")
         .ok()
         .and_then(|bytes| bytes.parse().ok())
@@ -520,11 +523,15 @@ fn how_fast_files_come_in_one_and_in_two_thousand() {
     for (slug, files) in [("eine", 1), ("viele", 2_000)] {
         let folder = town.nodes[0].home.join("drafts").join(slug).join("daten");
         fs::create_dir_all(&folder).unwrap();
-        for place in 0..files {
-            fs::write(folder.join(format!("{place}")), content(place, all / files)).unwrap();
+        for index in 0..files {
+            fs::write(
+                folder.join(format!("{index}")),
+                random_bytes(index, all / files),
+            )
+            .unwrap();
         }
-        town.nodes[0].draft(slug, DRAFT);
-        let begun = Instant::now();
+        town.nodes[0].write_draft(slug, DRAFT);
+        let started = Instant::now();
         town.nodes[0]
             .run(&[
                 "publish",
@@ -537,38 +544,38 @@ fn how_fast_files_come_in_one_and_in_two_thousand() {
             .ok();
         println!(
             "{files} files, {all} bytes: published in {:.2?}",
-            begun.elapsed()
+            started.elapsed()
         );
         let reference = format!("uelzen/{slug}");
         wait_for("the entry", || {
             town.nodes[1].run(&["show", &reference, "--json"]).code == 0
         });
-        let begun = Instant::now();
+        let started = Instant::now();
         town.nodes[1]
             .run(&["adopt", &reference, "--yes", "--no-input", "--json"])
             .ok();
-        let took = begun.elapsed();
-        let memory = fs::read_to_string(format!("/proc/{}/status", town.nodes[1].id())).unwrap();
+        let elapsed = started.elapsed();
+        let memory = fs::read_to_string(format!("/proc/{}/status", town.nodes[1].pid())).unwrap();
         let peak = memory
             .lines()
             .find(|line| line.starts_with("VmHWM"))
             .unwrap_or_default();
         println!(
-            "  fetched, verified, durable and adopted in {took:.2?}: {:.0} MiB/s; {peak}",
-            all as f64 / took.as_secs_f64() / 1_048_576.0
+            "  fetched, verified, durable and adopted in {elapsed:.2?}: {:.0} MiB/s; {peak}",
+            all as f64 / elapsed.as_secs_f64() / 1_048_576.0
         );
     }
 }
 
 #[test]
-fn errors_have_an_error_status() {
+fn fetch_errors_set_http_status() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], 5, 300_000);
     town.nodes[0].publish();
     wait_known(&[&town.nodes[1]]);
-    let status = |path: &str, more: &[&str]| {
+    let status = |path: &str, extra: &[&str]| {
         let output = Command::new("curl")
             .args([
                 "-s",
@@ -581,7 +588,7 @@ fn errors_have_an_error_status() {
                 "--unix-socket",
             ])
             .arg(town.nodes[1].home.join("run/control.sock"))
-            .args(more)
+            .args(extra)
             .arg(format!("http://node/v1/{path}"))
             .output()
             .unwrap();
@@ -654,7 +661,7 @@ fn blocking_deletes_adopted_files() {
 
 #[test]
 fn warns_about_file_of_recalled_entry() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (publisher, adopter) = (&town.nodes[0], &town.nodes[1]);
     write_asset(publisher, 4, 100);
     publisher.publish();
@@ -665,9 +672,9 @@ fn warns_about_file_of_recalled_entry() {
             .run(&["show", REF, "--file", "daten/eins.txt", "-o", "-"])
             .ok()
     };
-    assert!(!save().err.contains("RECALLED"));
+    assert!(!save().stderr.contains("RECALLED"));
     publisher
         .run(&["withdraw", "kuubu", "--reason", "recall", "--yes"])
         .ok();
-    wait_for("the warning", || save().err.contains("RECALLED"));
+    wait_for("the warning", || save().stderr.contains("RECALLED"));
 }

@@ -4,17 +4,17 @@ use std::fs;
 
 use serde_json::Value;
 
+use crate::addresses::{known_at, move_to_another_port};
 use crate::assets::write_asset;
-use crate::reach::{known_at, move_to_another_port};
 use crate::town::{Node, Town, service, wait_for};
 
 fn publish(node: &Node, slug: &str, title: &str) -> u64 {
-    node.draft(slug, &service(title));
+    node.write_draft(slug, &service(title));
     node.publish()["data"]["seq_after"].as_u64().unwrap()
 }
 
 /// Returns the total size of kuubu's files and how many of those bytes the node has.
-fn held(node: &Node) -> (u64, u64) {
+fn file_bytes(node: &Node) -> (u64, u64) {
     let shown = node.run(&["show", "uelzen/kuubu", "--json"]);
     let files = if shown.code == 0 {
         shown.json()["data"]["files"].clone()
@@ -27,9 +27,9 @@ fn held(node: &Node) -> (u64, u64) {
     )
 }
 
-pub(crate) fn holds_all(node: &Node) -> bool {
-    let (bytes, held) = held(node);
-    bytes > 0 && held >= bytes
+pub(crate) fn has_all_files(node: &Node) -> bool {
+    let (bytes, file_bytes) = file_bytes(node);
+    bytes > 0 && file_bytes >= bytes
 }
 
 fn seq_at(node: &Node, county: &str) -> Option<u64> {
@@ -41,11 +41,11 @@ fn seq_at(node: &Node, county: &str) -> Option<u64> {
 
 #[test]
 fn lost_home_recovers_from_backup_and_network() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 200_000);
     publish(&town.nodes[0], "landraeume", "LandRäume");
     wait_for("the files at the others", || {
-        town.nodes[1..].iter().all(holds_all)
+        town.nodes[1..].iter().all(has_all_files)
     });
     fs::write(
         town.nodes[0].home.join("synonyms.txt"),
@@ -54,15 +54,15 @@ fn lost_home_recovers_from_backup_and_network() {
     .unwrap();
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().to_str().unwrap();
-    let made = town.nodes[0]
+    let created = town.nodes[0]
         .run(&["backup", "create", dir, "--json"])
         .ok()
         .json();
-    let file = made["data"]["file"].as_str().unwrap().to_owned();
+    let file = created["data"]["file"].as_str().unwrap().to_owned();
     assert_eq!(
-        (&made["data"]["seq"], &made["data"]["entries"]),
+        (&created["data"]["seq"], &created["data"]["entries"]),
         (&1.into(), &4.into()),
-        "{made}"
+        "{created}"
     );
     let listed = town.nodes[0]
         .run(&["backup", "list", dir, "--json"])
@@ -87,7 +87,7 @@ fn lost_home_recovers_from_backup_and_network() {
     run("sha256sum", &["--strict", "--quiet", "-c", "SHA256SUMS"]);
     assert!(
         out.path().join("synonyms.txt").exists(),
-        "the county wrote them, and nobody else has them"
+        "local synonyms must be backed up"
     );
     assert!(!out.path().join("keys").exists());
 
@@ -117,7 +117,7 @@ fn lost_home_recovers_from_backup_and_network() {
     let address = move_to_another_port(node);
     node.start();
     node.wait_ready();
-    wait_for("its own files", || holds_all(node));
+    wait_for("its own files", || has_all_files(node));
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     let peer_id = recovered["data"]["peer_id"].as_str().unwrap();
     wait_for("its new id and address at the neighbour", || {
@@ -128,7 +128,7 @@ fn lost_home_recovers_from_backup_and_network() {
     assert_eq!(
         after["changes"].as_array().unwrap().len(),
         1,
-        "the drafts of the backup take nothing back: {after}"
+        "restored drafts must not revert newer entries: {after}"
     );
     wait_for("the new epoch at the neighbour", || {
         neighbour.title("uelzen/danach").is_some()
@@ -137,7 +137,7 @@ fn lost_home_recovers_from_backup_and_network() {
 
 #[test]
 fn rejects_corrupt_backup() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let node = &town.nodes[0];
     let folder = tempfile::tempdir().unwrap();
     node.run(&[
@@ -148,7 +148,7 @@ fn rejects_corrupt_backup() {
     ])
     .fails(4, "not_found");
     publish(node, "landraeume", "LandRäume");
-    let made = node
+    let created = node
         .run(&[
             "backup",
             "create",
@@ -157,7 +157,7 @@ fn rejects_corrupt_backup() {
         ])
         .ok()
         .json();
-    let whole = fs::read(made["data"]["file"].as_str().unwrap()).unwrap();
+    let archive = fs::read(created["data"]["file"].as_str().unwrap()).unwrap();
     let bad = folder.path().join("bad.tar");
     let empty = folder.path().join("empty");
     let refused = |bytes: &[u8], code: i32, slug: &str| {
@@ -171,13 +171,13 @@ fn rejects_corrupt_backup() {
             bad.to_str().unwrap(),
             "--json",
         ]);
-        crate::town::Ran::from(command.output().unwrap()).fails(code, slug);
+        crate::town::CommandOutput::from(command.output().unwrap()).fails(code, slug);
         assert!(!empty.join("store.redb").exists());
     };
-    refused(&whole[..whole.len() / 2], 20, "hash_mismatch");
-    let mut altered = whole.clone();
-    let place = whole.len() / 2;
-    altered[place] ^= 1;
+    refused(&archive[..archive.len() / 2], 20, "hash_mismatch");
+    let mut altered = archive.clone();
+    let offset = archive.len() / 2;
+    altered[offset] ^= 1;
     fs::write(&bad, &altered).unwrap();
     assert_ne!(
         node.run(&["backup", "verify", bad.to_str().unwrap(), "--json"])
@@ -189,7 +189,7 @@ fn rejects_corrupt_backup() {
 
 #[test]
 fn rotates_backups_and_preserves_replaced_home() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     publish(node, "landraeume", "LandRäume");
     let folder = node.home.join("sicherungen");
@@ -201,21 +201,25 @@ fn rotates_backups_and_preserves_replaced_home() {
     }
     let foreign = folder.join("kreisnetz-uelzen-land-20200101T000000Z.tar");
     fs::write(&foreign, "eines anderen Kreises").unwrap();
-    let mut made = Vec::new();
+    let mut created = Vec::new();
     for _ in 0..3 {
         let data = node.run(&["backup", "create", "--json"]).ok().json()["data"].clone();
-        made.push((
+        created.push((
             data["file"].as_str().unwrap().to_owned(),
             data["removed"].clone(),
         ));
         // Backup file names have a resolution of one second.
         std::thread::sleep(std::time::Duration::from_millis(1_100));
     }
-    assert_eq!(made[2].1, serde_json::json!([made[0].0]), "the oldest goes");
-    assert!(foreign.exists() && !std::path::Path::new(&made[0].0).exists());
+    assert_eq!(
+        created[2].1,
+        serde_json::json!([created[0].0]),
+        "the oldest backup is removed"
+    );
+    assert!(foreign.exists() && !std::path::Path::new(&created[0].0).exists());
 
     let file = node.home.parent().unwrap().join("sicherung.tar");
-    fs::copy(&made[2].0, &file).unwrap();
+    fs::copy(&created[2].0, &file).unwrap();
     let restore = [
         "backup",
         "restore",
@@ -241,7 +245,7 @@ fn rotates_backups_and_preserves_replaced_home() {
     assert!(aside.join("sicherungen").exists());
     let keyless = node.run(&["run"]);
     assert!(
-        keyless.code == 24 && keyless.err.contains("recover"),
+        keyless.code == 24 && keyless.stderr.contains("recover"),
         "{keyless:?}"
     );
 
@@ -261,11 +265,11 @@ fn rotates_backups_and_preserves_replaced_home() {
 
 #[test]
 fn damaged_store_points_to_restore() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let folder = town.folder().to_str().unwrap().to_owned();
     let node = &mut town.nodes[0];
     publish(node, "landraeume", "LandRäume");
-    let made = node
+    let created = node
         .run(&["backup", "create", &folder, "--json"])
         .ok()
         .json();
@@ -279,12 +283,12 @@ fn damaged_store_points_to_restore() {
             fs::write(&store, damaged).unwrap();
             let ran = node.run(&[command]);
             assert!(
-                ran.err.contains("backup restore --replace"),
+                ran.stderr.contains("backup restore --replace"),
                 "{command}: {ran:?}"
             );
         }
     }
-    let file = made["data"]["file"].as_str().unwrap();
+    let file = created["data"]["file"].as_str().unwrap();
     node.run(&["backup", "restore", "--replace", file, "--yes"])
         .ok();
     node.run(&["show", "uelzen/landraeume"]).ok();

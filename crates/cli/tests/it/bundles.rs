@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use kreisnetz_catalog::Ranked;
 
-use crate::paper;
+use crate::synthetic;
 use crate::town::{Town, service, wait_for};
 
 #[test]
@@ -16,7 +16,7 @@ fn air_gapped_node_imports_bundle() {
     let path = file.to_str().unwrap().to_owned();
     town.nodes[0].start();
     town.nodes[0].wait_ready();
-    town.nodes[0].draft("kuubu", &service("kuubu"));
+    town.nodes[0].write_draft("kuubu", &service("kuubu"));
     town.nodes[0].publish();
     let exported = town.nodes[0]
         .run(&["export", "bundle", "-o", &path, "--json"])
@@ -71,7 +71,7 @@ fn air_gapped_node_imports_bundle() {
         (&true.into(), &1.into())
     );
     assert!(
-        luechow.finds("Grillplatz").is_empty(),
+        luechow.search("Grillplatz").is_empty(),
         "a check stores nothing"
     );
     let imported = luechow.run(&["import", &path, "--json"]).ok().json();
@@ -83,9 +83,9 @@ fn air_gapped_node_imports_bundle() {
     assert_eq!(imported["data"]["stored"][0]["publisher"]["slug"], "uelzen");
     assert_eq!(imported["data"]["end"], "whole");
     assert_eq!(
-        luechow.finds("Grillplatz"),
+        luechow.search("Grillplatz"),
         ["uelzen/kuubu"],
-        "what is imported can be searched at once"
+        "imported entries are searchable immediately"
     );
     let again = luechow.run(&["import", &path, "--json"]).ok().json();
     assert_eq!(
@@ -93,10 +93,10 @@ fn air_gapped_node_imports_bundle() {
         serde_json::json!({"stored": 0, "held": 1, "refused": 0})
     );
     let text = luechow.run(&["import", &path, "--lang", "de"]).ok();
-    assert!(text.out.contains("Nichts Neues"), "{text:?}");
+    assert!(text.stdout.contains("Nichts Neues"), "{text:?}");
     luechow.kill();
     assert_eq!(
-        luechow.finds("Grillplatz"),
+        luechow.search("Grillplatz"),
         ["uelzen/kuubu"],
         "it was durable before it was acknowledged"
     );
@@ -105,10 +105,10 @@ fn air_gapped_node_imports_bundle() {
 #[test]
 fn imported_catalog_reaches_peers() {
     let mut town = Town::founded(2);
-    let network = paper::network_of(&town.nodes[0].home);
-    let counties = paper::counties(network, 3, 2);
+    let network = synthetic::network_of(&town.nodes[0].home);
+    let counties = synthetic::counties(network, 3, 2);
     for node in &mut town.nodes {
-        paper::found(&node.home, &counties);
+        synthetic::add_members(&node.home, &counties);
         node.start();
     }
     for node in &town.nodes {
@@ -116,7 +116,7 @@ fn imported_catalog_reaches_peers() {
         node.wait_peers(1);
     }
     let file = town.nodes[0].home.join("papier.bundle");
-    paper::bundle(&file, network, &counties);
+    synthetic::write_bundle(&file, network, &counties);
     town.nodes[0]
         .run(&["import", file.to_str().unwrap(), "--json"])
         .ok();
@@ -130,7 +130,7 @@ fn imported_catalog_reaches_peers() {
 
 #[test]
 fn older_own_catalog_is_merged_once() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let file = town.folder().join("own.bundle");
     let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
     node.publish_service("gemeinsam", "Gemeinsam");
@@ -160,10 +160,10 @@ fn older_own_catalog_is_merged_once() {
 fn import_skips_forged_catalog() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    let network = paper::network_of(&node.home);
-    let mut counties = paper::counties(network, 9, 3);
+    let network = synthetic::network_of(&node.home);
+    let mut counties = synthetic::counties(network, 9, 3);
     let stranger = counties.pop().unwrap();
-    paper::found(&node.home, &counties);
+    synthetic::add_members(&node.home, &counties);
     let forged = counties[3].publisher().to_string();
     let (digest, _) = counties[3].leaves[1].entry().unwrap();
     if let Some(byte) = counties[3].entries.get_mut(&digest).unwrap().last_mut() {
@@ -173,7 +173,7 @@ fn import_skips_forged_catalog() {
     node.wait_ready();
     let path = node.home.join("acht.bundle");
     let path = path.to_str().unwrap();
-    paper::bundle(path.as_ref(), network, &counties);
+    synthetic::write_bundle(path.as_ref(), network, &counties);
     let ran = node.run(&["import", path, "--json"]);
     assert_eq!(ran.code, 3, "{ran:?}");
     let data = &ran.json()["data"];
@@ -188,7 +188,7 @@ fn import_skips_forged_catalog() {
     let text = node.run(&["import", path]);
     assert_eq!(text.code, 3, "{text:?}");
     assert!(
-        text.out
+        text.stdout
             .contains("its entries are not those that were signed"),
         "{text:?}"
     );
@@ -197,9 +197,9 @@ fn import_skips_forged_catalog() {
     for wins in [false, true] {
         let held = counties[usize::from(wins)].head().rank();
         let mut forks =
-            (0..).map(|round| paper::fork(&counties[usize::from(wins)], &round.to_string()));
+            (0..).map(|round| synthetic::fork(&counties[usize::from(wins)], &round.to_string()));
         let fork = forks.find(|fork| (fork.head().rank() > held) == wins);
-        paper::bundle(path.as_ref(), network, &[fork.unwrap()]);
+        synthetic::write_bundle(path.as_ref(), network, &[fork.unwrap()]);
         let imported = node.run(&["import", path, "--json"]).json();
         assert_eq!(
             imported["data"]["catalogs"]["stored"],
@@ -207,7 +207,7 @@ fn import_skips_forged_catalog() {
             "{imported}"
         );
     }
-    paper::bundle(path.as_ref(), network, &[stranger]);
+    synthetic::write_bundle(path.as_ref(), network, &[stranger]);
     let unknown = node.run(&["import", path, "--json"]);
     assert_eq!(unknown.code, 20, "{unknown:?}");
     assert_eq!(
@@ -232,14 +232,14 @@ fn rejects_invalid_or_foreign_bundle() {
     node.run(&["import", path, "--json"])
         .fails(7, "import_invalid");
     let other = kreisnetz_identity::NetworkId::derive("other", &[9; 16]);
-    paper::bundle(path.as_ref(), other, &paper::counties(other, 1, 1));
+    synthetic::write_bundle(path.as_ref(), other, &synthetic::counties(other, 1, 1));
     node.run(&["import", path, "--json"])
         .fails(13, "network_mismatch");
     node.run(&["export", "bundle", "-o", path, "--yes", "--json"])
         .fails(4, "not_found");
     assert!(
         fs::metadata(path).is_ok(),
-        "a failed export leaves the file that was there"
+        "a failed export keeps the existing file"
     );
 }
 
@@ -247,24 +247,24 @@ fn rejects_invalid_or_foreign_bundle() {
 fn import_resumes_after_truncation_or_kill() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    let network = paper::network_of(&node.home);
-    let counties = paper::counties(network, 150, 60);
-    paper::found(&node.home, &counties);
+    let network = synthetic::network_of(&node.home);
+    let counties = synthetic::counties(network, 150, 60);
+    synthetic::add_members(&node.home, &counties);
     let path = node.home.join("gross.bundle");
-    paper::bundle(&path, network, &counties);
-    let whole = fs::read(&path).unwrap();
+    synthetic::write_bundle(&path, network, &counties);
+    let bundle = fs::read(&path).unwrap();
     let path = path.to_str().unwrap();
     node.start();
     node.wait_ready();
 
-    fs::write(path, &whole[..whole.len() / 5]).unwrap();
+    fs::write(path, &bundle[..bundle.len() / 5]).unwrap();
     let cut = node.run(&["import", path, "--json"]);
     assert_eq!(cut.code, 3, "{cut:?}");
     assert_eq!(cut.json()["data"]["end"], "cut_off");
     let first = cut.json()["data"]["catalogs"]["stored"].as_u64().unwrap();
     assert!((20..40).contains(&first), "{first}");
 
-    fs::write(path, &whole).unwrap();
+    fs::write(path, &bundle).unwrap();
     let mut importing = node
         .command(&["import", path, "--json"])
         .stdout(Stdio::null())
@@ -294,7 +294,7 @@ fn import_resumes_after_truncation_or_kill() {
     assert_eq!(stored + held, 150, "{counts}");
     assert!(
         held > first,
-        "what was stored before the power cut is not stored again: {counts}"
+        "catalogs stored before the kill are skipped: {counts}"
     );
     let entries = node.run(&["status", "--json"]).json()["data"]["replica"]["entries"]
         .as_u64()
@@ -304,15 +304,15 @@ fn import_resumes_after_truncation_or_kill() {
 
 #[test]
 #[ignore = "a measurement"]
-fn figures_of_a_bundle_of_400_counties_with_40_000_entries() {
+fn measure_bundle_of_400_counties() {
     let mut town = Town::founded(2);
-    let network = paper::network_of(&town.nodes[0].home);
-    let counties = paper::counties(network, 400, 100);
+    let network = synthetic::network_of(&town.nodes[0].home);
+    let counties = synthetic::counties(network, 400, 100);
     for node in &town.nodes {
-        paper::found(&node.home, &counties);
+        synthetic::add_members(&node.home, &counties);
     }
     let path = town.nodes[0].home.join("land.bundle");
-    let totals = paper::bundle(&path, network, &counties);
+    let totals = synthetic::write_bundle(&path, network, &counties);
     println!(
         "{} catalogs, {} entries, {} bytes",
         totals.catalogs, totals.entries, totals.bytes
@@ -321,9 +321,9 @@ fn figures_of_a_bundle_of_400_counties_with_40_000_entries() {
     node.start();
     node.wait_ready();
     let timed = |what: &str, arguments: &[&str]| {
-        let begun = Instant::now();
+        let started = Instant::now();
         let ran = node.run(arguments).ok();
-        println!("{what}: {:.1} s", begun.elapsed().as_secs_f64());
+        println!("{what}: {:.1} s", started.elapsed().as_secs_f64());
         ran.json()
     };
     let file = path.to_str().unwrap();
@@ -347,6 +347,6 @@ fn figures_of_a_bundle_of_400_counties_with_40_000_entries() {
     assert_eq!(
         fs::read(&copy).unwrap(),
         fs::read(&path).unwrap(),
-        "what came in goes out byte for byte"
+        "the export is identical to the imported bundle"
     );
 }

@@ -6,10 +6,10 @@ use std::os::unix::fs::symlink;
 use serde_json::{Value, json};
 
 use crate::recipes::Recipe;
-use crate::town::{Node, Ran, Town, wait_for};
+use crate::town::{CommandOutput, Node, Town, wait_for};
 
 /// Runs a command with `--yes` in the town's folder.
-fn call(node: &Node, line: &str) -> Ran {
+fn run_line(node: &Node, line: &str) -> CommandOutput {
     let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     let mut command = node.command(&words);
     command.current_dir(node.home.parent().unwrap());
@@ -17,17 +17,17 @@ fn call(node: &Node, line: &str) -> Ran {
 }
 
 fn data(node: &Node, line: &str) -> Value {
-    call(node, &format!("{line} --json")).ok().json()["data"].take()
+    run_line(node, &format!("{line} --json")).ok().json()["data"].take()
 }
 
 #[track_caller]
-fn refused(node: &Node, line: &str, reason: &str) {
-    let ran = call(node, line);
-    assert!(ran.code != 0 && ran.err.contains(reason), "{ran:?}");
+fn assert_refused(node: &Node, line: &str, reason: &str) {
+    let ran = run_line(node, line);
+    assert!(ran.code != 0 && ran.stderr.contains(reason), "{ran:?}");
 }
 
 fn sign(node: &Node, file: &str) {
-    call(
+    run_line(
         node,
         &format!("charter sign {file} --sheet {}", node.sheet()),
     )
@@ -44,7 +44,7 @@ fn start(nodes: &mut [Node]) {
 }
 
 /// Runs a recipe, filling in the manual steps: recovery sheets, addresses and file exchange.
-fn follow(recipe: &Recipe, nodes: &[Node]) {
+fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
         let node = node_of(county);
@@ -61,7 +61,7 @@ fn follow(recipe: &Recipe, nodes: &[Node]) {
         if is_init || words[1] == "sign" {
             words.extend(["--sheet".to_owned(), node.sheet()]);
         }
-        call(node, &words.join(" ")).ok();
+        run_line(node, &words.join(" ")).ok();
         if is_init {
             node.listen();
             symlink(&node.home, node.home.with_file_name(county)).unwrap();
@@ -78,7 +78,7 @@ fn address(node: &Node) -> String {
 #[test]
 fn three_counties_found_a_network() {
     let mut town = Town::unfounded(4);
-    follow(&Recipe::of("docs/founding.md", "Founding"), &town.nodes);
+    run_recipe(&Recipe::load("docs/founding.md", "Founding"), &town.nodes);
     start(&mut town.nodes[1..3]);
     let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
         unreachable!()
@@ -86,7 +86,7 @@ fn three_counties_found_a_network() {
     luechow.publish_service("raeume", "Räume");
     coesfeld.wait_title("luechow-dannenberg/raeume", "Räume");
 
-    call(uelzen, "charter show -o joining.cbor").ok();
+    run_line(uelzen, "charter show -o joining.cbor").ok();
     let made = loerrach.init("08336", &town.folder().join("joining.cbor"));
     let digits = &data(coesfeld, "charter")["check_digits"];
     assert_eq!(made.ok().json()["data"]["network"]["check_digits"], *digits);
@@ -119,32 +119,36 @@ fn trustees_block_a_hijacked_founder() {
     };
     assert!(is_member_node());
 
-    follow(
-        &Recipe::of("docs/operating.md", "Blocking a hijacked county"),
+    run_recipe(
+        &Recipe::load("docs/operating.md", "Blocking a hijacked county"),
         &town.nodes,
     );
     wait_for("the charter to spread", || version(coesfeld) == 2);
     assert_eq!(coesfeld.title("luechow-dannenberg/betrug"), None);
     assert!(!is_member_node());
 
-    call(uelzen, "export bundle -o all.bundle").ok();
-    call(loerrach, "import all.bundle --check").ok();
+    run_line(uelzen, "export bundle -o all.bundle").ok();
+    run_line(loerrach, "import all.bundle --check").ok();
     assert_eq!(version(loerrach), 1);
-    call(loerrach, "import all.bundle").ok();
+    run_line(loerrach, "import all.bundle").ok();
     assert_eq!(version(loerrach), 2);
 
-    call(
+    run_line(
         uelzen,
         "charter propose --block coesfeld/lotse -o entry.cbor",
     )
     .ok();
     sign(uelzen, "entry.cbor");
     sign(loerrach, "entry.cbor");
-    call(uelzen, "charter take entry.cbor").ok();
-    let is_told = || coesfeld.failing().contains(&"entry_blocked".to_owned());
-    wait_for("the publisher to be told", is_told);
+    run_line(uelzen, "charter take entry.cbor").ok();
+    let is_notified = || {
+        coesfeld
+            .failing_checks()
+            .contains(&"entry_blocked".to_owned())
+    };
+    wait_for("the publisher to be notified", is_notified);
     coesfeld.withdraw("lotse", "legal");
-    assert!(!is_told());
+    assert!(!is_notified());
 
     town.nodes[2].kill();
     assert_eq!(
@@ -157,14 +161,14 @@ fn trustees_block_a_hijacked_founder() {
 #[test]
 fn two_networks_merge() {
     let mut town = Town::unfounded(6);
-    let founding = || Recipe::of("docs/founding.md", "Founding");
-    follow(&founding(), &town.nodes);
+    let founding = || Recipe::load("docs/founding.md", "Founding");
+    run_recipe(&founding(), &town.nodes);
     fs::remove_file(town.folder().join("charter.cbor")).unwrap();
     let south = founding()
         .replace("uelzen", "loerrach")
         .replace("luechow-dannenberg", "bernkastel-wittlich")
         .replace("coesfeld", "potsdam-mittelmark");
-    follow(&south, &town.nodes);
+    run_recipe(&south, &town.nodes);
     for place in [0, 2, 3] {
         start(&mut town.nodes[place..=place]);
     }
@@ -174,13 +178,13 @@ fn two_networks_merge() {
     coesfeld.publish_service("lotse", "Lotse");
     loerrach.publish_service("raeume", "Räume");
 
-    call(uelzen, "charter propose --merge charter.cbor -o half.cbor").ok();
+    run_line(uelzen, "charter propose --merge charter.cbor -o half.cbor").ok();
     sign(uelzen, "half.cbor");
     sign(coesfeld, "half.cbor");
-    refused(uelzen, "charter take half.cbor", "signatures_missing");
+    assert_refused(uelzen, "charter take half.cbor", "signatures_missing");
 
-    follow(
-        &Recipe::of("docs/operating.md", "Merging two networks"),
+    run_recipe(
+        &Recipe::load("docs/operating.md", "Merging two networks"),
         &town.nodes,
     );
     coesfeld.wait_title("loerrach/raeume", "Räume");
@@ -206,13 +210,13 @@ fn invalid_proposals_are_refused() {
         ("--address coesfeld=example.org", "not the address"),
         ("--merge charter.cbor", "nothing to merge"),
     ] {
-        refused(
+        assert_refused(
             uelzen,
             &format!("charter propose -o new.cbor {flags}"),
             reason,
         );
     }
-    call(uelzen, "charter propose -o new.cbor --name heide --dry-run").ok();
+    run_line(uelzen, "charter propose -o new.cbor --name heide --dry-run").ok();
     assert!(!town.folder().join("new.cbor").exists());
 }
 
@@ -221,7 +225,7 @@ fn refuses_to_sign_without_predecessor() {
     let town = Town::founded(3);
     let (uelzen, held) = (
         &town.nodes[0],
-        crate::paper::charter_of(&town.nodes[0].home),
+        crate::synthetic::charter_of(&town.nodes[0].home),
     );
     let proposal = held.propose(held.terms().clone(), None).unwrap();
     // A CBOR map whose only key is "current".
@@ -229,7 +233,7 @@ fn refuses_to_sign_without_predecessor() {
     let stripped = [b"\xa1\x67current\x59", &length[..], proposal.bytes()].concat();
     fs::write(town.folder().join("new.cbor"), stripped).unwrap();
     let line = format!("charter sign new.cbor --sheet {}", uelzen.sheet());
-    refused(uelzen, &line, "lacks a version");
+    assert_refused(uelzen, &line, "lacks a version");
 }
 
 #[test]
@@ -254,7 +258,7 @@ fn applying_charter_needs_majority_or_consent() {
     );
 
     let joining = "init --home new --county celle --contact it@celle.example --network new.cbor";
-    refused(uelzen, joining, "lacks signatures");
+    assert_refused(uelzen, joining, "lacks signatures");
 
     sign(uelzen, "new.cbor");
     sign(uelzen, "new.cbor");
@@ -262,25 +266,25 @@ fn applying_charter_needs_majority_or_consent() {
         "charter sign new.cbor --home none --sheet {}",
         coesfeld.sheet()
     );
-    call(coesfeld, &without_node).ok();
+    run_line(coesfeld, &without_node).ok();
     assert!(!town.folder().join("none").exists());
-    refused(uelzen, "charter take new.cbor", "it has 2 and needs 3");
+    assert_refused(uelzen, "charter take new.cbor", "it has 2 and needs 3");
     let file = town.folder().join("new.cbor").display().to_string();
-    let unasked = loerrach.run(&["charter", "take", &file, "--without-majority", "--json"]);
-    assert_eq!(unasked.json()["error"]["slug"], "missing_input");
-    call(coesfeld, "charter take new.cbor --without-majority").ok();
+    let unconfirmed = loerrach.run(&["charter", "take", &file, "--without-majority", "--json"]);
+    assert_eq!(unconfirmed.json()["error"]["slug"], "missing_input");
+    run_line(coesfeld, "charter take new.cbor --without-majority").ok();
     assert_eq!(version(coesfeld), 2);
 
     sign(loerrach, "new.cbor");
     uelzen.run(&["charter", "take", &file, "--dry-run"]).ok();
     assert_eq!(version(uelzen), 1);
     uelzen.run(&["charter", "take", &file]).ok();
-    call(uelzen, "charter take charter.cbor").ok();
+    run_line(uelzen, "charter take charter.cbor").ok();
     assert_eq!(version(uelzen), 2, "an earlier version changes nothing");
 
-    call(uelzen, "charter propose -o next.cbor --name heide").ok();
+    run_line(uelzen, "charter propose -o next.cbor --name heide").ok();
     let former = format!("charter sign next.cbor --sheet {}", luechow.sheet());
-    refused(uelzen, &former, "not a trustee's");
+    assert_refused(uelzen, &former, "not a trustee's");
 }
 
 #[test]
@@ -290,24 +294,24 @@ fn reports_rival_charter_until_merged() {
         unreachable!()
     };
     for (node, file) in [(uelzen, "a.cbor"), (luechow, "b.cbor")] {
-        call(node, &format!("charter propose -o {file} --name {file}")).ok();
+        run_line(node, &format!("charter propose -o {file} --name {file}")).ok();
         sign(node, file);
         sign(coesfeld, file);
-        call(node, &format!("charter take {file}")).ok();
+        run_line(node, &format!("charter take {file}")).ok();
     }
     let late = format!("charter sign b.cbor --sheet {}", uelzen.sheet());
-    refused(uelzen, &late, "would split the network");
+    assert_refused(uelzen, &late, "would split the network");
 
     start(&mut town.nodes[..2]);
     let [uelzen, luechow, _] = &town.nodes[..] else {
         unreachable!()
     };
-    let has_rival = |node: &Node| node.failing().contains(&"charter_rival".to_owned());
+    let has_rival = |node: &Node| node.failing_checks().contains(&"charter_rival".to_owned());
     wait_for("the rival", || has_rival(uelzen));
-    call(uelzen, "charter propose -o both.cbor").ok();
+    run_line(uelzen, "charter propose -o both.cbor").ok();
     sign(uelzen, "both.cbor");
     sign(luechow, "both.cbor");
-    call(uelzen, "charter take both.cbor").ok();
+    run_line(uelzen, "charter take both.cbor").ok();
     wait_for("version 3", || version(luechow) == 3);
     assert!(!has_rival(uelzen) && !has_rival(luechow));
 }
@@ -317,7 +321,7 @@ fn stale_trustee_peer_id_becomes_guest() {
     let mut town = Town::founded(2);
     let stolen = address(&town.nodes[1]);
     let stolen = stolen.rsplit('/').next().unwrap();
-    let mut thief = town.clone_of(1);
+    let mut thief = town.clone_node(1);
     town.nodes[1].recover(&["--offline"]).ok();
     town.nodes[0].start();
     thief.start();
@@ -327,7 +331,9 @@ fn stale_trustee_peer_id_becomes_guest() {
         peers.find(|peer| peer["peer_id"] == stolen).unwrap()["publisher"].clone()
     };
     town.nodes[0].wait_peers(1);
-    wait_for("the charter's word", || !owner(&town.nodes[0]).is_null());
+    wait_for("the peer to be identified by the charter", || {
+        !owner(&town.nodes[0]).is_null()
+    });
     town.nodes[1].start();
     wait_for("the new epoch", || owner(&town.nodes[0]).is_null());
 }

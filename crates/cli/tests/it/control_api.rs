@@ -27,7 +27,7 @@ fn send(node: &Node, socket: &str, path: &str, options: &[&str]) -> (String, Str
 
 #[test]
 fn read_socket_refuses_writes() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let post = |socket, path| send(&town.nodes[0], socket, path, &["-d", "{}"]).0;
     assert_eq!(post("read.sock", "/v1/stop"), "404 application/json");
     assert_eq!(post("read.sock", "/v1/vouch"), "405 application/json");
@@ -40,7 +40,7 @@ fn read_socket_refuses_writes() {
 
 #[test]
 fn retry_replays_first_response() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish_service("rufbus", "Rufbus");
     let seq = || node.status()["catalog"]["seq"].as_u64().unwrap();

@@ -5,12 +5,12 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::time::Instant;
 
-use crate::health::{wait_told, watched};
-use crate::town::{Node, Town, fill, service, wait_for};
+use crate::health::{enable_metrics, wait_check_level};
+use crate::town::{Node, Town, fill_disk, service, wait_for};
 
 const RESERVE: (&str, &str) = ("KREISNETZ_NODE__RESERVE", "64MiB");
 
-fn withdraw(node: &Node, slug: &str) -> crate::town::Ran {
+fn withdraw(node: &Node, slug: &str) -> crate::town::CommandOutput {
     node.run(&[
         "withdraw",
         slug,
@@ -28,13 +28,13 @@ fn is_shown(node: &Node, reference: &str) -> bool {
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn on_a_full_disk_a_county_withdraws_an_entry_and_with_room_again_it_takes_what_others_published() {
+fn full_disk_allows_withdrawal_and_recovers() {
     let mut town = Town::founded(2);
-    let port = watched(&town.nodes[0]);
+    let port = enable_metrics(&town.nodes[0]);
     for slug in ["kuubu", "lotse"] {
-        town.nodes[0].draft(slug, &service(slug));
+        town.nodes[0].write_draft(slug, &service(slug));
     }
-    town.nodes[0].put_on_disk(None, 320);
+    town.nodes[0].mount_tmpfs(None, 320);
     town.nodes[0].start_with(&[RESERVE]);
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
@@ -46,50 +46,50 @@ fn on_a_full_disk_a_county_withdraws_an_entry_and_with_room_again_it_takes_what_
     wait_for("the neighbour to have the entries", || {
         is_shown(neighbour, "uelzen/lotse")
     });
-    let reserve = uelzen.on_disk("reserve");
+    let reserve = uelzen.tmpfs_path("reserve");
     wait_for("the reserve", || {
         fs::metadata(&reserve).is_ok_and(|file| file.len() == 64 << 20)
     });
 
-    let filler = uelzen.on_disk("filler");
-    fill(&filler);
-    wait_told(uelzen, port, "disk_scarce", 1);
-    neighbour.draft("werkstatt", &service("Werkstatt"));
+    let filler = uelzen.tmpfs_path("filler");
+    fill_disk(&filler);
+    wait_check_level(uelzen, port, "disk_scarce", 1);
+    neighbour.write_draft("werkstatt", &service("Werkstatt"));
     neighbour.publish();
     withdraw(uelzen, "kuubu").ok();
     assert!(
         fs::metadata(&reserve).unwrap().len() < 64 << 20,
-        "the reserve gave up room"
+        "the reserve file shrank"
     );
-    wait_for("the neighbour to hear of it", || {
+    wait_for("the withdrawal at the neighbour", || {
         !is_shown(neighbour, "uelzen/kuubu")
     });
     assert!(
         !is_shown(uelzen, "luechow-dannenberg/werkstatt"),
-        "nothing is taken from others"
+        "replication is paused"
     );
 
     // Simulate another process using up the space that was freed by deleting the reserve file.
     fs::remove_file(&reserve).unwrap();
-    fill(&filler);
-    wait_told(uelzen, port, "disk_full", 2);
+    fill_disk(&filler);
+    wait_check_level(uelzen, port, "disk_full", 2);
     withdraw(uelzen, "lotse").fails(40, "disk_full");
     assert_eq!(
-        uelzen.finds("Grillplatz"),
+        uelzen.search("Grillplatz"),
         ["uelzen/lotse"],
         "it can still be searched"
     );
 
     fs::remove_file(&filler).unwrap();
     let freed = Instant::now();
-    wait_told(uelzen, port, "disk_full", 0);
-    wait_told(uelzen, port, "disk_scarce", 0);
-    wait_for("what the neighbour published meanwhile", || {
+    wait_check_level(uelzen, port, "disk_full", 0);
+    wait_check_level(uelzen, port, "disk_scarce", 0);
+    wait_for("the entry published in the meantime", || {
         is_shown(uelzen, "luechow-dannenberg/werkstatt")
     });
     withdraw(uelzen, "lotse").ok();
     println!(
-        "the node went on {:.1} s after there was room",
+        "the node recovered {:.1} s after space was freed",
         freed.elapsed().as_secs_f64()
     );
     assert_eq!(town.nodes[0].stop(), 0);
@@ -99,7 +99,7 @@ fn on_a_full_disk_a_county_withdraws_an_entry_and_with_room_again_it_takes_what_
 /// disk, so that a transaction runs out of space.
 #[test]
 #[ignore = "needs user namespaces"]
-fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_start_goes_on() {
+fn exits_when_store_is_full_and_recovers() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     fs::create_dir(node.home.join("elsewhere")).unwrap();
@@ -109,16 +109,16 @@ fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_sta
     )
     .unwrap();
     symlink("elsewhere/store.redb", node.home.join("store.redb")).unwrap();
-    node.put_on_disk(Some("elsewhere"), 24);
+    node.mount_tmpfs(Some("elsewhere"), 24);
     node.start();
     node.wait_ready();
-    let filler = node.on_disk("elsewhere/filler");
-    fill(&filler);
+    let filler = node.tmpfs_path("elsewhere/filler");
+    fill_disk(&filler);
     let long = "Ein Satz, der Platz braucht. ".repeat(150);
     let publish = |number: usize| {
         let text = service(&format!("Dienst {number}"))
             .replace("Gemeinden, Vereine", &format!("{long}Gemeinden, Vereine"));
-        node.draft(&format!("dienst-{number}"), &text);
+        node.write_draft(&format!("dienst-{number}"), &text);
         node.run(&["publish", "--yes", "--no-input", "--json"])
     };
     let mut acknowledged = 0;
@@ -130,7 +130,7 @@ fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_sta
         acknowledged += 1;
     };
     refused.fails(40, "disk_full");
-    assert_eq!(node.wait_end(), Some(40));
+    assert_eq!(node.wait_exit(), Some(40));
     fs::remove_file(&filler).unwrap();
     node.start();
     node.wait_ready();
@@ -139,7 +139,7 @@ fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_sta
     assert_eq!(
         total,
         acknowledged + 1,
-        "what was acknowledged is there, and the rest can be published"
+        "acknowledged entries survive, and the failed one can be published"
     );
 }
 
@@ -147,12 +147,12 @@ fn a_store_that_runs_out_of_room_ends_the_process_with_its_code_and_the_next_sta
 fn exits_on_disk_error_and_recovers() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    node.draft("raeume", &service("Räume"));
+    node.write_draft("raeume", &service("Räume"));
     // A file size limit is the only way to provoke a write error without a dedicated device.
-    node.start_through(&["sh", "-c", "trap '' XFSZ; exec \"$0\" \"$@\""], &[]);
+    node.start_wrapped(&["sh", "-c", "trap '' XFSZ; exec \"$0\" \"$@\""], &[]);
     node.wait_ready();
     let limit = std::process::Command::new("prlimit")
-        .args(["--fsize=4096:", "--pid", &node.id().to_string()])
+        .args(["--fsize=4096:", "--pid", &node.pid().to_string()])
         .status()
         .unwrap();
     assert!(limit.success());
@@ -160,42 +160,42 @@ fn exits_on_disk_error_and_recovers() {
         node.run(&["publish", "--yes", "--no-input", "--json"]).code,
         0
     );
-    assert_eq!(node.wait_end(), Some(1));
+    assert_eq!(node.wait_exit(), Some(1));
     node.start();
     node.wait_ready();
     node.publish();
-    assert_eq!(node.finds("Grillplatz"), ["uelzen/raeume"]);
+    assert_eq!(node.search("Grillplatz"), ["uelzen/raeume"]);
 }
 
 #[test]
 #[ignore = "needs user namespaces"]
-fn an_index_without_room_is_a_failed_part_of_a_node_that_works() {
+fn full_index_disk_fails_only_the_index() {
     let mut town = Town::founded(1);
-    let port = watched(&town.nodes[0]);
+    let port = enable_metrics(&town.nodes[0]);
     let node = &mut town.nodes[0];
-    node.put_on_disk(Some("index"), 12);
+    node.mount_tmpfs(Some("index"), 12);
     node.start();
     node.wait_ready();
-    node.draft("raeume", &service("Räume"));
+    node.write_draft("raeume", &service("Räume"));
     node.publish();
-    assert_eq!(node.finds("Grillplatz"), ["uelzen/raeume"]);
-    let filler = node.on_disk("index/filler");
-    fill(&filler);
-    node.draft("werkstatt", &service("Werkstatt"));
+    assert_eq!(node.search("Grillplatz"), ["uelzen/raeume"]);
+    let filler = node.tmpfs_path("index/filler");
+    fill_disk(&filler);
+    node.write_draft("werkstatt", &service("Werkstatt"));
     node.publish();
-    wait_told(node, port, "part_failed", 2);
-    let told = node.run(&["status"]);
-    assert!(told.out.contains("the search index"), "{told:?}");
+    wait_check_level(node, port, "part_failed", 2);
+    let status = node.run(&["status"]);
+    assert!(status.stdout.contains("the search index"), "{status:?}");
     assert_eq!(
-        node.finds("Räume"),
+        node.search("Räume"),
         ["uelzen/raeume"],
-        "what was in it is found"
+        "entries indexed earlier are still found"
     );
     node.run(&["show", "werkstatt"]).ok();
     fs::remove_file(&filler).unwrap();
-    wait_told(node, port, "part_failed", 0);
+    wait_check_level(node, port, "part_failed", 0);
     wait_for("the new entry", || {
-        node.finds("Werkstatt") == ["uelzen/werkstatt"]
+        node.search("Werkstatt") == ["uelzen/werkstatt"]
     });
-    wait_told(node, port, "index_rebuilding", 0);
+    wait_check_level(node, port, "index_rebuilding", 0);
 }

@@ -14,25 +14,25 @@ use tokio::runtime::Runtime;
 use tokio::time::timeout;
 use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 
-use crate::proxy::{NAME, tls, tls_with};
-use crate::reach::move_to_another_port;
-use crate::town::{Node, Ran, Town, free_port, service, through, wait_for};
+use crate::addresses::move_to_another_port;
+use crate::proxy::{NAME, tls_acceptor, tls_acceptor_with};
+use crate::town::{CommandOutput, Node, Town, free_port, service, wait_for, wrap_command};
 
 /// A peer id that no running node uses.
-const OTHER: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
+const UNUSED_PEER_ID: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
 
 /// Behaviour of the test proxy.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-enum Habit {
-    PassesAll,
-    /// `Says` responds to `CONNECT` with this status. `Shows` responds with it to the request
+enum ProxyBehaviour {
+    Forward,
+    /// `RejectConnect` responds to `CONNECT` with this status. `RejectRequest` responds with it to the request
     /// inside the tunnel.
-    Says(&'static str),
-    Shows(&'static str),
+    RejectConnect(&'static str),
+    RejectRequest(&'static str),
     /// Responds with 413 once the client has sent more than this many bytes.
-    RefusesAfter(u64),
+    BodyLimit(u64),
     /// Responds with 504 if the node is silent for this long.
-    WaitsFor(Duration),
+    IdleTimeout(Duration),
 }
 
 fn runtime() -> Runtime {
@@ -44,22 +44,27 @@ fn runtime() -> Runtime {
 }
 
 /// Starts a proxy that terminates TLS and forwards every connection to `node`. Returns its URL.
-fn proxy(runtime: &Runtime, habit: Habit, node: SocketAddr, tls: TlsAcceptor) -> String {
+fn proxy(
+    runtime: &Runtime,
+    behaviour: ProxyBehaviour,
+    node: SocketAddr,
+    tls: TlsAcceptor,
+) -> String {
     let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
     let address = listener.local_addr().unwrap();
     runtime.spawn(async move {
         loop {
             let (client, _) = listener.accept().await.unwrap();
-            tokio::spawn(pass(client, habit, node, tls.clone()));
+            tokio::spawn(serve_client(client, behaviour, node, tls.clone()));
         }
     });
     format!("http://{address}")
 }
 
 /// Serves one client. Returns `None` as soon as either side disconnects.
-async fn pass(
+async fn serve_client(
     mut client: TcpStream,
-    habit: Habit,
+    behaviour: ProxyBehaviour,
     node: SocketAddr,
     tls: TlsAcceptor,
 ) -> Option<()> {
@@ -67,13 +72,13 @@ async fn pass(
     while !head.ends_with(b"\r\n\r\n") {
         head.push(client.read_u8().await.ok()?);
     }
-    if let Habit::Says(answer) = habit {
-        return say(&mut client, answer).await;
+    if let ProxyBehaviour::RejectConnect(response) = behaviour {
+        return respond(&mut client, response).await;
     }
-    say(&mut client, "200 OK").await?;
+    respond(&mut client, "200 OK").await?;
     let (mut client, mut to_client) =
         tokio::io::split(tls.accept(client.compat()).await.ok()?.compat());
-    let (mut answers, mut to_node) = TcpStream::connect(node).await.ok()?.into_split();
+    let (mut from_node, mut to_node) = TcpStream::connect(node).await.ok()?.into_split();
     let sending = async {
         let (mut sent, mut buffer) = (0, vec![0; 64 * 1024]);
         loop {
@@ -83,9 +88,9 @@ async fn pass(
                 .ok()
                 .filter(|read| *read > 0)?;
             sent += read as u64;
-            match habit {
-                Habit::Shows(answer) => return Some(answer),
-                Habit::RefusesAfter(bytes) if sent > bytes => {
+            match behaviour {
+                ProxyBehaviour::RejectRequest(response) => return Some(response),
+                ProxyBehaviour::BodyLimit(bytes) if sent > bytes => {
                     return Some("413 Payload Too Large");
                 }
                 _ => to_node.write_all(&buffer[..read]).await.ok()?,
@@ -94,23 +99,23 @@ async fn pass(
     };
     let receiving = async {
         let mut buffer = vec![0; 64 * 1024];
-        let patience = match habit {
-            Habit::WaitsFor(patience) => patience,
+        let idle_timeout = match behaviour {
+            ProxyBehaviour::IdleTimeout(idle_timeout) => idle_timeout,
             _ => Duration::from_secs(60),
         };
         loop {
-            let Ok(read) = timeout(patience, answers.read(&mut buffer)).await else {
+            let Ok(read) = timeout(idle_timeout, from_node.read(&mut buffer)).await else {
                 return Some("504 Gateway Timeout");
             };
             let read = read.ok().filter(|read| *read > 0)?;
             to_client.write_all(&buffer[..read]).await.ok()?;
         }
     };
-    let answer = tokio::select! {
-        answer = sending => answer?,
-        answer = receiving => answer?,
+    let response = tokio::select! {
+        response = sending => response?,
+        response = receiving => response?,
     };
-    say(&mut to_client, answer).await?;
+    respond(&mut to_client, response).await?;
     // Drain the request. Closing with unread data would reset the connection and lose the response.
     let _ = timeout(
         Duration::from_secs(5),
@@ -120,23 +125,23 @@ async fn pass(
     Some(())
 }
 
-async fn say(client: &mut (impl AsyncWrite + Unpin), answer: &str) -> Option<()> {
-    let answer = format!("HTTP/1.1 {answer}\r\nContent-Length: 0\r\n\r\n");
-    client.write_all(answer.as_bytes()).await.ok()
+async fn respond(client: &mut (impl AsyncWrite + Unpin), response: &str) -> Option<()> {
+    let response = format!("HTTP/1.1 {response}\r\nContent-Length: 0\r\n\r\n");
+    client.write_all(response.as_bytes()).await.ok()
 }
 
 /// Runs `doctor --pre` without a home.
-fn examine(node: &Node, target: &str, variables: &[(&str, &str)]) -> Ran {
+fn run_doctor(node: &Node, target: &str, variables: &[(&str, &str)]) -> CommandOutput {
     let mut command = node.command(&["doctor", "--pre", target, "--json"]);
     command.env("KREISNETZ_HOME", node.home.with_extension("none"));
     command.envs(variables.iter().copied());
     command.output().unwrap().into()
 }
 
-fn check<'a>(answer: &'a Value, id: &str) -> &'a Value {
-    let checks = answer["data"]["checks"].as_array().unwrap();
+fn check<'a>(response: &'a Value, id: &str) -> &'a Value {
+    let checks = response["data"]["checks"].as_array().unwrap();
     let found = checks.iter().find(|check| check["id"] == id);
-    found.unwrap_or_else(|| panic!("no {id}: {answer:#}"))
+    found.unwrap_or_else(|| panic!("no {id}: {response:#}"))
 }
 
 fn peer_id_of(node: &Node) -> String {
@@ -150,25 +155,25 @@ fn reports_network_obstacles_with_remedies() {
     let mut town = Town::founded(1);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
-    let tls = tls(&authority);
+    let tls = tls_acceptor(&authority);
     let runtime = runtime();
     let uelzen = &mut town.nodes[0];
     uelzen
         .run(&["config", "set", "network.https_listen", &https.to_string()])
         .ok();
     uelzen.start();
-    uelzen.wait_answers();
+    uelzen.wait_responsive();
 
     let trust = ("SSL_CERT_FILE", authority.to_str().unwrap());
     let loopback = ("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
     let web = format!("/dns/{NAME}/tcp/443/https");
     let right = format!("{web}/p2p/{}", peer_id_of(uelzen));
-    let wrong = format!("{web}/p2p/{OTHER}");
-    let nobody = format!("127.0.0.1:{}", free_port());
-    let through = |habit| proxy(&runtime, habit, https, tls.clone());
-    let open = through(Habit::PassesAll);
+    let wrong = format!("{web}/p2p/{UNUSED_PEER_ID}");
+    let unreachable = format!("127.0.0.1:{}", free_port());
+    let through = |behaviour| proxy(&runtime, behaviour, https, tls.clone());
+    let open = through(ProxyBehaviour::Forward);
     let basic = "407 No\r\nProxy-Authenticate: Basic realm=\"Kreis\"";
-    let ticket = "407 No\r\nProxy-Authenticate: Negotiate";
+    let negotiate = "407 No\r\nProxy-Authenticate: Negotiate";
     // Columns: proxy, extra environment variable, target, check id, expected level, part of the
     // hint.
     let cases = [
@@ -190,7 +195,7 @@ fn reports_network_obstacles_with_remedies() {
             "set up again",
         ),
         (
-            through(Habit::Says(basic)),
+            through(ProxyBehaviour::RejectConnect(basic)),
             trust,
             &right,
             "proxy",
@@ -198,7 +203,7 @@ fn reports_network_obstacles_with_remedies() {
             "name both in HTTPS_PROXY",
         ),
         (
-            through(Habit::Says(ticket)),
+            through(ProxyBehaviour::RejectConnect(negotiate)),
             trust,
             &right,
             "proxy",
@@ -206,7 +211,7 @@ fn reports_network_obstacles_with_remedies() {
             "without a login",
         ),
         (
-            through(Habit::Says("403 Forbidden")),
+            through(ProxyBehaviour::RejectConnect("403 Forbidden")),
             trust,
             &right,
             "proxy",
@@ -214,7 +219,7 @@ fn reports_network_obstacles_with_remedies() {
             "ask the data centre to allow",
         ),
         (
-            through(Habit::Says("503 No")),
+            through(ProxyBehaviour::RejectConnect("503 No")),
             trust,
             &right,
             "proxy",
@@ -222,7 +227,7 @@ fn reports_network_obstacles_with_remedies() {
             "whether the proxy may reach",
         ),
         (
-            format!("http://{nobody}"),
+            format!("http://{unreachable}"),
             trust,
             &right,
             "proxy",
@@ -230,7 +235,7 @@ fn reports_network_obstacles_with_remedies() {
             "address of the proxy",
         ),
         (
-            through(Habit::Shows("403 Forbidden")),
+            through(ProxyBehaviour::RejectRequest("403 Forbidden")),
             trust,
             &right,
             "https",
@@ -238,7 +243,7 @@ fn reports_network_obstacles_with_remedies() {
             "unchanged",
         ),
         (
-            through(Habit::RefusesAfter(100_000)),
+            through(ProxyBehaviour::BodyLimit(100_000)),
             trust,
             &right,
             "upload",
@@ -246,7 +251,7 @@ fn reports_network_obstacles_with_remedies() {
             "1 MiB",
         ),
         (
-            through(Habit::WaitsFor(Duration::from_secs(8))),
+            through(ProxyBehaviour::IdleTimeout(Duration::from_secs(8))),
             trust,
             &right,
             "wait",
@@ -256,7 +261,7 @@ fn reports_network_obstacles_with_remedies() {
         (
             String::new(),
             loopback,
-            &nobody,
+            &unreachable,
             "tcp",
             "error",
             "TCP connections to port",
@@ -264,7 +269,7 @@ fn reports_network_obstacles_with_remedies() {
         (
             String::new(),
             loopback,
-            &nobody,
+            &unreachable,
             "udp",
             "error",
             "UDP packets to port",
@@ -272,7 +277,7 @@ fn reports_network_obstacles_with_remedies() {
         (
             String::new(),
             loopback,
-            &nobody,
+            &unreachable,
             "proxy",
             "ok",
             "if your network has a proxy",
@@ -299,13 +304,13 @@ fn reports_network_obstacles_with_remedies() {
         for case in &cases {
             scope.spawn(move || {
                 let (proxy, variable, target, id, level, remedy) = case;
-                let ran = examine(uelzen, target, &[("HTTPS_PROXY", proxy), *variable]);
-                let answer = ran.json();
-                let check = check(&answer, id);
-                assert_eq!(check["level"], *level, "{case:?}: {answer:#}");
+                let ran = run_doctor(uelzen, target, &[("HTTPS_PROXY", proxy), *variable]);
+                let response = ran.json();
+                let check = check(&response, id);
+                assert_eq!(check["level"], *level, "{case:?}: {response:#}");
                 let hint = check["hint"].as_str().unwrap_or_default();
                 assert!(hint.contains(remedy), "{case:?}: {hint}");
-                let worst = answer["data"]["checks"].as_array().unwrap().iter();
+                let worst = response["data"]["checks"].as_array().unwrap().iter();
                 let worst = worst.map(|check| match check["level"].as_str() {
                     Some("ok") => 0,
                     Some("warning") => 3,
@@ -317,15 +322,16 @@ fn reports_network_obstacles_with_remedies() {
                 } else {
                     worst.into_iter().max().unwrap()
                 };
-                assert_eq!(ran.code, code, "{answer:#}");
+                assert_eq!(ran.code, code, "{response:#}");
             });
         }
         // Clock skew is detected by comparing with the web server's clock.
         scope.spawn(|| {
             let late = ("KREISNETZ_TEST_NOW", "+10min");
-            let answer = examine(uelzen, &right, &[("HTTPS_PROXY", &open), trust, late]).json();
-            let clock = check(&answer, "clock");
-            assert_eq!(clock["level"], "warning", "{answer:#}");
+            let response =
+                run_doctor(uelzen, &right, &[("HTTPS_PROXY", &open), trust, late]).json();
+            let clock = check(&response, "clock");
+            assert_eq!(clock["level"], "warning", "{response:#}");
             assert!(
                 clock["hint"].as_str().unwrap().contains("set-ntp"),
                 "{clock}"
@@ -341,7 +347,12 @@ fn peers_report_reachable_addresses() {
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let runtime = runtime();
-    let proxy = proxy(&runtime, Habit::PassesAll, https, tls(&authority));
+    let proxy = proxy(
+        &runtime,
+        ProxyBehaviour::Forward,
+        https,
+        tls_acceptor(&authority),
+    );
     let [uelzen, luechow] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -360,22 +371,22 @@ fn peers_report_reachable_addresses() {
     uelzen.start();
     luechow.start_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
     uelzen.wait_ready();
-    uelzen.draft("landraeume", &service("LandRäume"));
+    uelzen.write_draft("landraeume", &service("LandRäume"));
     uelzen.publish();
-    let mut answer = Value::Null;
+    let mut response = Value::Null;
     wait_for("Lüchow to know the addresses", || {
-        answer = uelzen.run(&["doctor", "--json"]).json();
-        check(&answer, "reached")["hint"] != Value::Null
-            && !answer.to_string().contains("do not know yet")
+        response = uelzen.run(&["doctor", "--json"]).json();
+        check(&response, "reached")["hint"] != Value::Null
+            && !response.to_string().contains("do not know yet")
     });
-    let reached = check(&answer, "reached");
+    let reached = check(&response, "reached");
     let message = reached["message"].as_str().unwrap();
     let (open, not) = message.split_once("but not at").unwrap_or_default();
-    assert!(open.contains(&direct), "{answer:#}");
+    assert!(open.contains(&direct), "{response:#}");
     assert!(!message.contains(NAME), "dialled back through the proxy");
     assert!(
         not.contains(&format!("127.0.0.1:{closed}: refused")),
-        "{answer:#}"
+        "{response:#}"
     );
     assert_eq!(reached["level"], "warning");
 }
@@ -388,20 +399,21 @@ fn reports_own_expired_certificate() {
     let mut expired = rcgen::CertificateParams::new(vec![NAME.to_owned()]).unwrap();
     expired.not_after = rcgen::date_time_ymd(2020, 1, 1);
     let runtime = runtime();
-    let nobody = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let unreachable = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let proxy = proxy(
         &runtime,
-        Habit::PassesAll,
-        nobody,
-        tls_with(&authority, expired),
+        ProxyBehaviour::Forward,
+        unreachable,
+        tls_acceptor_with(&authority, expired),
     );
     let external = format!("[\"/dns/{NAME}/tcp/443/https\"]");
     for (key, value) in [("network.external", &external), ("proxy.url", &proxy)] {
         uelzen.run(&["config", "set", key, value]).ok();
     }
     let mut doctor = uelzen.command(&["doctor", "--json"]);
-    let answer = Ran::from(doctor.env("SSL_CERT_FILE", authority).output().unwrap()).json();
-    let own = check(&answer, "own_certificate");
+    let response =
+        CommandOutput::from(doctor.env("SSL_CERT_FILE", authority).output().unwrap()).json();
+    let own = check(&response, "own_certificate");
     assert_eq!(own["level"], "warning");
     assert!(
         own["message"].as_str().unwrap().contains("expired"),
@@ -425,17 +437,17 @@ fn tries_current_address_of_moved_peer() {
     );
     move_to_another_port(luechow);
     uelzen.start();
-    uelzen.wait_answers();
+    uelzen.wait_responsive();
     luechow.start_with(&[("KREISNETZ_NETWORK__BOOTSTRAP", &format!("[\"{moved}\"]"))]);
-    luechow.wait_answers();
+    luechow.wait_responsive();
     luechow.wait_peers(1);
-    let answer = luechow.run(&["doctor", "--json"]).json();
-    let tcp = check(&answer, "tcp");
+    let response = luechow.run(&["doctor", "--json"]).json();
+    let tcp = check(&response, "tcp");
     assert_eq!(
         tcp["message"],
         format!("TCP: 127.0.0.1:{} answers", uelzen.port)
     );
-    assert_eq!(check(&answer, "udp")["level"], "ok");
+    assert_eq!(check(&response, "udp")["level"], "ok");
 }
 
 #[test]
@@ -443,9 +455,10 @@ fn tries_current_address_of_moved_peer() {
 fn missing_ipv6_is_not_blamed_on_firewall() {
     let town = Town::unfounded(1);
     let doctor = town.nodes[0].command(&["doctor", "--pre", "[2003:e5::1]:4480", "--json"]);
-    let answer = Ran::from(through(&["unshare", "-rn"], &doctor).output().unwrap()).json();
-    for way in ["tcp", "udp"] {
-        let hint = check(&answer, way)["hint"].as_str().unwrap();
+    let response =
+        CommandOutput::from(wrap_command(&["unshare", "-rn"], &doctor).output().unwrap()).json();
+    for transport in ["tcp", "udp"] {
+        let hint = check(&response, transport)["hint"].as_str().unwrap();
         assert!(
             hint.contains("no IPv6") && !hint.contains("data centre"),
             "{hint}"
@@ -464,32 +477,32 @@ fn report_omits_private_data() {
         ("network.external", "[\"/ip4/10.1.2.3/tcp/4480\"]"),
         (
             "network.bootstrap",
-            &format!("/dns/nas.intern/tcp/443/https/p2p/{OTHER}"),
+            &format!("/dns/nas.intern/tcp/443/https/p2p/{UNUSED_PEER_ID}"),
         ),
         ("health.lag_max", "2h"),
     ] {
         uelzen.run(&["config", "set", key, value]).ok();
     }
     uelzen.start();
-    uelzen.wait_answers();
+    uelzen.wait_responsive();
     let file = report.to_str().unwrap();
     let ran = uelzen.run(&["doctor", "--report", file]);
-    assert!(ran.out.contains(file), "{ran:?}");
+    assert!(ran.stdout.contains(file), "{ran:?}");
     assert_ne!(uelzen.stop(), -1);
 
     let text = fs::read_to_string(&report).unwrap();
-    for helps in [
+    for expected in [
         env!("CARGO_PKG_VERSION"),
         "health.lag_max = \"2h\"",
         "proxy.url = (…)",
-        "the node is up",
+        "node started",
         "error    proxy:",
     ] {
-        assert!(text.contains(helps), "{helps} is missing: {text}");
+        assert!(text.contains(expected), "{expected} is missing: {text}");
     }
     let home = uelzen.home.to_str().unwrap();
     for secret in ["geheim", "intern", "10.1.2.3", "127.0.0.", home, "digital@"] {
-        assert!(!text.contains(secret), "{secret} is there: {text}");
+        assert!(!text.contains(secret), "{secret} leaked: {text}");
     }
     let again = uelzen.run(&["doctor", "--report", file, "--json"]);
     again.fails(5, "exists");

@@ -3,11 +3,11 @@
 use std::fs;
 
 use crate::assets::write_asset;
-use crate::town::{Ran, Town, through, wait_for};
+use crate::town::{CommandOutput, Town, wait_for, wrap_command};
 
 #[test]
 fn new_support_request_needs_no_edit() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let uelzen = &town.nodes[0];
     let new = |words: &[&str]| {
         uelzen
@@ -23,13 +23,13 @@ fn new_support_request_needs_no_edit() {
     new(&["drohnen", "--title", "Drohnen", "--topic", "Verkehr"]);
     uelzen.run(&["publish", "drohnen", "--yes"]).ok();
     wait_for("the request", || {
-        town.nodes[1].finds("Drohnen") == ["uelzen/drohnen"]
+        town.nodes[1].search("Drohnen") == ["uelzen/drohnen"]
     });
 }
 
 #[test]
 fn empty_search_suggests_working_command() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let uelzen = &town.nodes[0];
     for (language, query, topic) in [
         ("de", "Hundesteuer", "Querschnitt"),
@@ -39,38 +39,38 @@ fn empty_search_suggests_working_command() {
         let searched = uelzen
             .run(&["search", "--lang", language, "--", query])
             .ok();
-        assert_eq!(searched.out, "");
-        let (_, advice) = searched.err.rsplit_once("kreisnetz ").unwrap();
+        assert_eq!(searched.stdout, "");
+        let (_, advice) = searched.stderr.rsplit_once("kreisnetz ").unwrap();
         let script = format!("\"$@\" {advice}");
-        let mut pasted = through(
+        let mut pasted = wrap_command(
             &["sh", "-c", &script, "sh"],
             &uelzen.command(&["--lang", language]),
         );
-        let made = Ran::from(pasted.output().unwrap()).ok();
+        let made = CommandOutput::from(pasted.output().unwrap()).ok();
         let path = format!("{}/drafts/gesuch-", uelzen.home.display());
         assert!(
-            made.out.contains(&path) && made.err.contains(topic),
+            made.stdout.contains(&path) && made.stderr.contains(topic),
             "{made:?}"
         );
-        let again = Ran::from(pasted.output().unwrap());
-        assert!(again.err.contains(&path), "{again:?}");
+        let again = CommandOutput::from(pasted.output().unwrap());
+        assert!(again.stderr.contains(&path), "{again:?}");
     }
     uelzen.publish();
     wait_for("the request", || {
-        town.nodes[1].finds("Hundesteuer") == ["uelzen/gesuch-hundesteuer"]
+        town.nodes[1].search("Hundesteuer") == ["uelzen/gesuch-hundesteuer"]
     });
 }
 
 #[test]
 fn adoption_can_name_old_version() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
     uelzen.publish();
     wait_for("the entry", || {
         neighbour.run(&["show", "uelzen/kuubu"]).code == 0
     });
-    neighbour.draft(
+    neighbour.write_draft(
         "nutzung",
         r#"kind = "Nachnutzung"
 summary = "Wir setzen eine ältere Version von kuubu ein."
@@ -95,7 +95,7 @@ dates = { Interesse = "01.03.2024" }
 
 #[test]
 fn warns_about_unnamed_files() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let uelzen = &town.nodes[0];
     write_asset(uelzen, 4, 100);
     let folder = uelzen.home.join("drafts/kuubu");
@@ -107,7 +107,7 @@ fn warns_about_unnamed_files() {
         let answer = uelzen.run(&[command, &["--json"]].concat()).ok().json();
         let warning = answer["data"]["problems"][0].to_string();
         assert!(
-            warning.contains("Anleitung.pdf") && warning.contains("in all: 2"),
+            warning.contains("Anleitung.pdf") && warning.contains("in total: 2"),
             "{answer}"
         );
     }
@@ -124,7 +124,7 @@ fn lint_finds_files_beside_the_draft() {
     }
     let lint = |path| {
         let mut command = uelzen.command(&["draft", "lint", path]);
-        Ran::from(command.current_dir(town.folder()).output().unwrap())
+        CommandOutput::from(command.current_dir(town.folder()).output().unwrap())
     };
     lint("./kuubu.toml").ok();
     lint("kuubu.toml").ok();

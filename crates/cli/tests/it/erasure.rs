@@ -6,15 +6,15 @@ use std::fs;
 use std::time::{Duration, Instant};
 
 use kreisnetz_entries::manifest::Manifest;
-use traces::{contains, on_disk, served};
+use traces::{contains, count_served, find_on_disk};
 
 use crate::assets::write_asset;
-use crate::foreign::curl;
+use crate::interop::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
 
 /// An asset with a marker name in its title, description, file name and file content.
-struct Marked {
+struct MarkedAsset {
     reference: &'static str,
     name: &'static str,
     manifest: Manifest,
@@ -53,7 +53,7 @@ fn start(town: &mut Town) -> Vec<u16> {
     ports
 }
 
-impl Marked {
+impl MarkedAsset {
     /// Publishes two versions of the asset. The first then remains stored only because it was
     /// adopted or is kept as a replaced version.
     fn publish(
@@ -72,7 +72,7 @@ impl Marked {
                 .replace("title = \"kuubu", &format!("title = \"Portal {name}"))
                 .replace("Wer etwas kann", &format!("{name} etwa"))
                 .replace("2.1.0", version);
-            publisher.draft("kuubu", &draft);
+            publisher.write_draft("kuubu", &draft);
             publisher.publish();
             for node in &town.nodes {
                 wait_for(&format!("the file of {version} at {}", node.slug), || {
@@ -101,7 +101,7 @@ impl Marked {
     }
 
     /// Returns the commands whose output or output files contain the name.
-    fn in_commands(&self, node: &Node) -> Vec<String> {
+    fn leaking_commands(&self, node: &Node) -> Vec<String> {
         let (name, reference) = (self.name, self.reference);
         let county = reference.split('/').next().unwrap();
         let out = node.home.with_extension("out");
@@ -133,12 +133,12 @@ impl Marked {
             let line = command.replace("OUT", out.to_str().unwrap());
             let ran = node.run(&line.split(' ').collect::<Vec<_>>());
             assert!(
-                !ran.out.contains("store_damaged") && ran.code != 1,
+                !ran.stdout.contains("store_damaged") && ran.code != 1,
                 "{command}: {ran:?}"
             );
             let written = fs::read_dir(&out).unwrap().flatten();
             let mut texts = written.map(|file| fs::read(file.path()).unwrap());
-            if contains((ran.out + &ran.err).as_bytes(), name)
+            if contains((ran.stdout + &ran.stderr).as_bytes(), name)
                 || texts.any(|text| contains(&text, name))
             {
                 found.push(command.to_owned());
@@ -149,7 +149,7 @@ impl Marked {
     }
 
     /// Returns the web and control API paths whose response contains the name.
-    fn in_responses(&self, node: &Node, port: u16) -> Vec<String> {
+    fn leaking_responses(&self, node: &Node, port: u16) -> Vec<String> {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();
         let pages = format!(
@@ -183,10 +183,14 @@ impl Marked {
 
     #[track_caller]
     fn assert_hidden(&self, node: &Node, port: u16) {
-        let found = [self.in_commands(node), self.in_responses(node, port)].concat();
+        let found = [
+            self.leaking_commands(node),
+            self.leaking_responses(node, port),
+        ]
+        .concat();
         assert_eq!(found, [""; 0], "at {}", node.slug);
-        assert_eq!(served(node, &self.manifest), 0, "at {}", node.slug);
-        assert_eq!(node.finds(self.name), [""; 0], "at {}", node.slug);
+        assert_eq!(count_served(node, &self.manifest), 0, "at {}", node.slug);
+        assert_eq!(node.search(self.name), [""; 0], "at {}", node.slug);
     }
 
     #[track_caller]
@@ -194,7 +198,7 @@ impl Marked {
         wait_until(
             &format!("a clean disk at {}", node.slug),
             || {
-                let found = on_disk(node, self.name);
+                let found = find_on_disk(node, self.name);
                 (std::cmp::Reverse(found.len()), found)
             },
             |(_, found)| found.is_empty(),
@@ -202,7 +206,7 @@ impl Marked {
     }
 }
 
-fn wait_failure(node: &Node, reference: &str, slug: &str) {
+fn wait_error(node: &Node, reference: &str, slug: &str) {
     wait_for(&format!("{reference} as {slug} at {}", node.slug), || {
         node.run(&["show", reference, "--json"]).json()["error"]["slug"] == slug
     });
@@ -221,57 +225,57 @@ fn wait_retired(node: &Node) {
 fn withdrawn_name_is_hidden_then_deleted() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
-    let marked = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
+    let marked = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
     let [publisher, adopter, steward] = &town.nodes[..] else {
         panic!("three nodes")
     };
-    adopter.draft("bericht", EVALUATION);
+    adopter.write_draft("bericht", EVALUATION);
     adopter.publish();
     steward.wait_title(
         "luechow-dannenberg/nachnutzung-kuubu",
         "Portal Quirlbeck in Lüchow-Dannenberg",
     );
     let before = [
-        marked.in_commands(adopter),
-        marked.in_responses(adopter, ports[1]),
+        marked.leaking_commands(adopter),
+        marked.leaking_responses(adopter, ports[1]),
     ]
     .concat();
     assert!(
         before.len() >= 25,
         "the probes must see the name: {before:?}"
     );
-    assert_eq!(steward.finds(marked.name), [marked.reference]);
-    let traces = on_disk(steward, marked.name);
+    assert_eq!(steward.search(marked.name), [marked.reference]);
+    let traces = find_on_disk(steward, marked.name);
     for place in ["store.redb", "index"] {
         assert!(traces.contains(&steward.home.join(place)), "{traces:?}");
     }
     // Stall the steward's index.
     let failpoint = steward.home.join("failpoint");
     fs::write(&failpoint, "index-commit wait").unwrap();
-    assert_eq!(served(publisher, &marked.manifest), 2);
+    assert_eq!(count_served(publisher, &marked.manifest), 2);
 
     let withdrawn = publisher
         .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
         .ok();
     for limit in ["backups", "proof files", "saved", "slug", ".withdrawn"] {
-        assert!(withdrawn.err.contains(limit), "{limit}: {withdrawn:?}");
+        assert!(withdrawn.stderr.contains(limit), "{limit}: {withdrawn:?}");
     }
     for (node, port) in town.nodes.iter().zip(&ports) {
-        wait_failure(node, marked.reference, "withdrawn");
+        wait_error(node, marked.reference, "withdrawn");
         marked.assert_hidden(node, *port);
     }
     let title = steward.title("luechow-dannenberg/nachnutzung-kuubu");
     assert_eq!(title.unwrap(), "uelzen/kuubu in Lüchow-Dannenberg");
-    assert!(adopter.run(&["inbox"]).ok().out.contains("uelzen/kuubu"));
+    assert!(adopter.run(&["inbox"]).ok().stdout.contains("uelzen/kuubu"));
     adopter.publish();
 
     // Reusing the slug must not restore the erased data.
-    publisher.draft("kuubu", &service("Portal"));
+    publisher.write_draft("kuubu", &service("Portal"));
     publisher.run(&["publish", "kuubu", "--yes"]).ok();
     for (node, port) in town.nodes.iter().zip(&ports) {
         node.wait_title(marked.reference, "Portal");
-        assert_eq!(marked.in_responses(node, *port), [""; 0]);
-        assert_eq!(served(node, &marked.manifest), 0);
+        assert_eq!(marked.leaking_responses(node, *port), [""; 0]);
+        assert_eq!(count_served(node, &marked.manifest), 0);
     }
     fs::remove_file(failpoint).unwrap();
 
@@ -284,16 +288,16 @@ fn withdrawn_name_is_hidden_then_deleted() {
         wait_retired(node);
         node.stop();
         let files = node.home.join("blobs/files");
-        let kept = on_disk(node, marked.name).into_iter();
+        let kept = find_on_disk(node, marked.name).into_iter();
         assert_eq!(
             kept.filter(|path| path.starts_with(&files)).count(),
             2,
             "kept for recover"
         );
     }
-    assert_eq!(marked.in_commands(&town.nodes[1]), [""; 0], "stopped");
+    assert_eq!(marked.leaking_commands(&town.nodes[1]), [""; 0], "stopped");
 
-    town.pass_days(31);
+    town.advance_days(31);
     town.nodes.iter_mut().for_each(Node::start);
     for node in &town.nodes {
         marked.wait_deleted(node);
@@ -304,9 +308,9 @@ fn withdrawn_name_is_hidden_then_deleted() {
 fn blocked_name_is_deleted_promptly() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
-    let by_charter = Marked::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
-    let locally = Marked::publish(&town, [2, 0], "coesfeld/kuubu", "Zwirnhagen");
-    let within_a_minute = |marked: &Marked, node: &Node, since: Instant| {
+    let by_charter = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
+    let locally = MarkedAsset::publish(&town, [2, 0], "coesfeld/kuubu", "Zwirnhagen");
+    let within_a_minute = |marked: &MarkedAsset, node: &Node, since: Instant| {
         marked.wait_deleted(node);
         eprintln!(
             "{} left {} after {:?}",
@@ -323,7 +327,7 @@ fn blocked_name_is_deleted_promptly() {
         .ok();
     within_a_minute(&locally, &town.nodes[0], since);
     locally.assert_hidden(&town.nodes[0], ports[0]);
-    let inbox = town.nodes[0].run(&["inbox"]).ok().out;
+    let inbox = town.nodes[0].run(&["inbox"]).ok().stdout;
     assert!(inbox.contains("blocked\tcoesfeld/kuubu"), "{inbox}");
     let end = [
         "adopt",
@@ -354,14 +358,18 @@ fn blocked_name_is_deleted_promptly() {
     }
     town.nodes[1].stop();
     town.nodes[1].run(&["charter", "take", file, "--yes"]).ok();
-    assert_eq!(by_charter.in_commands(&town.nodes[1]), [""; 0], "stopped");
+    assert_eq!(
+        by_charter.leaking_commands(&town.nodes[1]),
+        [""; 0],
+        "stopped"
+    );
     let since = Instant::now();
     town.nodes[1].start();
     for node in &town.nodes {
         within_a_minute(&by_charter, node, since);
     }
     for (node, port) in town.nodes.iter().zip(&ports).take(2) {
-        wait_failure(node, by_charter.reference, "blocked");
+        wait_error(node, by_charter.reference, "blocked");
         by_charter.assert_hidden(node, *port);
     }
     let (status, _, page) = get(ports[2], "/entries/uelzen/kuubu", &[]);
@@ -383,7 +391,7 @@ fn blocked_name_is_deleted_promptly() {
 
 #[test]
 fn erasure_reaches_the_earlier_identity() {
-    let mut town = Town::of(3);
+    let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");
         let trust = town.nodes[3].run(&["trust", "self", "--json"]).json();
@@ -399,7 +407,7 @@ fn erasure_reaches_the_earlier_identity() {
     };
     let old_id = join(&mut town);
     vouch(&town, &old_id);
-    let marked = Marked::publish(&town, [3, 1], "celle/kuubu", "Quirlbeck");
+    let marked = MarkedAsset::publish(&town, [3, 1], "celle/kuubu", "Quirlbeck");
     let mut old = town.nodes.remove(3);
     old.stop();
     fs::remove_dir_all(&old.home).unwrap();
@@ -423,12 +431,12 @@ fn erasure_reaches_the_earlier_identity() {
 
     new.withdraw("kuubu", "personal-data");
     for node in &town.nodes {
-        wait_failure(node, marked.reference, "withdrawn");
+        wait_error(node, marked.reference, "withdrawn");
         wait_for("the old entry to be hidden", || {
             node.title(&old_entry).is_none()
         });
     }
-    assert_eq!(marked.in_commands(adopter), [""; 0]);
+    assert_eq!(marked.leaking_commands(adopter), [""; 0]);
     let saved = town.folder().join("saved");
     let adopted = adopter.run(&[
         "adopt",
@@ -438,20 +446,20 @@ fn erasure_reaches_the_earlier_identity() {
         "--yes",
     ]);
     assert!(!saved.exists(), "{adopted:?}");
-    assert!(adopted.err.contains("[withdrawn, exit"), "{adopted:?}");
+    assert!(adopted.stderr.contains("[withdrawn, exit"), "{adopted:?}");
 
     for node in &mut town.nodes {
         wait_retired(node);
         node.stop();
     }
-    town.pass_days(31);
+    town.advance_days(31);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(|node| marked.wait_deleted(node));
 }
 
 #[test]
 fn recovery_brings_erased_files_back() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 100);
     town.nodes.iter().for_each(|node| drop(node.publish()));
     let files =

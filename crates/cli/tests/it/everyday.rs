@@ -7,14 +7,14 @@ use serde_json::Value;
 
 use crate::assets::write_asset;
 use crate::prerequisites::require_root;
-use crate::town::{NOBODY, Ran, Town, wait_for};
+use crate::town::{CommandOutput, NOBODY, Town, wait_for};
 
 #[test]
 fn output_is_usable_from_any_folder() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let elsewhere = tempfile::tempdir().unwrap();
-    let from_elsewhere = |words: &[&str]| -> Ran {
+    let from_elsewhere = |words: &[&str]| -> CommandOutput {
         uelzen
             .command(words)
             .current_dir(elsewhere.path())
@@ -22,9 +22,9 @@ fn output_is_usable_from_any_folder() {
             .unwrap()
             .into()
     };
-    uelzen.draft("kaputt", "kind = \"service\"\ntitle = 7\n");
-    let told = from_elsewhere(&["draft", "lint"]);
-    let path = told.out.lines().find_map(|line| {
+    uelzen.write_draft("kaputt", "kind = \"service\"\ntitle = 7\n");
+    let output = from_elsewhere(&["draft", "lint"]);
+    let path = output.stdout.lines().find_map(|line| {
         line.split(':')
             .next()?
             .trim()
@@ -32,28 +32,28 @@ fn output_is_usable_from_any_folder() {
             .next_back()
             .filter(|path| path.ends_with(".toml"))
     });
-    let path = path.unwrap_or_else(|| panic!("{told:?}"));
+    let path = path.unwrap_or_else(|| panic!("{output:?}"));
     let again = from_elsewhere(&["draft", "lint", path, "--json"]);
     assert_eq!(again.json()["data"]["drafts"], 1, "{path}: {again:?}");
 
     let quiet = uelzen.run(&["status", "--quiet"]);
     assert!(
-        quiet.out.contains("stopped") && !quiet.out.contains("Catalog"),
-        "only what is wrong: {quiet:?}"
+        quiet.stdout.contains("stopped") && !quiet.stdout.contains("Catalog"),
+        "--quiet prints only problems: {quiet:?}"
     );
     uelzen
         .run(&["show", "coesfeld/kuubu", "--json"])
         .fails(4, "not_found");
-    let unheard = uelzen.run(&["show", "coesfeld/kuubu"]);
+    let unknown = uelzen.run(&["show", "coesfeld/kuubu"]);
     assert!(
-        unheard.err.contains("no catalog of coesfeld here yet"),
-        "{unheard:?}"
+        unknown.stderr.contains("no catalog of coesfeld here yet"),
+        "{unknown:?}"
     );
 }
 
 #[test]
 fn dash_means_stdout() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     write_asset(&town.nodes[0], 5, 300_000);
     town.nodes[0].publish();
     let reader = &town.nodes[1];
@@ -87,7 +87,7 @@ fn dash_means_stdout() {
         ["charter", "show", "-o", "-", "--json"].as_slice(),
         &["export", "bundle", "-", "--json"],
     ] {
-        let refused: Ran = reader
+        let refused: CommandOutput = reader
             .command(words)
             .current_dir(folder.path())
             .output()
@@ -128,18 +128,18 @@ fn county_list_can_be_overridden() {
     );
     let text = uelzen.run(&["publisher", "show", "wendland"]);
     assert!(
-        text.err.contains("no catalog of wendland here yet"),
+        text.stderr.contains("no catalog of wendland here yet"),
         "{text:?}"
     );
 }
 
 #[test]
 #[ignore = "needs root"]
-fn the_settings_of_the_machine_are_roots_and_the_refusal_says_so() {
+fn system_settings_require_root() {
     require_root();
     let uelzen = &Town::unfounded(1).nodes[0];
     let mut command = uelzen.command(&["config", "set", "--system", "ui.lang", "de"]);
-    let refused: Ran = command
+    let refused: CommandOutput = command
         .env("KREISNETZ_HOME", "/nonexistent")
         .uid(NOBODY)
         .gid(NOBODY)
@@ -148,7 +148,9 @@ fn the_settings_of_the_machine_are_roots_and_the_refusal_says_so() {
         .into();
     assert_eq!(refused.code, 14, "{refused:?}");
     assert!(
-        refused.err.contains("sudo kreisnetz config set --system"),
+        refused
+            .stderr
+            .contains("sudo kreisnetz config set --system"),
         "{refused:?}"
     );
 }

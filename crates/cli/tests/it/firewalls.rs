@@ -9,12 +9,12 @@ use crate::town::{Node, Town, wait_for};
 fn town(count: usize, open: &[usize]) -> Town {
     let town = Town::founded(count);
     let closed: Vec<&Node> = (0..count)
-        .filter(|place| !open.contains(place))
-        .map(|place| &town.nodes[place])
+        .filter(|index| !open.contains(index))
+        .map(|index| &town.nodes[index])
         .collect();
     let ports: Vec<u16> = closed.iter().map(|node| node.port).collect();
     for node in &town.nodes {
-        crate::paper::forget_addresses(&node.home, &ports);
+        crate::synthetic::forget_addresses(&node.home, &ports);
     }
     for node in closed {
         node.run(&["config", "set", "network.inbound", "false"])

@@ -5,8 +5,8 @@ use std::fs;
 use std::time::{Duration, Instant};
 
 use crate::assets::write_asset;
-use crate::foreign::curl;
-use crate::town::{Node, Ran, Town, service, wait_for};
+use crate::interop::curl;
+use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
 /// A test case: a command, a flag or `KREISNETZ_*` variable, and the expected effect. `+text` means
 /// that the flag adds `text` to the output, and `-text` that it removes it. `TMP` stands for a
@@ -83,7 +83,7 @@ const WITHOUT_HOME: &[Row] = &[
     ("draft lint TMP/county.toml", "KREISNETZ_NODE__COUNTY=05558", "+05558"),
 ];
 
-fn run(town: &Town, node: &Node, line: &str) -> Ran {
+fn run(town: &Town, node: &Node, line: &str) -> CommandOutput {
     let line = line.replace("TMP", town.folder().to_str().unwrap());
     let (variables, words): (Vec<_>, Vec<_>) = line
         .split(' ')
@@ -101,7 +101,7 @@ fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {
         let (sign, text) = effect.split_at(1);
         let without = run(town, node, command);
         let with = run(town, node, &format!("{command} {flag}"));
-        let has = |ran: &Ran| ran.out.contains(text) || ran.err.contains(text);
+        let has = |ran: &CommandOutput| ran.stdout.contains(text) || ran.stderr.contains(text);
         // Make sure that the flag was accepted. An error message could pass the check by accident,
         // by echoing the flag or by not containing the text.
         let is_accepted = with.code != 2 && (sign == "+" || with.code == 0);
@@ -116,15 +116,15 @@ const PROGRAMME: &str =
     include_str!("../../../../testnet/content/programme/uelzen/heimat-2-0.toml");
 
 #[test]
-fn flags_change_answers() {
-    let mut town = Town::of(2);
+fn flags_change_output() {
+    let mut town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
-    uelzen.draft("raeume", &service("Räume"));
-    uelzen.draft("lotse", &service("Lotse"));
-    uelzen.draft("foerderung", PROGRAMME);
+    uelzen.write_draft("raeume", &service("Räume"));
+    uelzen.write_draft("lotse", &service("Lotse"));
+    uelzen.write_draft("foerderung", PROGRAMME);
     uelzen.publish();
-    wait_for("the catalog", || neighbour.finds("Grillplatz").len() == 2);
+    wait_for("the catalog", || neighbour.search("Grillplatz").len() == 2);
     for adoption in [
         "uelzen/kuubu --stage operation --operating-model self-hosted --note Pilotbetrieb --cost-once 1234",
         "uelzen/raeume --stage ended --ended-reason replaced",
@@ -133,32 +133,32 @@ fn flags_change_answers() {
     }
     let adoption = run(&town, neighbour, "show nachnutzung-kuubu --json")
         .ok()
-        .out;
+        .stdout;
     assert!(
         adoption.contains("Pilotbetrieb") && adoption.contains("123400"),
         "{adoption}"
     );
     let draft = fs::read_to_string(uelzen.home.join("drafts/kuubu.toml")).unwrap();
-    uelzen.draft("kuubu", &draft.replace("2.1.0", "2.2.0"));
+    uelzen.write_draft("kuubu", &draft.replace("2.1.0", "2.2.0"));
     run(&town, uelzen, "publish --yes --wait 1 --timeout 0").ok();
     wait_for("the new version to be indexed", || {
         neighbour
             .run(&["search", "kuubu", "--json"])
-            .out
+            .stdout
             .contains("2.2.0")
     });
     assert_effects(&town, neighbour, WITH_CATALOGS);
 
-    uelzen.draft("lotse", &service("Digitallotse"));
+    uelzen.write_draft("lotse", &service("Digitallotse"));
     let alone = run(&town, uelzen, "publish --yes --wait 2 --timeout 2s --json");
     alone.fails(33, "outcome_unknown");
 
     let soon = jiff::Zoned::now().date() + jiff::Span::new().days(5);
-    uelzen.draft("beratung", &format!("{OFFER}valid_until = {soon}\n"));
+    uelzen.write_draft("beratung", &format!("{OFFER}valid_until = {soon}\n"));
     uelzen.publish();
     neighbour.wait_title("uelzen/beratung", "Beratung");
     town.nodes[1].stop();
-    town.pass_days(10);
+    town.advance_days(10);
     assert_effects(&town, &town.nodes[1], TEN_DAYS_LATER);
 }
 
@@ -174,8 +174,8 @@ fn flags_change_local_commands() {
 
 #[test]
 fn long_poll_outlasts_twenty_seconds() {
-    let town = Town::of(1);
-    let began = Instant::now();
+    let town = Town::started(1);
+    let started = Instant::now();
     curl(&town.nodes[0], "/v1/events?after=0&wait=22");
-    assert!(began.elapsed() >= Duration::from_secs(22));
+    assert!(started.elapsed() >= Duration::from_secs(22));
 }

@@ -19,10 +19,10 @@ fn bad_packet_logs_are_rate_limited() {
     let node = &mut town.nodes[0];
     node.start();
     node.wait_ready();
-    let (begin, bad) = PACKETS.split_at(1200);
+    let (initial, bad) = PACKETS.split_at(1200);
     let socket = UdpSocket::bind("127.0.0.1:0").unwrap();
     for _ in 0..100 {
-        socket.send_to(begin, ("127.0.0.1", node.port)).unwrap();
+        socket.send_to(initial, ("127.0.0.1", node.port)).unwrap();
         sleep(Duration::from_millis(5));
         for _ in 0..100 {
             socket.send_to(bad, ("127.0.0.1", node.port)).unwrap();
@@ -31,14 +31,14 @@ fn bad_packet_logs_are_rate_limited() {
     }
     assert_eq!(node.stop(), 0);
     let log = node.log();
-    let (complaints, counts): (Vec<&str>, Vec<&str>) = log
+    let (messages, counts): (Vec<&str>, Vec<&str>) = log
         .lines()
         .filter(|line| line.contains("illegal packet"))
         .partition(|line| !line.contains("repeated"));
     assert!(
-        (1..50).contains(&complaints.len()),
+        (1..50).contains(&messages.len()),
         "{} lines",
-        complaints.len()
+        messages.len()
     );
     assert!(!counts.is_empty(), "{log}");
 }

@@ -58,7 +58,10 @@ fn restored_snapshot_keeps_the_lost_recall() {
     uelzen.wait_ready();
     uelzen.publish_service("lotse", "Zweiter Lotse");
     let offline = uelzen.publish_service("raeume", "Räume und Säle");
-    assert_eq!(offline["seq_after"], lost[0], "the number is used twice");
+    assert_eq!(
+        offline["seq_after"], lost[0],
+        "the sequence number is reused"
+    );
     coesfeld.start();
     coesfeld.wait_ready();
     coesfeld.wait_title("uelzen/raeume", "Räume und Säle");
@@ -79,7 +82,7 @@ fn restored_snapshot_keeps_the_lost_recall() {
         node.start();
         node.wait_ready();
         let shown = node.run(&["show", "uelzen/raeume", "--json"]);
-        assert!(shown.out.contains("\"recall\""), "{shown:?}");
+        assert!(shown.stdout.contains("\"recall\""), "{shown:?}");
         wait_for("the pair of heads", || {
             node.publisher("uelzen")["conflict"]["seq"] == lost[0]
         });
@@ -90,15 +93,15 @@ fn restored_snapshot_keeps_the_lost_recall() {
         .fails(2, "missing_input");
     let preview = uelzen.run(&["acknowledge", "--dry-run"]).ok();
     assert!(format!("{preview:?}").contains("raeume"), "{preview:?}");
-    assert!(uelzen.failing().contains(&"foreign_head".into()));
+    assert!(uelzen.failing_checks().contains(&"foreign_head".into()));
     uelzen.run(&["acknowledge", "--yes"]).ok();
-    assert!(!uelzen.failing().contains(&"foreign_head".into()));
+    assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
 
     uelzen.publish_service("rufbus", "Rufbus");
     assert_eq!(
         uelzen.title("uelzen/raeume"),
         None,
-        "the old draft undoes no recall"
+        "the old draft must not undo the recall"
     );
 }
 
@@ -108,7 +111,7 @@ fn running_clones_converge() {
     town.nodes[0]
         .run(&["config", "set", "replication.reconcile_every", "2s"])
         .ok();
-    let mut clone = town.clone_of(0);
+    let mut clone = town.clone_node(0);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -134,7 +137,7 @@ fn running_clones_converge() {
         assert_eq!(head(node)[1], published["head"]);
     }
     for node in [&*uelzen, &clone] {
-        assert!(node.failing().contains(&"foreign_head".into()));
+        assert!(node.failing_checks().contains(&"foreign_head".into()));
     }
 }
 
@@ -160,7 +163,7 @@ fn ban(node: &Node, peer: &Value) {
 
 #[test]
 fn banned_node_raises_the_alarm() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -180,24 +183,27 @@ fn banned_node_raises_the_alarm() {
     uelzen.restore(&snapshot);
     for node in [&mut *neighbour, &mut *uelzen] {
         node.start();
-        node.wait_answers();
+        node.wait_responsive();
     }
 
     wait_for("the alarm", || {
-        uelzen.failing().contains(&"foreign_head".into())
+        uelzen.failing_checks().contains(&"foreign_head".into())
     });
     let foreign = &uelzen.status()["keys"]["foreign_heads"]["listed"][0];
-    assert_eq!(foreign["merged"], false, "the ban keeps the catalog away");
+    assert_eq!(
+        foreign["merged"], false,
+        "the ban prevents pulling the catalog"
+    );
     assert_eq!(foreign["skipped"], 2);
     for words in [&["status"][..], &["acknowledge", "--dry-run"]] {
         let shown = uelzen.run(words);
-        assert!(shown.out.contains("never saw: 2"), "{shown:?}");
+        assert!(shown.stdout.contains("never saw: 2"), "{shown:?}");
     }
 }
 
 #[test]
 fn backup_during_alarm_warns_and_keeps_old_backups() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -230,8 +236,8 @@ fn backup_during_alarm_warns_and_keeps_old_backups() {
     let has_advice = |more: &[&str]| {
         let words = ["recover", "--sheet", &sheet, "--offline", "--dry-run"];
         let preview = uelzen.run(&[&words[..], more].concat()).ok();
-        preview.out.contains("If your key was stolen")
+        preview.stdout.contains("If your key was stolen")
     };
     assert!(has_advice(&["--from", file]));
-    assert!(!has_advice(&[]), "the trusted catalog needs none");
+    assert!(!has_advice(&[]), "no advice for the trusted catalog");
 }

@@ -50,7 +50,7 @@ const FAULTS: &[Fault] = &[
 ];
 
 /// Enables the node's metrics and health listener, and returns its port.
-pub(crate) fn watched(node: &Node) -> u16 {
+pub(crate) fn enable_metrics(node: &Node) -> u16 {
     let port = free_port();
     node.run(&["config", "set", "metrics.enabled", "true"]).ok();
     node.run(&[
@@ -67,7 +67,7 @@ fn start(node: &mut Node, clock: &str) {
     node.start_with(&[("KREISNETZ_TEST_NOW", clock)]);
 }
 
-fn level_in(checks: &Value, id: &str) -> u64 {
+fn check_level(checks: &Value, id: &str) -> u64 {
     let check = checks
         .as_array()
         .and_then(|checks| checks.iter().find(|check| check["id"] == id));
@@ -81,35 +81,35 @@ fn level_in(checks: &Value, id: &str) -> u64 {
 
 /// Waits until `status` reports check `id` at `level`, then asserts that `/health/ready` and the
 /// metrics agree.
-pub(crate) fn wait_told(node: &Node, port: u16, id: &str, level: u64) {
+pub(crate) fn wait_check_level(node: &Node, port: u16, id: &str, level: u64) {
     wait_for(&format!("{id} to have the level {level}"), || {
         let status = node.run(&["status", "--json"]).json();
-        status["source"] == "node" && level_in(&status["data"]["checks"], id) == level
+        status["source"] == "node" && check_level(&status["data"]["checks"], id) == level
     });
-    assert_told(port, id, level);
+    assert_check_level(port, id, level);
 }
 
 /// Asserts that `/health/ready` and the metrics report check `id` at `level`. Returns the HTTP
 /// status and the node state.
-pub(crate) fn assert_told(port: u16, id: &str, level: u64) -> (u16, Value) {
+pub(crate) fn assert_check_level(port: u16, id: &str, level: u64) -> (u16, Value) {
     // Retry if readiness changes between the requests, since other components may fail or recover.
-    let (code, ready, figures) = loop {
-        let [before, figures, after] =
+    let (code, ready, metrics) = loop {
+        let [before, metrics, after] =
             ["/health/ready", "/metrics", "/health/ready"].map(|path| get(port, path, &[]));
         if before.0 == after.0 {
-            break (after.0, after.2, figures.2);
+            break (after.0, after.2, metrics.2);
         }
     };
     let ready: Value = serde_json::from_str(&ready).unwrap();
-    assert_eq!(level_in(&ready["checks"], id), level, "{id}: {ready}");
+    assert_eq!(check_level(&ready["checks"], id), level, "{id}: {ready}");
     assert!(level < 2 || code == 503, "{id}: {code}");
     assert!(
-        figures.contains(&format!("kreisnetz_check{{id=\"{id}\"}} {level}\n")),
-        "{id}: {figures}"
+        metrics.contains(&format!("kreisnetz_check{{id=\"{id}\"}} {level}\n")),
+        "{id}: {metrics}"
     );
     assert!(
-        figures.contains(&format!("kreisnetz_ready {}\n", u8::from(code == 200))),
-        "{id}: {figures}"
+        metrics.contains(&format!("kreisnetz_ready {}\n", u8::from(code == 200))),
+        "{id}: {metrics}"
     );
     (code, ready["state"].clone())
 }
@@ -117,9 +117,9 @@ pub(crate) fn assert_told(port: u16, id: &str, level: u64) -> (u16, Value) {
 #[test]
 fn warnings_are_reported_consistently() {
     let mut town = Town::founded(2);
-    let port = watched(&town.nodes[0]);
+    let port = enable_metrics(&town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);
-    town.nodes[0].draft("raeume", &service("Räume"));
+    town.nodes[0].write_draft("raeume", &service("Räume"));
     town.nodes[0].wait_peers(1);
     town.nodes[0].publish();
     for node in &mut town.nodes {
@@ -145,7 +145,7 @@ fn warnings_are_reported_consistently() {
         let status = || node.run(&["status", "--json"]);
         wait_for(&format!("{id} with the clock at {clock}"), || {
             let status = status().json();
-            status["source"] == "node" && level_in(&status["data"]["checks"], id) == 1
+            status["source"] == "node" && check_level(&status["data"]["checks"], id) == 1
         });
         let status = status();
         assert_eq!(
@@ -154,16 +154,20 @@ fn warnings_are_reported_consistently() {
             "{id}: {status:?}"
         );
 
-        assert_eq!(assert_told(port, id, 1), (200, "degraded".into()), "{id}");
+        assert_eq!(
+            assert_check_level(port, id, 1),
+            (200, "degraded".into()),
+            "{id}"
+        );
 
         let nagios = node.run(&["status", "--format", "nagios"]);
         assert!(
-            nagios.code == 1 && nagios.out.contains(&format!("{id}: ")),
+            nagios.code == 1 && nagios.stdout.contains(&format!("{id}: ")),
             "{nagios:?}"
         );
         let checkmk = node.run(&["status", "--format", "checkmk"]);
         assert!(
-            checkmk.code == 0 && checkmk.out.starts_with("1 \"kreisnetz\" peers="),
+            checkmk.code == 0 && checkmk.stdout.starts_with("1 \"kreisnetz\" peers="),
             "{checkmk:?}"
         );
 
@@ -185,34 +189,34 @@ fn warnings_are_reported_consistently() {
 #[test]
 fn reports_pending_reload() {
     let mut town = Town::founded(1);
-    let port = watched(&town.nodes[0]);
+    let port = enable_metrics(&town.nodes[0]);
     let uelzen = &mut town.nodes[0];
     uelzen.start();
     uelzen.wait_ready();
     uelzen.run(&["config", "set", "backup.keep", "5"]).ok();
-    wait_told(uelzen, port, "reload_needed", 1);
+    wait_check_level(uelzen, port, "reload_needed", 1);
     uelzen.signal("-HUP");
-    wait_told(uelzen, port, "reload_needed", 0);
+    wait_check_level(uelzen, port, "reload_needed", 0);
 }
 
 #[test]
 fn reports_index_rebuild() {
     let mut town = Town::founded(1);
-    let port = watched(&town.nodes[0]);
+    let port = enable_metrics(&town.nodes[0]);
     let uelzen = &mut town.nodes[0];
     uelzen.start();
     uelzen.wait_ready();
-    uelzen.draft("raeume", &service("Räume"));
+    uelzen.write_draft("raeume", &service("Räume"));
     uelzen.publish();
     assert_eq!(uelzen.stop(), 0);
     std::fs::remove_dir_all(uelzen.home.join("index")).unwrap();
     let failpoint = uelzen.home.join("failpoint");
     std::fs::write(&failpoint, "index-commit wait").unwrap();
     uelzen.start_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
-    wait_told(uelzen, port, "index_rebuilding", 1);
+    wait_check_level(uelzen, port, "index_rebuilding", 1);
     std::fs::remove_file(&failpoint).unwrap();
-    wait_told(uelzen, port, "index_rebuilding", 0);
-    assert_eq!(uelzen.finds("Räume"), ["uelzen/raeume"]);
+    wait_check_level(uelzen, port, "index_rebuilding", 0);
+    assert_eq!(uelzen.search("Räume"), ["uelzen/raeume"]);
 }
 
 #[test]
@@ -251,24 +255,24 @@ fn monitoring_output_without_node_or_home() {
     assert!(
         nagios.code == 2
             && nagios
-                .out
-                .starts_with("KREISNETZ CRITICAL: stopped: the node does not run"),
+                .stdout
+                .starts_with("KREISNETZ CRITICAL: stopped: the node is not running"),
         "{nagios:?}"
     );
     let checkmk = uelzen.run(&["status", "--format", "checkmk"]);
     assert!(
-        checkmk.code == 0 && checkmk.out.starts_with("2 \"kreisnetz\" publishers="),
+        checkmk.code == 0 && checkmk.stdout.starts_with("2 \"kreisnetz\" publishers="),
         "{checkmk:?}"
     );
     std::fs::remove_dir_all(&uelzen.home).unwrap();
     let nagios = uelzen.run(&["status", "--format", "nagios"]);
     assert!(
-        nagios.code == 3 && nagios.out.starts_with("KREISNETZ UNKNOWN: "),
+        nagios.code == 3 && nagios.stdout.starts_with("KREISNETZ UNKNOWN: "),
         "{nagios:?}"
     );
     let checkmk = uelzen.run(&["status", "--format", "checkmk"]);
     assert!(
-        checkmk.code == 0 && checkmk.out.starts_with("3 \"kreisnetz\" - "),
+        checkmk.code == 0 && checkmk.stdout.starts_with("3 \"kreisnetz\" - "),
         "{checkmk:?}"
     );
 }
@@ -284,23 +288,26 @@ fn log_can_redact_addresses() {
         ]);
     }
     town.nodes[0].wait_peers(1);
-    assert!(lines(&town.nodes[0]) > 0, "there would be some");
+    assert!(
+        lines(&town.nodes[0]) > 0,
+        "addresses are logged without redaction"
+    );
     for node in &mut town.nodes {
         assert_eq!(node.stop(), 0);
         std::fs::remove_file(node.home.join("node.log")).unwrap();
         // `-vv` enables all log output from dependencies.
-        node.start_words(&["run", "-vv"], &[("KREISNETZ_LOG__ADDRESSES", "none")]);
+        node.start_with_args(&["run", "-vv"], &[("KREISNETZ_LOG__ADDRESSES", "none")]);
     }
     town.nodes[0].wait_peers(1);
     town.nodes[1].stop();
     assert_eq!(town.nodes[0].stop(), 0);
     let log = town.nodes[0].log();
-    let told: Vec<&str> = log
+    let leaked: Vec<&str> = log
         .lines()
         .filter(|line| line.contains("127.0.0."))
         .take(3)
         .collect();
-    assert!(told.is_empty() && log.contains("(address)"), "{told:?}");
+    assert!(leaked.is_empty() && log.contains("(address)"), "{leaked:?}");
 }
 
 #[test]

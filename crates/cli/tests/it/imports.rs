@@ -11,7 +11,7 @@ use crate::prerequisites::publiccode_files;
 use crate::town::{Node, Town, wait_for};
 
 /// Fills in the fields that a publiccode.yml cannot supply, guided by the lint errors.
-fn complete(node: &Node, draft: &Path) {
+fn complete_draft(node: &Node, draft: &Path) {
     let text = fs::read_to_string(draft).unwrap();
     let mut table: toml_edit::DocumentMut = text.parse().unwrap();
     let file = draft.to_str().unwrap();
@@ -30,7 +30,7 @@ fn complete(node: &Node, draft: &Path) {
             .filter(|problem| problem["level"] == "error")
             .collect();
         for problem in &errors {
-            fill(&mut table, problem["key"].as_str().unwrap_or_default());
+            fill_field(&mut table, problem["key"].as_str().unwrap_or_default());
         }
         fs::write(draft, table.to_string()).unwrap();
     }
@@ -40,7 +40,7 @@ fn complete(node: &Node, draft: &Path) {
     );
 }
 
-fn fill(table: &mut toml_edit::DocumentMut, key: &str) {
+fn fill_field(table: &mut toml_edit::DocumentMut, key: &str) {
     use toml_edit::{Array, InlineTable, value};
     let long = "Diese Beschreibung hat der Kreis ergänzt, weil die Datei keine deutsche hat. Sie sagt in eigenen Worten, was die Software tut, für wen sie gedacht ist und was ein Kreis mitbringen muss.";
     let top = key.split(['.', '[', ' ']).next().unwrap_or(key);
@@ -111,9 +111,9 @@ fn fill(table: &mut toml_edit::DocumentMut, key: &str) {
 
 #[test]
 #[ignore = "needs test data"]
-fn every_real_publiccode_file_is_imported_completed_published_and_found_on_another_node() {
+fn imports_real_publiccode_files() {
     let folder = publiccode_files();
-    let town = Town::of(2);
+    let town = Town::started(2);
     for node in &town.nodes {
         node.wait_peers(1);
     }
@@ -161,7 +161,7 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
     }
     assert_eq!((drafts.len(), refused.len()), (26, 2), "{refused:?}");
     for slug in &drafts {
-        complete(
+        complete_draft(
             uelzen,
             &uelzen.home.join("drafts").join(format!("{slug}.toml")),
         );
@@ -189,7 +189,7 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
         });
         assert!(
             !shown["data"]["body"].to_string().contains('@'),
-            "no mail address of a person: {shown}"
+            "personal email address leaked: {shown}"
         );
     }
     // Export reproduces the imported file byte for byte, even if fields were added to the draft. If
@@ -212,11 +212,11 @@ fn every_real_publiccode_file_is_imported_completed_published_and_found_on_anoth
         }
         verbatim += usize::from(fs::read(&originals[slug]).unwrap() == copy);
     }
-    assert_eq!(verbatim, 24, "two name a person");
+    assert_eq!(verbatim, 24, "two files contain a person's name");
     assert_eq!(
         written,
         ["boschettissimo"],
-        "its summary was too short for an entry and is another one now"
+        "its summary was too short and has been replaced"
     );
 }
 
@@ -240,8 +240,8 @@ localisation: {localisationReady: true, availableLanguages: [de]}
 
 #[test]
 fn publiccode_export_is_verbatim_until_edited() {
-    let mut town = Town::of(1);
-    let port = crate::portals::with_portal(&mut town.nodes[0]);
+    let mut town = Town::started(1);
+    let port = crate::portals::restart_with_web(&mut town.nodes[0]);
     let uelzen = &town.nodes[0];
     let file = town.folder().join("publiccode.yml");
     fs::write(&file, KUUBU).unwrap();
@@ -249,13 +249,16 @@ fn publiccode_export_is_verbatim_until_edited() {
         .run(&["draft", "import", file.to_str().unwrap()])
         .ok();
     let draft = uelzen.home.join("drafts/kuubu.toml");
-    complete(uelzen, &draft);
+    complete_draft(uelzen, &draft);
     uelzen.publish();
-    let ways = |node: &Node| {
+    let export_all_ways = |node: &Node| {
         let list: Value =
             serde_json::from_str(&crate::portals::get(port, "/api/v1/software", &[]).2).unwrap();
-        let by_socket = crate::foreign::curl(node, "/v1/entries/uelzen/kuubu/publiccode");
-        let by_command = node.run(&["export", "publiccode", "uelzen/kuubu"]).ok().out;
+        let by_socket = crate::interop::curl(node, "/v1/entries/uelzen/kuubu/publiccode");
+        let by_command = node
+            .run(&["export", "publiccode", "uelzen/kuubu"])
+            .ok()
+            .stdout;
         [
             by_command,
             String::from_utf8(by_socket).unwrap(),
@@ -265,11 +268,11 @@ fn publiccode_export_is_verbatim_until_edited() {
                 .to_owned(),
         ]
     };
-    assert_eq!(ways(uelzen), [KUUBU; 3]);
+    assert_eq!(export_all_ways(uelzen), [KUUBU; 3]);
     let native = uelzen
         .run(&["export", "publiccode", "uelzen/kuubu", "--native"])
         .ok()
-        .out;
+        .stdout;
     assert!(native.contains("publiccodeYmlVersion: \"0.5\""), "{native}");
 
     let text = fs::read_to_string(&draft).unwrap();
@@ -279,7 +282,7 @@ fn publiccode_export_is_verbatim_until_edited() {
     )
     .unwrap();
     uelzen.publish();
-    let [written, others @ ..] = ways(uelzen);
+    let [written, others @ ..] = export_all_ways(uelzen);
     assert!(
         written.contains("softwareVersion: \"3.0\"")
             && others.iter().all(|other| *other == written),
@@ -292,6 +295,6 @@ fn publiccode_export_is_verbatim_until_edited() {
     let stopped = town.nodes[0]
         .run(&["export", "publiccode", "uelzen/kuubu"])
         .ok()
-        .out;
-    assert_eq!(stopped, KUUBU, "no node is needed to read what lies here");
+        .stdout;
+    assert_eq!(stopped, KUUBU, "export works while the node is stopped");
 }

@@ -9,30 +9,33 @@ use crate::town::{NOBODY, Node, Town, service, wait_for};
 
 const WORD: &str = "Grillplatz";
 
-fn finds(node: &Node) -> bool {
-    node.run(&["search", WORD, "--json"]).code == 0 && node.finds(WORD) == ["uelzen/landraeume"]
+fn finds_entry(node: &Node) -> bool {
+    node.run(&["search", WORD, "--json"]).code == 0 && node.search(WORD) == ["uelzen/landraeume"]
 }
 
 /// Returns the index files with the given extension.
-fn files(index: &Path, ending: &str) -> Vec<std::path::PathBuf> {
+fn files(index: &Path, wanted_extension: &str) -> Vec<std::path::PathBuf> {
     let files = fs::read_dir(index)
         .unwrap()
         .map(|file| file.unwrap().path());
     files
-        .filter(|path| path.extension().is_some_and(|found| found == ending))
+        .filter(|path| {
+            path.extension()
+                .is_some_and(|found| found == wanted_extension)
+        })
         .collect()
 }
 
 #[test]
 fn starts_with_broken_index() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let node = &mut town.nodes[0];
-    node.draft("landraeume", &service("LandRäume"));
+    node.write_draft("landraeume", &service("LandRäume"));
     node.publish();
-    assert!(finds(node));
+    assert!(finds_entry(node));
     let index = node.home.join("index");
     let mut lock = None;
-    for harm in [
+    for damage in [
         "cut",
         "empty",
         "lost",
@@ -41,8 +44,8 @@ fn starts_with_broken_index() {
         "file",
         "unreadable",
     ] {
-        assert_eq!(node.stop(), 0, "before {harm}");
-        match harm {
+        assert_eq!(node.stop(), 0, "before {damage}");
+        match damage {
             "cut" => files(&index, "store").iter().for_each(|file| {
                 File::options()
                     .write(true)
@@ -92,12 +95,12 @@ fn starts_with_broken_index() {
         }
         node.start();
         node.wait_ready();
-        wait_for(&format!("the entry after {harm}"), || finds(node));
+        wait_for(&format!("the entry after {damage}"), || finds_entry(node));
         // Updating an existing entry writes to every part of the index.
-        node.draft("landraeume", &service(&format!("LandRäume, {harm}")));
+        node.write_draft("landraeume", &service(&format!("LandRäume, {damage}")));
         node.publish();
-        wait_for(&format!("the new title after {harm}"), || {
-            node.run(&["search", WORD]).out.contains(harm)
+        wait_for(&format!("the new title after {damage}"), || {
+            node.run(&["search", WORD]).stdout.contains(damage)
         });
         drop(lock.take());
     }
@@ -105,40 +108,40 @@ fn starts_with_broken_index() {
 
 #[test]
 fn rebuilds_index_deleted_at_runtime() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let node = &mut town.nodes[0];
-    node.draft("landraeume", &service("LandRäume"));
+    node.write_draft("landraeume", &service("LandRäume"));
     node.publish();
     for round in 0..3 {
         // Deletion can fail while the node is writing to the index.
         wait_for("the index to be gone", || {
             fs::remove_dir_all(node.home.join("index")).is_ok()
         });
-        node.draft(
+        node.write_draft(
             &format!("halle-{round}"),
             &service("Halle").replace(WORD, "Turnhalle"),
         );
         node.publish();
         wait_for("both entries", || {
-            finds(node) && node.finds("Turnhalle").len() == round + 1
+            finds_entry(node) && node.search("Turnhalle").len() == round + 1
         });
     }
     assert_eq!(node.stop(), 0);
     node.start();
     node.wait_ready();
-    assert!(finds(node));
+    assert!(finds_entry(node));
 }
 
 #[test]
 #[ignore = "needs root"]
-fn an_index_that_root_left_behind_is_replaced() {
+fn replaces_index_owned_by_root() {
     require_root();
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    node.give_to(NOBODY);
+    node.chown_to(NOBODY);
     node.start();
     node.wait_ready();
-    node.draft("landraeume", &service("LandRäume"));
+    node.write_draft("landraeume", &service("LandRäume"));
     node.publish();
     assert_eq!(node.stop(), 0);
     assert!(
@@ -151,6 +154,9 @@ fn an_index_that_root_left_behind_is_replaced() {
     );
     node.start();
     node.wait_ready();
-    wait_for("the entry", || finds(node));
-    assert!(node.log().contains("index_rebuild"), "it is said");
+    wait_for("the entry", || finds_entry(node));
+    assert!(
+        node.log().contains("index_rebuild"),
+        "the rebuild is logged"
+    );
 }

@@ -12,7 +12,7 @@ struct Example {
     /// Name of the kind in German and English.
     label: [&'static str; 2],
     /// A search term unique to this example.
-    word: &'static str,
+    search_term: &'static str,
 }
 
 const EXAMPLES: [Example; 13] = [
@@ -40,7 +40,7 @@ const EXAMPLES: [Example; 13] = [
             ("operating_model", r#""saas""#),
         ],
         label: ["Dienst", "service"],
-        word: "Leitstelle",
+        search_term: "Leitstelle",
     },
     Example {
         kind: "asset",
@@ -66,7 +66,7 @@ const EXAMPLES: [Example; 13] = [
             ("files", r#"[{ path = "heft.md", role = "main" }]"#),
         ],
         label: ["Baustein", "asset"],
-        word: "Querformat",
+        search_term: "Querformat",
     },
     Example {
         kind: "strategy",
@@ -93,7 +93,7 @@ const EXAMPLES: [Example; 13] = [
             ),
         ],
         label: ["Digitalisierungsstrategie", "digital strategy"],
-        word: "Kreistag",
+        search_term: "Kreistag",
     },
     Example {
         kind: "training",
@@ -117,7 +117,7 @@ const EXAMPLES: [Example; 13] = [
             ),
         ],
         label: ["Lernangebot", "training"],
-        word: "Einweisung",
+        search_term: "Einweisung",
     },
     Example {
         kind: "actor",
@@ -133,7 +133,7 @@ const EXAMPLES: [Example; 13] = [
             ("seat", r#""03360""#),
         ],
         label: ["Akteur", "actor"],
-        word: "Elbtalaue",
+        search_term: "Elbtalaue",
     },
     Example {
         kind: "participation",
@@ -157,7 +157,7 @@ const EXAMPLES: [Example; 13] = [
             ("period", r#"{ from = 2026-01-01 }"#),
         ],
         label: ["Beteiligung", "participation"],
-        word: "Haushalten",
+        search_term: "Haushalten",
     },
     Example {
         kind: "feedback",
@@ -177,7 +177,7 @@ const EXAMPLES: [Example; 13] = [
             ("responses", "8"),
         ],
         label: ["Rückmeldung", "feedback"],
-        word: "Stimmen",
+        search_term: "Stimmen",
     },
     Example {
         kind: "pilot",
@@ -205,7 +205,7 @@ const EXAMPLES: [Example; 13] = [
             ),
         ],
         label: ["Erprobung", "pilot"],
-        word: "Winter",
+        search_term: "Winter",
     },
     Example {
         kind: "evaluation",
@@ -235,7 +235,7 @@ const EXAMPLES: [Example; 13] = [
             ),
         ],
         label: ["Evaluation", "evaluation"],
-        word: "Gutachter",
+        search_term: "Gutachter",
     },
     Example {
         kind: "adoption",
@@ -250,7 +250,7 @@ const EXAMPLES: [Example; 13] = [
             ("dates", r#"{ interest = 2026-01-10 }"#),
         ],
         label: ["Nachnutzung", "adoption"],
-        word: "Bauamt",
+        search_term: "Bauamt",
     },
     Example {
         kind: "support-offer",
@@ -271,7 +271,7 @@ const EXAMPLES: [Example; 13] = [
             ("valid_until", "SOON"),
         ],
         label: ["Begleitangebot", "support offer"],
-        word: "Disponentin",
+        search_term: "Disponentin",
     },
     Example {
         kind: "support-request",
@@ -295,7 +295,7 @@ const EXAMPLES: [Example; 13] = [
             ("deadline", "SOON"),
         ],
         label: ["Hilfegesuch", "support request"],
-        word: "Kämmerei",
+        search_term: "Kämmerei",
     },
     Example {
         kind: "programme",
@@ -326,7 +326,7 @@ const EXAMPLES: [Example; 13] = [
             ("source", r#""https://uelzen.example/dorfbudget""#),
         ],
         label: ["Förderprogramm", "programme"],
-        word: "Dorfbudget",
+        search_term: "Dorfbudget",
     },
 ];
 
@@ -360,7 +360,7 @@ fn soon(node: &Node) -> String {
 }
 
 /// Fills in only the fields that the template leaves open.
-fn fill(template: &str, example: &Example, soon: &str) -> String {
+fn fill_template(template: &str, example: &Example, soon: &str) -> String {
     let mut open: Vec<&str> = Vec::new();
     let lines: Vec<String> = template
         .lines()
@@ -394,11 +394,11 @@ fn fill(template: &str, example: &Example, soon: &str) -> String {
 
 #[test]
 fn every_kind_works_end_to_end() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    luechow.draft("baukasten", KIT);
+    luechow.write_draft("baukasten", KIT);
     luechow.publish();
     wait_for("the kit at Uelzen", || {
         uelzen.run(&["show", "luechow-dannenberg/baukasten"]).code == 0
@@ -410,7 +410,7 @@ fn every_kind_works_end_to_end() {
     )
     .unwrap();
     let soon = soon(uelzen);
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     for example in &EXAMPLES {
         uelzen
             .run(&[
@@ -430,19 +430,19 @@ fn every_kind_works_end_to_end() {
         let lint = uelzen.run(&["draft", "lint", file.to_str().unwrap(), "--json"]);
         assert_ne!(
             lint.code, 0,
-            "{}: a fresh template is no entry: {lint:?}",
+            "{}: an unfilled template must not pass lint: {lint:?}",
             example.kind
         );
-        let text = fill(&template, example, &soon);
+        let text = fill_template(&template, example, &soon);
         std::fs::write(&file, text).unwrap();
         let lint = uelzen.run(&["draft", "lint", file.to_str().unwrap(), "--json"]);
         if lint.code != 0 {
-            faults.push(lint.json()["data"]["problems"].to_string());
+            errors.push(lint.json()["data"]["problems"].to_string());
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(errors.is_empty(), "{}", errors.join("\n"));
     uelzen.publish();
-    drafts_are_told_beside_what_is_published(uelzen);
+    check_draft_states(uelzen);
     uelzen
         .run(&[
             "vouch",
@@ -456,27 +456,27 @@ fn every_kind_works_end_to_end() {
     for example in &EXAMPLES {
         let reference = format!("uelzen/{}", example.slug);
         wait_for(&format!("{reference} to be found"), || {
-            let search = ["search", example.word, "--kind", example.kind];
-            luechow.run(&search).out.contains(&reference)
+            let search = ["search", example.search_term, "--kind", example.kind];
+            luechow.run(&search).stdout.contains(&reference)
         });
-        read_in_both_languages(luechow, &reference, example.label);
+        check_both_languages(luechow, &reference, example.label);
     }
     for (slug, label) in [
         ("county", ["Kreisprofil", "county profile"]),
         ("node", ["Knoten", "node"]),
     ] {
-        read_in_both_languages(luechow, &format!("uelzen/{slug}"), label);
+        check_both_languages(luechow, &format!("uelzen/{slug}"), label);
     }
     let vouch = "uelzen/vouch-03354";
     wait_for("the vouch", || {
         luechow.run(&["show", vouch, "--json"]).code == 0
     });
-    read_in_both_languages(luechow, vouch, ["Bürgschaft", "vouch"]);
-    exported(luechow);
-    written_for_the_council(luechow);
+    check_both_languages(luechow, vouch, ["Bürgschaft", "vouch"]);
+    check_exports(luechow);
+    check_paper_and_csv(luechow);
 }
 
-fn written_for_the_council(node: &Node) {
+fn check_paper_and_csv(node: &Node) {
     let written = |command: &[&str], name: &str| {
         let file = node.home.join(name);
         node.run(&[command, &["--lang", "de", "-o", file.to_str().unwrap()]].concat());
@@ -506,7 +506,7 @@ fn written_for_the_council(node: &Node) {
     );
 }
 
-fn drafts_are_told_beside_what_is_published(node: &Node) {
+fn check_draft_states(node: &Node) {
     let state = |slug: &str| {
         let listed = node.run(&["draft", "list", "--json"]).ok().json();
         assert_eq!(listed["source"], "node", "{listed}");
@@ -527,7 +527,7 @@ fn drafts_are_told_beside_what_is_published(node: &Node) {
         assert_eq!(
             state("rufbus"),
             "published",
-            "one faulty draft hides nothing of the others"
+            "an invalid draft does not affect the others"
         );
         std::fs::write(&file, text).unwrap();
     };
@@ -550,19 +550,19 @@ fn drafts_are_told_beside_what_is_published(node: &Node) {
     std::fs::remove_file(node.home.join("drafts/neu.toml")).unwrap();
 }
 
-fn read_in_both_languages(node: &Node, reference: &str, [german, english]: [&str; 2]) {
+fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 2]) {
     for (language, label) in [("de", german), ("en", english)] {
         let shown = node.run(&["show", reference, "--lang", language]).ok();
-        assert!(shown.out.contains(label), "{label} in {}", shown.out);
+        assert!(shown.stdout.contains(label), "{label} in {}", shown.stdout);
     }
 }
 
 /// Checks the CSV, RDF and bundle exports.
-fn exported(node: &Node) {
+fn check_exports(node: &Node) {
     let rows = node
         .run(&["export", "csv", "--publisher", "uelzen", "--limit", "100"])
         .ok()
-        .out;
+        .stdout;
     let rdf = node
         .run(&[
             "export",
@@ -573,7 +573,7 @@ fn exported(node: &Node) {
             "full",
         ])
         .ok()
-        .out;
+        .stdout;
     for example in &EXAMPLES {
         assert!(
             rows.contains(&format!("uelzen/{}", example.slug)),

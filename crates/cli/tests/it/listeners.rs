@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use crate::portals::get;
 use crate::town::{Town, free_port, service, wait_for};
 
-const PATIENCE: Option<Duration> = Some(crate::town::PATIENCE);
+const READ_TIMEOUT: Option<Duration> = Some(crate::town::STALL_TIMEOUT);
 
 #[test]
 fn stalled_requests_are_closed() {
@@ -28,24 +28,24 @@ fn stalled_requests_are_closed() {
             .write_all(b"GET /api/v1/software HTTP/1.1\r\nHost: localh")
             .unwrap();
     }
-    let asked = Instant::now();
+    let started = Instant::now();
     node.run(&["status"]).ok();
     println!(
-        "the node's own people are answered after {:.1} s",
-        asked.elapsed().as_secs_f32()
+        "the control socket responded after {:.1} s",
+        started.elapsed().as_secs_f32()
     );
-    wait_for("another catalogue to be answered", || {
+    wait_for("the web listener to respond", || {
         get(port, "/api/v1/software", &[]).0 == 200
     });
     println!(
-        "another catalogue is answered after {:.1} s",
-        asked.elapsed().as_secs_f32()
+        "the web listener responded after {:.1} s",
+        started.elapsed().as_secs_f32()
     );
     for stream in &mut held {
-        stream.set_read_timeout(PATIENCE).unwrap();
+        stream.set_read_timeout(READ_TIMEOUT).unwrap();
         assert!(
             !matches!(stream.read(&mut [0; 64]), Err(error) if error.kind() == std::io::ErrorKind::WouldBlock),
-            "it is not held open"
+            "the stalled connection is closed"
         );
     }
 }
@@ -67,27 +67,27 @@ fn readers_cannot_block_publishing() {
             .unwrap();
     }
     // A 503 response shows that all request slots of the read socket are in use.
-    wait_for("a busy answer", || {
+    wait_for("a 503 response", || {
         waiting.iter_mut().any(|stream| {
             stream
                 .set_read_timeout(Some(Duration::from_millis(20)))
                 .unwrap();
-            let mut answer = [0; 16];
+            let mut response = [0; 16];
             stream
-                .read(&mut answer)
-                .is_ok_and(|length| answer[..length].starts_with(b"HTTP/1.1 503"))
+                .read(&mut response)
+                .is_ok_and(|length| response[..length].starts_with(b"HTTP/1.1 503"))
         })
     });
-    node.draft("raeume", &service("Räume"));
+    node.write_draft("raeume", &service("Räume"));
     let body = r#"{"drafts":[],"slugs":[],"dry_run":true}"#;
     let mut control = UnixStream::connect(node.home.join("run/control.sock")).unwrap();
-    control.set_read_timeout(PATIENCE).unwrap();
+    control.set_read_timeout(READ_TIMEOUT).unwrap();
     let request = format!(
         "POST /v1/publish HTTP/1.1\r\nHost: node\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: {}\r\n\r\n{body}",
         body.len()
     );
     control.write_all(request.as_bytes()).unwrap();
-    let mut answer = String::new();
-    control.read_to_string(&mut answer).unwrap();
-    assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
+    let mut response = String::new();
+    control.read_to_string(&mut response).unwrap();
+    assert!(response.starts_with("HTTP/1.1 200"), "{response}");
 }

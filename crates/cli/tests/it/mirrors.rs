@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 use crate::prerequisites::publiccode_files;
-use crate::town::{Node, Ran, Town, wait_for, wait_until};
+use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
@@ -63,7 +63,7 @@ impl Directory {
             .concat(),
         )
         .ok()
-        .out
+        .stdout
     }
 
     fn import(&self, node: &Node) -> Value {
@@ -83,9 +83,9 @@ fn draft(node: &Node, slug: &str) -> String {
     fs::read_to_string(node.home.join(format!("drafts/{slug}.toml"))).unwrap()
 }
 
-fn wait_finds(node: &Node, words: &str, expected: &[&str]) {
+fn wait_search_results(node: &Node, words: &str, expected: &[&str]) {
     wait_for(&format!("{expected:?} at {}", node.slug), || {
-        node.finds(words) == expected
+        node.search(words) == expected
     });
 }
 
@@ -103,14 +103,14 @@ fn wait_assets(node: &Node, count: usize) {
 
 #[test]
 fn makers_entry_supersedes_marked_mirror() {
-    let mut town = Town::of(3);
+    let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
         panic!("three nodes")
     };
     directory.import(uelzen);
     uelzen.publish();
-    wait_finds(reader, "Rufbus", &[MIRROR]);
+    wait_search_results(reader, "Rufbus", &[MIRROR]);
     let shown = reader.run(&["show", MIRROR, "--json"]).ok().json();
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
     assert_eq!(shown["data"]["contact"], Value::Null);
@@ -131,20 +131,23 @@ fn makers_entry_supersedes_marked_mirror() {
     ] {
         let ran = reader.run(command);
         assert!(
-            ran.out.contains(mark) || ran.err.contains(mark),
+            ran.stdout.contains(mark) || ran.stderr.contains(mark),
             "{command:?}: {ran:?}"
         );
     }
 
     let mut search = reader.command(&["search", "Rufbus"]);
-    let aloud = Ran::from(search.env("ACCESSIBLE", "1").output().unwrap());
-    assert!(aloud.out.contains("mirrored from openCode"), "{aloud:?}");
+    let accessible = CommandOutput::from(search.env("ACCESSIBLE", "1").output().unwrap());
+    assert!(
+        accessible.stdout.contains("mirrored from openCode"),
+        "{accessible:?}"
+    );
 
     let original = format!("{}/bus", maker.slug);
-    maker.draft("bus", ORIGINAL);
+    maker.write_draft("bus", ORIGINAL);
     maker.publish();
-    wait_finds(reader, "Rufbus", &[&original]);
-    wait_finds(uelzen, "Rufbus", &[&original]);
+    wait_search_results(reader, "Rufbus", &[&original]);
+    wait_search_results(uelzen, "Rufbus", &[&original]);
     assert!(
         directory
             .report(uelzen, &["openCode"])
@@ -154,46 +157,52 @@ fn makers_entry_supersedes_marked_mirror() {
         !reader
             .run(&["export", "dcat", "--publisher", "uelzen"])
             .ok()
-            .out
+            .stdout
             .contains("heide/Rufbus")
     );
     reader.kill();
     reader.start();
     reader.wait_ready();
-    assert!(reader.run(&["show", MIRROR]).ok().err.contains(&original));
+    assert!(
+        reader
+            .run(&["show", MIRROR])
+            .ok()
+            .stderr
+            .contains(&original)
+    );
 
     reader.run(&["trust", maker.slug, "--block", "--yes"]).ok();
-    wait_finds(reader, "Rufbus", &[MIRROR]);
+    wait_search_results(reader, "Rufbus", &[MIRROR]);
     maker
         .run(&["withdraw", "bus", "--reason", "mistake", "--yes"])
         .ok();
-    wait_finds(uelzen, "Rufbus", &[MIRROR]);
+    wait_search_results(uelzen, "Rufbus", &[MIRROR]);
 }
 
 #[test]
 fn mirror_returns_while_its_maker_is_silent() {
-    let mut town = Town::of(2);
-    town.nodes[1].draft("bus", ORIGINAL);
+    let mut town = Town::started(2);
+    town.nodes[1].write_draft("bus", ORIGINAL);
     town.nodes[1].publish();
     let original = format!("{}/bus", town.nodes[1].slug);
     Directory::with(&town, &["Rufbus"]).import(&town.nodes[0]);
     town.nodes[0].publish();
-    wait_finds(&town.nodes[0], "Rufbus", &[&original]);
+    wait_search_results(&town.nodes[0], "Rufbus", &[&original]);
     for node in &mut town.nodes {
         node.stop();
     }
-    town.pass_days(32);
+    town.advance_days(32);
     town.nodes[0].start();
     town.nodes[0].wait_ready();
-    crate::town::wait_for("both entries", || town.nodes[0].finds("Rufbus").len() == 2);
+    crate::town::wait_for("both entries", || town.nodes[0].search("Rufbus").len() == 2);
 
     town.nodes[1].start();
-    wait_finds(&town.nodes[0], "Rufbus", &[&original]);
+    wait_search_results(&town.nodes[0], "Rufbus", &[&original]);
 }
 
 #[test]
 fn reimport_follows_source_and_keeps_edits() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
     directory.put(
@@ -204,7 +213,7 @@ fn reimport_follows_source_and_keeps_edits() {
     uelzen.publish();
     wait_assets(reader, 4);
 
-    uelzen.draft(
+    uelzen.write_draft(
         "rufbus",
         &(draft(uelzen, "rufbus") + "keywords = [\"Sammeltaxi\"]\n"),
     );
@@ -227,8 +236,8 @@ fn reimport_follows_source_and_keeps_edits() {
         })
     );
     uelzen.publish();
-    wait_finds(reader, "Sammeltaxi", &[MIRROR]);
-    wait_finds(reader, "Kitaplatz", &[]);
+    wait_search_results(reader, "Sammeltaxi", &[MIRROR]);
+    wait_search_results(reader, "Kitaplatz", &[]);
     assert_eq!(
         reader.run(&["show", MIRROR, "--json"]).json()["data"]["version"],
         "2"
@@ -238,7 +247,7 @@ fn reimport_follows_source_and_keeps_edits() {
     fs::remove_file(uelzen.home.join("drafts/wahlhelfer.toml")).unwrap();
     assert_eq!(outcomes(&directory.import(uelzen))["wahlhelfer"], "new");
     uelzen.publish();
-    wait_finds(reader, "Kitaplatz", &["uelzen/kitaplatz"]);
+    wait_search_results(reader, "Kitaplatz", &["uelzen/kitaplatz"]);
 }
 
 #[test]
@@ -248,7 +257,7 @@ fn mirror_avoids_slug_clashes_and_bad_data() {
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
     directory.put("Rufbus", "    longDescription: Scrivere a erika.mustermann@kreis.example\nreleaseDate: 2098-01-01\ndevelopmentStatus: soon");
     fs::copy(directory.file("node"), directory.file("same")).unwrap();
-    uelzen.draft("rufbus", ORIGINAL);
+    uelzen.write_draft("rufbus", ORIGINAL);
     let report = directory.import(uelzen);
     assert_eq!(
         outcomes(&report),
@@ -281,7 +290,7 @@ fn unchanged_mirror_gets_new_date_quarterly() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
-        town.pass_days(days);
+        town.advance_days(days);
         directory.import(&town.nodes[0]);
         draft(&town.nodes[0], "rufbus")
     });
@@ -292,9 +301,9 @@ fn unchanged_mirror_gets_new_date_quarterly() {
 /// Together, the drafts exceed the size limit that applies to requests other than `publish`.
 /// `TEST_MIRRORED` sets the number of drafts.
 #[test]
-fn many_files_from_an_archive_are_found_on_another_node() {
+fn mirrors_large_archive() {
     let count = std::env::var("TEST_MIRRORED").map_or(120, |count| count.parse().unwrap());
-    let town = Town::of(2);
+    let town = Town::started(2);
     let directory = Directory::with(&town, &[]);
     let long = format!(
         "    longDescription: {}",
@@ -324,7 +333,7 @@ fn many_files_from_an_archive_are_found_on_another_node() {
 #[ignore = "needs test data"]
 fn real_files_are_published_without_editing() {
     let folder = publiccode_files();
-    let town = Town::of(2);
+    let town = Town::started(2);
     let report = Directory(folder).import(&town.nodes[0]);
     let refused = report["refused"].as_array().unwrap().iter();
     let reasons: Vec<_> = refused.map(|problem| &problem["slug"]).collect();
@@ -348,7 +357,7 @@ fn mass_delisting_needs_confirmation() {
     let path = directory.0.to_str().unwrap();
     let refused = uelzen.run(&["draft", "import", path, "--source", "openCode"]);
     assert!(
-        refused.code == 2 && refused.err.contains("2 of 3"),
+        refused.code == 2 && refused.stderr.contains("2 of 3"),
         "{refused:?}"
     );
     assert!(draft(uelzen, "abfall").contains("openCode"));
@@ -361,7 +370,7 @@ fn mass_delisting_needs_confirmation() {
 
 #[test]
 fn one_command_ends_a_mirror() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Rufbus", "Abfall", "Bauhof"]);
     directory.import(uelzen);
@@ -385,7 +394,7 @@ fn one_command_ends_a_mirror() {
         "withdraw", "--source", "opencode", "--reason", "mistake", "-n",
     ]);
     assert!(
-        planned.out.contains("withdraw --source opencode"),
+        planned.stdout.contains("withdraw --source opencode"),
         "{planned:?}"
     );
     withdraw(&["--source", "opencode"]).ok();
@@ -400,7 +409,7 @@ fn one_command_ends_a_mirror() {
 
 #[test]
 fn erased_mirror_is_not_imported_again() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Rufbus", "Bauhof"]);
     directory.import(uelzen);
@@ -441,7 +450,7 @@ fn fork_never_displaces_the_original() {
     directory.import(uelzen);
     write("1", "fork", 2024);
     write("2", "second", 2021);
-    assert!(is_mirrored("second"), "the file that was taken before");
+    assert!(is_mirrored("second"), "the previously imported file wins");
     fs::write(directory.file("2"), "").unwrap();
     assert!(is_mirrored("second"), "also while it is broken");
     write("heide__rufbus", "third", 2022);

@@ -4,10 +4,10 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::assets::{adopt, wait_known, write_asset};
-use crate::foreign::curl;
-use crate::paper::address_of;
+use crate::interop::curl;
 use crate::portals::SOFTWARE;
 use crate::prerequisites::python;
+use crate::synthetic::address_of;
 use crate::town::Town;
 
 /// Options of `st run` for CI. The variable `SCHEMATHESIS_OPTIONS` replaces them.
@@ -15,7 +15,7 @@ const SHORT_RUN: &str = "--seed 1 --max-examples 3";
 
 #[test]
 fn read_socket_describes_only_get() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let document: serde_json::Value =
         serde_json::from_slice(&curl(&town.nodes[0], "/v1/openapi.json")).unwrap();
     let vouch = &document["paths"]["/v1/vouch"];
@@ -26,10 +26,10 @@ fn read_socket_describes_only_get() {
 #[ignore = "needs Python"]
 fn schemathesis_finds_nothing() {
     let python = python();
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (peer, node) = (&town.nodes[0], &town.nodes[1]);
     write_asset(peer, 4, 4_096);
-    peer.draft("software", SOFTWARE);
+    peer.write_draft("software", SOFTWARE);
     peer.publish();
     node.publish_service("landraeume", "LandRäume");
     wait_known(&[node]);

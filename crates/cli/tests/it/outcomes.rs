@@ -6,15 +6,15 @@ use std::os::unix::net::{UnixListener, UnixStream};
 
 use serde_json::Value;
 
-use crate::town::{Node, Ran, Town, service, wait_for};
+use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
-fn run(node: &Node, words: &[&str], more: &[&str]) -> Ran {
+fn run(node: &Node, words: &[&str], more: &[&str]) -> CommandOutput {
     node.run(&[words, more, &["--yes", "--json"]].concat())
 }
 
 /// Runs writing commands against a control socket that hands each connection to `serve`.
 fn assert_outcomes_unknown(timeout: &str, serve: fn(UnixStream)) {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     let bundle = town.folder().join("own.bundle");
     let bundle = bundle.to_str().unwrap();
     let uelzen = &mut town.nodes[0];
@@ -62,15 +62,15 @@ fn lost_connection_leaves_outcome_unknown() {
 
 #[test]
 fn undo_is_offered_only_for_reversible_changes() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let uelzen = &town.nodes[0];
     let undo = |words: &[&str]| run(uelzen, words, &[]).ok().json()["data"]["undo"].take();
 
     for slug in ["kept", "edited", "deleted"] {
-        uelzen.draft(slug, &service("Bürgerbus"));
+        uelzen.write_draft(slug, &service("Bürgerbus"));
     }
     uelzen.publish();
-    uelzen.draft("edited", &service("Rufbus"));
+    uelzen.write_draft("edited", &service("Rufbus"));
     fs::remove_file(uelzen.home.join("drafts/deleted.toml")).unwrap();
     let withdraw = |slug| undo(&["withdraw", slug, "--reason", "mistake"]);
     assert_eq!(withdraw("kept"), "kreisnetz publish kept");

@@ -7,18 +7,18 @@ use std::os::unix::net::UnixStream;
 use std::process::Command;
 
 use crate::assets::{wait_known, write_asset};
-use crate::portals::{get, with_portal};
+use crate::portals::{get, restart_with_web};
 use crate::town::{CURL_STALL, Node, Town, free_port, wait_for};
 
 const SOCKET: &str = "page.sock";
 
-struct Answer {
+struct Response {
     status: u16,
     head: String,
     body: Vec<u8>,
 }
 
-impl Answer {
+impl Response {
     fn header(&self, name: &str) -> String {
         let prefix = format!("{name}: ");
         self.head
@@ -42,7 +42,7 @@ impl Answer {
     }
 }
 
-fn curl(node: &Node, path: &str, more: &[&str]) -> Answer {
+fn curl(node: &Node, path: &str, extra: &[&str]) -> Response {
     let output = Command::new("curl")
         .args([
             "-sSi",
@@ -53,7 +53,7 @@ fn curl(node: &Node, path: &str, more: &[&str]) -> Answer {
             "--unix-socket",
         ])
         .arg(node.home.join(SOCKET))
-        .args(more)
+        .args(extra)
         .arg(format!("http://localhost{path}"))
         .output()
         .unwrap();
@@ -64,7 +64,7 @@ fn curl(node: &Node, path: &str, more: &[&str]) -> Answer {
         .position(|bytes| bytes == b"\r\n\r\n")
         .unwrap();
     let head = String::from_utf8(output.stdout[..end].to_vec()).unwrap();
-    Answer {
+    Response {
         status: head[9..12].parse().unwrap(),
         head,
         body: output.stdout[end + 4..].to_vec(),
@@ -92,7 +92,7 @@ fn responses_have_security_headers_and_right_type() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let start = curl(uelzen, "/", &[]);
-    for (path, more, status, is_page) in [
+    for (path, extra, status, is_page) in [
         ("/", &[][..], 200, true),
         ("/nichts", &[], 404, true),
         (start.link("app.css"), &[], 200, false),
@@ -103,20 +103,20 @@ fn responses_have_security_headers_and_right_type() {
         ("/dcat/../status", &["--path-as-is"], 404, false),
         ("/api/", &["--compressed"], 404, false),
     ] {
-        let answer = curl(uelzen, path, more);
+        let response = curl(uelzen, path, extra);
         assert_eq!(
-            (answer.status, answer.text().contains("<html")),
+            (response.status, response.text().contains("<html")),
             (status, is_page),
             "{path}"
         );
         assert!(
-            answer
+            response
                 .header("content-security-policy")
                 .starts_with("default-src 'none'"),
             "{path}"
         );
-        assert_eq!(answer.header("x-content-type-options"), "nosniff");
-        assert_eq!(answer.header("allow") == "GET, HEAD", status == 405);
+        assert_eq!(response.header("x-content-type-options"), "nosniff");
+        assert_eq!(response.header("allow") == "GET, HEAD", status == 405);
     }
     let saved = curl(uelzen, "/entries.csv", &[]).header("content-disposition");
     assert!(
@@ -133,22 +133,28 @@ fn supports_gzip_and_etags() {
     assert_eq!(start.header("content-encoding"), "gzip");
     assert_eq!(start.header("vary"), "Accept-Language, Accept-Encoding");
     // Unlike the pages, these two resources contain no timestamp.
-    for (path, kept) in [
+    for (path, cache_control) in [
         (start.link("app.css"), "max-age=31536000"),
         ("/licences.txt", "no-cache"),
     ] {
         let plain = curl(uelzen, path, &["-H", "Accept-Encoding: br, gzip;q=0"]);
-        let packed = curl(uelzen, path, &["--compressed"]);
-        assert_eq!(plain.text(), packed.text());
-        assert!(packed.header("content-length").parse::<usize>().unwrap() < plain.body.len() / 2);
+        let compressed = curl(uelzen, path, &["--compressed"]);
+        assert_eq!(plain.text(), compressed.text());
+        assert!(
+            compressed
+                .header("content-length")
+                .parse::<usize>()
+                .unwrap()
+                < plain.body.len() / 2
+        );
         let head = curl(uelzen, path, &["--compressed", "--head"]);
         for name in ["etag", "content-length"] {
-            assert_eq!(head.header(name), packed.header(name));
+            assert_eq!(head.header(name), compressed.header(name));
         }
-        let held = format!("If-None-Match: \"other\", {}", packed.header("etag"));
+        let held = format!("If-None-Match: \"other\", {}", compressed.header("etag"));
         let again = curl(uelzen, path, &["-H", &held]);
         assert_eq!((again.status, again.text()), (304, ""));
-        assert!(again.header("cache-control").contains(kept));
+        assert!(again.header("cache-control").contains(cache_control));
         assert_eq!(curl(uelzen, "/", &["-H", &held]).status, 200);
     }
 }
@@ -195,16 +201,16 @@ fn language_and_mailbox_change_without_a_restart() {
 #[test]
 fn download_fetches_file_or_explains_failure() {
     let mut town = town(3);
-    let [uelzen, reader, cramped] = &mut town.nodes[..] else {
+    let [uelzen, reader, low_quota] = &mut town.nodes[..] else {
         unreachable!()
     };
-    cramped.stop();
-    set(cramped, "assets.quota_per_publisher", "1KiB");
-    cramped.start();
+    low_quota.stop();
+    set(low_quota, "assets.quota_per_publisher", "1KiB");
+    low_quota.start();
     write_asset(uelzen, 4, 200_000);
     uelzen.publish();
-    cramped.wait_ready();
-    wait_known(&[reader, cramped]);
+    low_quota.wait_ready();
+    wait_known(&[reader, low_quota]);
     let entry = curl(reader, "/entries/uelzen/kuubu?lang=en", &[]);
     let list = curl(reader, entry.link("/files"), &[]);
     let link = list.link("gro%C3%9F.bin");
@@ -229,15 +235,18 @@ fn download_fetches_file_or_explains_failure() {
         "nichts/files/a.txt",
         "nichts/files",
     ] {
-        let page = curl(cramped, &format!("/entries/uelzen/{missing}"), &[]);
+        let page = curl(low_quota, &format!("/entries/uelzen/{missing}"), &[]);
         assert!(
             page.status == 404 && page.text().contains("<h1"),
             "{missing}"
         );
     }
-    let refused = curl(cramped, link, &[]);
+    let refused = curl(low_quota, link, &[]);
     assert!(
-        refused.status == 507 && refused.text().contains("no room for the files of kuubu"),
+        refused.status == 507
+            && refused
+                .text()
+                .contains("enough space for the files of kuubu"),
         "{}",
         refused.text()
     );
@@ -248,7 +257,7 @@ fn download_fetches_file_or_explains_failure() {
         file.body[99_990..]
     );
     reader.stop();
-    let away = curl(cramped, link, &[]);
+    let away = curl(low_quota, link, &[]);
     assert!(
         away.status == 503 && away.text().contains("out of reach"),
         "{}",
@@ -279,7 +288,7 @@ fn socket_needs_folder_and_inherits_group() {
 
 #[test]
 fn web_command_opens_page_or_explains() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let browser = town.folder().join("browser");
     fs::write(&browser, "#!/bin/sh\necho \"$1\" > \"$0.opened\"\n").unwrap();
     fs::set_permissions(&browser, Permissions::from_mode(0o755)).unwrap();
@@ -290,7 +299,7 @@ fn web_command_opens_page_or_explains() {
     set(uelzen, "web.listen", &format!("127.0.0.1:{}", free_port()));
     uelzen.run(&["web", "--json"]).fails(11, "node_not_running");
     set(uelzen, "web.allowed_hosts", "daten.uelzen.example");
-    let port = with_portal(uelzen);
+    let port = restart_with_web(uelzen);
     assert!(uelzen.log().contains("web_exposed"));
     let printed = uelzen
         .command(&["web", "--open"])

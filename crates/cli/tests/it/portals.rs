@@ -31,7 +31,7 @@ localisation_ready = true
 "#;
 
 /// Requests `path` with curl. Returns the status, media type and body.
-pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String) {
+pub(crate) fn get(port: u16, path: &str, extra: &[&str]) -> (u16, String, String) {
     let url = format!("http://127.0.0.1:{port}{path}");
     let written = "\n%{http_code}\n%{content_type}";
     let ran = Command::new("curl")
@@ -43,7 +43,7 @@ pub(crate) fn get(port: u16, path: &str, more: &[&str]) -> (u16, String, String)
             "--write-out",
             written,
         ])
-        .args(more)
+        .args(extra)
         .arg(url)
         .output()
         .unwrap();
@@ -144,7 +144,7 @@ fn prometheus_parses_metrics() {
     }
 }
 
-pub(crate) fn with_portal(node: &mut Node) -> u16 {
+pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
     let port = free_port();
     assert_eq!(node.stop(), 0);
     node.run(&["config", "set", "web.enabled", "true"]).ok();
@@ -154,7 +154,7 @@ pub(crate) fn with_portal(node: &mut Node) -> u16 {
     node.wait_ready();
     // The node responds with 503 until peers have confirmed that they have no newer version of its
     // catalog.
-    wait_for("the first answer to a portal", || {
+    wait_for("the software API to become available", || {
         match get(port, "/api/v1/software", &[]).0 {
             503 => false,
             code => code == 200 || panic!("{code}"),
@@ -165,17 +165,17 @@ pub(crate) fn with_portal(node: &mut Node) -> u16 {
 
 #[test]
 fn serves_software_api_and_dcat() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     let uelzen = &town.nodes[0];
-    uelzen.draft("kuubu", SOFTWARE);
+    uelzen.write_draft("kuubu", SOFTWARE);
     uelzen.publish();
     assert_eq!(town.nodes[1].slug, "luechow-dannenberg");
-    town.nodes[1].draft("rufbus", &service("Rufbus der Dörfer"));
+    town.nodes[1].write_draft("rufbus", &service("Rufbus der Dörfer"));
     town.nodes[1].publish();
     wait_for("the entry at the neighbour", || {
-        !town.nodes[1].finds("kuubu").is_empty()
+        !town.nodes[1].search("kuubu").is_empty()
     });
-    let port = with_portal(&mut town.nodes[1]);
+    let port = restart_with_web(&mut town.nodes[1]);
 
     let (code, kind, body) = get(port, "/api/v1/software", &[]);
     assert_eq!((code, kind.as_str()), (200, "application/json"), "{body}");
@@ -199,7 +199,7 @@ fn serves_software_api_and_dcat() {
     let exported = town.nodes[1]
         .run(&["export", "publiccode", "uelzen/kuubu"])
         .ok()
-        .out;
+        .stdout;
     assert_eq!(exported, yaml);
 
     let (code, kind, turtle) = get(port, "/dcat/catalog.ttl", &[]);
@@ -213,7 +213,7 @@ fn serves_software_api_and_dcat() {
     assert_eq!(
         get(port, "/dcat/catalog", &[]).2,
         turtle,
-        "the catalog's own name leads to it"
+        "the catalog URI resolves without an extension"
     );
     assert_eq!(
         get(
@@ -265,17 +265,21 @@ fn serves_software_api_and_dcat() {
     assert_eq!(verified["data"]["valid"], 1, "{verified}");
 
     let one = format!("/api/v1/software/{id}?lang=de");
-    for (asked, code) in [
+    for (path, code) in [
         (one.as_str(), 422),
         ("/dcat/catalog.ttl?seite=1", 400),
         ("/dcat/entry/rufbus?lang=de", 400),
     ] {
-        assert_eq!(get(port, asked, &[]).0, code, "never ignored: {asked}");
+        assert_eq!(
+            get(port, path, &[]).0,
+            code,
+            "unknown parameters are rejected: {path}"
+        );
     }
     assert_eq!(
         get(port, "/v1/status", &[]).0,
         404,
-        "the control API is not here"
+        "the control API is not exposed"
     );
     let (_, _, headers) = get(port, "/api/v1/software", &["--head"]);
     assert!(
@@ -319,13 +323,13 @@ fn download_matches_dcat_record() {
     town.nodes[0].start_with(&[("KREISNETZ_ASSETS__STEWARD", "false")]);
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
-    let port = with_portal(&mut town.nodes[1]);
+    let port = restart_with_web(&mut town.nodes[1]);
     let base = format!("http://127.0.0.1:{port}");
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
     let node = std::fs::read_to_string(luechow.home.join("drafts/node.toml")).unwrap();
-    luechow.draft(
+    luechow.write_draft(
         "node",
         &node.replacen(
             "title = ",
@@ -340,7 +344,7 @@ fn download_matches_dcat_record() {
         &table,
     )
     .unwrap();
-    luechow.draft("haushalt", BUDGET);
+    luechow.write_draft("haushalt", BUDGET);
     luechow.publish();
 
     let turtle = get(port, "/dcat/catalog.ttl", &[]).2;
@@ -354,13 +358,13 @@ fn download_matches_dcat_record() {
             || turtle.contains(&format!("dcat:byteSize {}", table.len()))
     );
     let fetched = town.folder().join("geholt.csv");
-    let curl = |more: &[&str]| {
+    let curl = |extra: &[&str]| {
         let mut curl = Command::new("curl");
         curl.args(["--silent", "--fail", "--speed-time", CURL_STALL, "--output"])
             .arg(&fetched)
-            .args(more)
+            .args(extra)
             .arg(&address);
-        assert!(curl.status().unwrap().success(), "{more:?}");
+        assert!(curl.status().unwrap().success(), "{extra:?}");
         std::fs::read(&fetched).unwrap()
     };
     assert_eq!(curl(&[]), table.as_bytes());
@@ -397,20 +401,20 @@ fn download_matches_dcat_record() {
     }
 
     wait_for("the table at the neighbour", || {
-        !uelzen.finds("Haushalt").is_empty()
+        !uelzen.search("Haushalt").is_empty()
     });
-    uelzen.draft("digitalstrategie", STRATEGY);
+    uelzen.write_draft("digitalstrategie", STRATEGY);
     uelzen.publish();
     let of_uelzen = uelzen
         .run(&["export", "dcat", "--publisher", "uelzen"])
         .ok()
-        .out;
+        .stdout;
     assert!(
         of_uelzen.contains(&format!("dcat:accessURL <{base}/dcat/entry/haushalt>")),
         "{of_uelzen}"
     );
     assert!(
         !of_uelzen.contains("downloadURL"),
-        "Uelzen has no list of the files and promises none: {of_uelzen}"
+        "no download URLs without the manifest: {of_uelzen}"
     );
 }

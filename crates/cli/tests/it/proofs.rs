@@ -3,15 +3,15 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::foreign::curl;
+use crate::interop::curl;
 use crate::prerequisites::python;
-use crate::town::{Node, Ran, Town, service, wait_for};
+use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
 /// Number of positions at which a proof is corrupted.
 const FLIPS: usize = 50;
 
 /// Runs `verify` without any home.
-fn verify(folder: &Path, arguments: &[&str]) -> Ran {
+fn verify(folder: &Path, arguments: &[&str]) -> CommandOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
     command
         .arg("verify")
@@ -27,34 +27,34 @@ fn verify(folder: &Path, arguments: &[&str]) -> Ran {
 }
 
 /// Starts two counties. The second witnesses the first by publishing after receiving its catalog.
-fn witnessed() -> Town {
-    let town = Town::of(2);
+fn witnessed_town() -> Town {
+    let town = Town::started(2);
     for node in &town.nodes {
         node.wait_peers(1);
     }
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    uelzen.draft("landraeume", &service("LandRäume"));
-    uelzen.draft("radweg", &service("Radweg"));
+    uelzen.write_draft("landraeume", &service("LandRäume"));
+    uelzen.write_draft("radweg", &service("Radweg"));
     uelzen.publish();
     wait_for("the entry", || {
         luechow
-            .finds("LandRäume")
+            .search("LandRäume")
             .contains(&"uelzen/landraeume".to_owned())
     });
-    luechow.draft("fahrdienst", &service("Fahrdienst"));
+    luechow.write_draft("fahrdienst", &service("Fahrdienst"));
     luechow.publish();
     town
 }
 
-fn proof(node: &Node, reference: &str, file: &Path) -> Ran {
+fn proof(node: &Node, reference: &str, file: &Path) -> CommandOutput {
     node.run(&["proof", reference, "-o", file.to_str().unwrap(), "--json"])
 }
 
 #[test]
 fn proof_verifies_without_home() {
-    let mut town = witnessed();
+    let mut town = witnessed_town();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("kuubu.proof");
     let luechow = &town.nodes[1];
@@ -90,7 +90,7 @@ fn proof_verifies_without_home() {
         luechow
             .run(&["show", "uelzen/landraeume", "--all"])
             .ok()
-            .out
+            .stdout
             .contains("witnessed by 1 other county")
     );
     assert_eq!(
@@ -166,16 +166,16 @@ fn proof_verifies_without_home() {
 
 #[test]
 #[ignore = "needs Python"]
-fn python_verifies_a_proof_and_refuses_it_with_one_byte_flipped_anywhere() {
+fn python_verifies_proof_and_rejects_corruption() {
     let python = python();
-    let town = witnessed();
+    let town = witnessed_town();
     let folder = tempfile::tempdir().unwrap();
     let [entry, absent] = ["entry.proof", "absent.proof"].map(|name| folder.path().join(name));
     proof(&town.nodes[1], "uelzen/landraeume", &entry).ok();
     proof(&town.nodes[1], "uelzen/nichts", &absent).ok();
     let script =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/tests/foreign/verify_proof.py");
-    let told = |files: &[PathBuf]| {
+    let run_python = |files: &[PathBuf]| {
         let output = Command::new(&python)
             .arg(&script)
             .args(files)
@@ -186,7 +186,7 @@ fn python_verifies_a_proof_and_refuses_it_with_one_byte_flipped_anywhere() {
             String::from_utf8(output.stdout).unwrap() + &String::from_utf8_lossy(&output.stderr),
         )
     };
-    let (good, text) = told(&[entry.clone(), absent]);
+    let (good, text) = run_python(&[entry.clone(), absent]);
     assert!(good, "{text}");
     assert!(
         text.contains("verified: 03360 lists landraeume, seq 1, 1 witness"),
@@ -198,11 +198,11 @@ fn python_verifies_a_proof_and_refuses_it_with_one_byte_flipped_anywhere() {
     );
 
     let bytes = std::fs::read(&entry).unwrap();
-    let flipped: Vec<PathBuf> = places(bytes.len())
+    let flipped: Vec<PathBuf> = flip_positions(bytes.len())
         .into_iter()
-        .map(|(place, bit)| flip(&bytes, place, bit, folder.path()))
+        .map(|(offset, bit)| flip(&bytes, offset, bit, folder.path()))
         .collect();
-    let (good, text) = told(&flipped);
+    let (good, text) = run_python(&flipped);
     assert!(!good);
     assert_eq!(text.matches("refused: ").count(), FLIPS, "{text}");
     for file in &flipped {
@@ -211,25 +211,25 @@ fn python_verifies_a_proof_and_refuses_it_with_one_byte_flipped_anywhere() {
     }
 }
 
-fn flip(bytes: &[u8], place: usize, bit: u32, folder: &Path) -> PathBuf {
+fn flip(bytes: &[u8], offset: usize, bit: u32, folder: &Path) -> PathBuf {
     let mut bad = bytes.to_vec();
-    bad[place] ^= 1 << bit;
-    let file = folder.join(format!("byte-{place}-bit-{bit}.proof"));
+    bad[offset] ^= 1 << bit;
+    let file = folder.join(format!("byte-{offset}-bit-{bit}.proof"));
     std::fs::write(&file, bad).unwrap();
     file
 }
 
 /// Returns pseudorandom byte offsets and bits to flip, deterministic for a given length (xorshift,
 /// Marsaglia 2003).
-fn places(length: usize) -> std::collections::BTreeMap<usize, u32> {
+fn flip_positions(length: usize) -> std::collections::BTreeMap<usize, u32> {
     let mut state = 0x2026_1123_u64;
-    let mut places = std::collections::BTreeMap::new();
-    while places.len() < FLIPS {
+    let mut flip_positions = std::collections::BTreeMap::new();
+    while flip_positions.len() < FLIPS {
         state ^= state << 13;
         state ^= state >> 7;
         state ^= state << 17;
-        let place = usize::try_from(state % length as u64).unwrap();
-        places.insert(place, u32::try_from(state >> 32).unwrap() % 8);
+        let offset = usize::try_from(state % length as u64).unwrap();
+        flip_positions.insert(offset, u32::try_from(state >> 32).unwrap() % 8);
     }
-    places
+    flip_positions
 }

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::town::{Node, Town, service, wait_for};
 
 /// Headers of a form submission forwarded by the county's web server.
-const BROWSER: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
+const BROWSER_HEADERS: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
     Sec-Fetch-Site: same-origin\r\nRemote-User: m.müller\r\n\
     Content-Type: application/x-www-form-urlencoded\r\n";
 const CONTACT: &str = "contact-role=Fachdienst+Verkehr&contact-email=Verkehr@kreis.example";
@@ -47,7 +47,7 @@ fn get(node: &Node, form: &str) -> String {
         node,
         "proposals.sock",
         &format!("GET /contribute/{form}"),
-        BROWSER,
+        BROWSER_HEADERS,
         "",
     );
     assert_eq!(status, 200, "{page}");
@@ -60,14 +60,14 @@ fn post(node: &Node, form: &str, body: &str, expected: u16) -> String {
         node,
         "proposals.sock",
         &format!("POST /contribute/{form}"),
-        BROWSER,
+        BROWSER_HEADERS,
         body,
     );
     assert_eq!(status, expected, "{page}");
     page
 }
 
-fn asset(title: &str) -> String {
+fn asset_form(title: &str) -> String {
     let description = "Die Wartezeit sank von vierzig auf zwölf Minuten. ".repeat(4);
     format!(
         "title={title}&summary=Termine der Zulassungsstelle selbst buchen&type=guide&\
@@ -79,7 +79,7 @@ fn data(node: &Node, words: &[&str]) -> Value {
     node.run(&[words, &["--json"]].concat()).ok().json()["data"].take()
 }
 
-fn waiting(node: &Node) -> Vec<Value> {
+fn pending_proposals(node: &Node) -> Vec<Value> {
     let list = data(node, &["draft", "list"]);
     list["proposals"]
         .as_array()
@@ -95,7 +95,7 @@ fn proposal_needs_review_and_omits_author() {
     let county = &town.nodes[0];
     for _double_click in 0..2 {
         assert!(
-            post(county, "asset?lang=en", &asset("Termine"), 303)
+            post(county, "asset?lang=en", &asset_form("Termine"), 303)
                 .contains("location: /contribute/thanks?lang=en")
         );
     }
@@ -111,18 +111,18 @@ fn proposal_needs_review_and_omits_author() {
             "de",
         ])
         .ok()
-        .out;
+        .stdout;
     for expected in ["m.müller", "Leitfaden", "Personenbezug (privacy)"] {
         assert!(shown.contains(expected), "{shown}");
     }
-    assert_eq!(waiting(county), ["termine"]);
+    assert_eq!(pending_proposals(county), ["termine"]);
     assert_eq!(
         county.run(&["status", "--json"]).json()["data"]["proposals"],
         1
     );
 
     let taken = data(county, &["draft", "take", "termine"]);
-    assert!(waiting(county).is_empty());
+    assert!(pending_proposals(county).is_empty());
     let mut draft = fs::read_to_string(county.home.join("drafts/termine.toml")).unwrap();
     assert!(!draft.contains("müller") && !county.log().contains("müller"));
     for (key, empty, answer) in [
@@ -142,7 +142,7 @@ fn proposal_needs_review_and_omits_author() {
             &format!("\n{key} = {answer}"),
         );
     }
-    county.draft("termine", &draft);
+    county.write_draft("termine", &draft);
     county.publish();
     let entry = data(county, &["show", "termine"]);
     assert!(
@@ -155,15 +155,15 @@ fn proposal_needs_review_and_omits_author() {
 
     // A published slug stays reserved even after its draft is deleted.
     fs::remove_file(county.home.join("drafts/termine.toml")).unwrap();
-    post(county, "asset", &asset("Termine"), 303);
-    assert_eq!(waiting(county), ["termine-2"]);
+    post(county, "asset", &asset_form("Termine"), 303);
+    assert_eq!(pending_proposals(county), ["termine-2"]);
 }
 
 #[test]
 fn adoption_and_request_publish_as_proposed() {
     let town = town_with_forms(2);
     let (county, neighbour) = (&town.nodes[0], &town.nodes[1]);
-    neighbour.draft("rufbus", &service("Rufbus"));
+    neighbour.write_draft("rufbus", &service("Rufbus"));
     neighbour.publish();
     let form = format!("adoption?ref={}%2Frufbus", neighbour.slug);
     wait_for("the solution", || {
@@ -196,7 +196,7 @@ fn adoption_and_request_publish_as_proposed() {
 fn form_keeps_input_and_marks_errors() {
     let town = town_with_forms(1);
     let county = &town.nodes[0];
-    let wrong = asset("Termine")
+    let wrong = asset_form("Termine")
         .replace("3.600,50", "\"><script>")
         .replace("Verkehr@", "max.muster@")
         .replace("&type=guide", "");
@@ -213,22 +213,26 @@ fn form_keeps_input_and_marks_errors() {
     }
     assert!(page.contains("\"mobility\" checked") && page.contains("zwölf Minuten"));
 
-    let page = post(county, "asset", &(asset("Termine") + "&add=cost"), 200);
+    let page = post(county, "asset", &(asset_form("Termine") + "&add=cost"), 200);
     assert!(page.contains("3.600,50") && page.contains("costs-2-eur") && !page.contains("costs-3"));
     assert!(!post(county, "asset", "costs-7-eur=&add=cost", 200).contains("costs-8"));
-    assert!(waiting(county).is_empty());
+    assert!(pending_proposals(county).is_empty());
 }
 
 #[test]
 fn proposing_needs_login_and_same_origin() {
     let town = town_with_forms(1);
-    let (county, line, body) = (&town.nodes[0], "POST /contribute/asset", &asset("Termine"));
+    let (county, line, body) = (
+        &town.nodes[0],
+        "POST /contribute/asset",
+        &asset_form("Termine"),
+    );
     let status = |from, to| {
         send(
             county,
             "proposals.sock",
             line,
-            &BROWSER.replace(from, to),
+            &BROWSER_HEADERS.replace(from, to),
             body,
         )
         .0
@@ -257,10 +261,19 @@ fn proposing_needs_login_and_same_origin() {
     }
     post(county, "asset", &"x".repeat(64 * 1024 + 1), 413);
     post(county, "thanks", body, 405);
-    assert_eq!(send(county, "page.sock", line, BROWSER, body).0, 405);
-    let (_, page) = send(county, "page.sock", "GET /contribute/asset", BROWSER, "");
+    assert_eq!(
+        send(county, "page.sock", line, BROWSER_HEADERS, body).0,
+        405
+    );
+    let (_, page) = send(
+        county,
+        "page.sock",
+        "GET /contribute/asset",
+        BROWSER_HEADERS,
+        "",
+    );
     assert!(!page.contains("method=\"post\""));
-    assert!(waiting(county).is_empty());
+    assert!(pending_proposals(county).is_empty());
 
     assert!(get(county, "asset").contains("referrer-policy: same-origin"));
     assert_eq!(status("Sec-Fetch-Site", "Other"), 303);
@@ -275,10 +288,10 @@ fn proposals_are_unique_capped_and_expire() {
     let mut town = town_with_forms(1);
     let county = &town.nodes[0];
     for title in ["../County", "Proposals", "???", "!!!"] {
-        post(county, "asset", &asset(title), 303);
+        post(county, "asset", &asset_form(title), 303);
     }
     assert_eq!(
-        waiting(county),
+        pending_proposals(county),
         ["county-2", "proposals-2", "vorschlag", "vorschlag-2"]
     );
     county
@@ -291,14 +304,14 @@ fn proposals_are_unique_capped_and_expire() {
     for number in 4..100 {
         fs::write(folder.join(format!("{number}.toml")), "").unwrap();
     }
-    assert!(post(county, "asset", &asset("Termine"), 429).contains("zwölf Minuten"));
+    assert!(post(county, "asset", &asset_form("Termine"), 429).contains("zwölf Minuten"));
     county.run(&["draft", "discard", "vorschlag", "--yes"]).ok();
 
     let mut restart_after = |days| {
         town.nodes[0].stop();
-        town.pass_days(days);
+        town.advance_days(days);
         town.nodes[0].start();
-        town.nodes[0].wait_answers();
+        town.nodes[0].wait_responsive();
     };
     restart_after(88);
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 99);

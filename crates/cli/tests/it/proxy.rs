@@ -38,8 +38,8 @@ struct Proxy {
 }
 
 impl Proxy {
-    fn before(node: SocketAddr, authority: &Path) -> Self {
-        let tls = tls(authority);
+    fn start(node: SocketAddr, authority: &Path) -> Self {
+        let tls = tls_acceptor(authority);
         let cut_after = Arc::new(AtomicU64::new(0));
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(1)
@@ -53,7 +53,7 @@ impl Proxy {
             loop {
                 let (client, _) = listener.accept().await.unwrap();
                 let (tls, cut) = (tls.clone(), Arc::clone(&cut));
-                tokio::spawn(async move { pass(client, node, tls, &cut).await });
+                tokio::spawn(async move { serve_client(client, node, tls, &cut).await });
             }
         });
         Self {
@@ -65,15 +65,15 @@ impl Proxy {
 }
 
 /// Writes a CA certificate to `authority` and returns a TLS acceptor for `NAME` signed by that CA.
-pub(crate) fn tls(authority: &Path) -> TlsAcceptor {
-    tls_with(
+pub(crate) fn tls_acceptor(authority: &Path) -> TlsAcceptor {
+    tls_acceptor_with(
         authority,
         CertificateParams::new(vec![NAME.to_owned()]).unwrap(),
     )
 }
 
-/// Like [`tls`], with the names and dates of `server`.
-pub(crate) fn tls_with(authority: &Path, server: CertificateParams) -> TlsAcceptor {
+/// Like [`tls_acceptor`], with the names and dates of `server`.
+pub(crate) fn tls_acceptor_with(authority: &Path, server: CertificateParams) -> TlsAcceptor {
     let authority_key = KeyPair::generate().unwrap();
     let mut params = CertificateParams::new(Vec::new()).unwrap();
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -94,7 +94,12 @@ pub(crate) fn tls_with(authority: &Path, server: CertificateParams) -> TlsAccept
     TlsAcceptor::from(Arc::new(config))
 }
 
-async fn pass(mut client: TcpStream, node: SocketAddr, tls: TlsAcceptor, cut_after: &AtomicU64) {
+async fn serve_client(
+    mut client: TcpStream,
+    node: SocketAddr,
+    tls: TlsAcceptor,
+    cut_after: &AtomicU64,
+) {
     let mut head = Vec::new();
     while !head.ends_with(b"\r\n\r\n") {
         let Ok(byte) = client.read_u8().await else {
@@ -103,15 +108,15 @@ async fn pass(mut client: TcpStream, node: SocketAddr, tls: TlsAcceptor, cut_aft
         head.push(byte);
     }
     let head = String::from_utf8(head).unwrap();
-    let answer = if !head.contains(PASSWORD) {
+    let response = if !head.contains(PASSWORD) {
         "407 Proxy Authentication Required\r\nProxy-Authenticate: Basic realm=\"Kreis\"\r\nContent-Length: 0"
     } else if !head.starts_with(&format!("CONNECT {NAME}:443 ")) {
         "403 Forbidden\r\nContent-Length: 0"
     } else {
         "200 Connection established"
     };
-    let answer = format!("HTTP/1.1 {answer}\r\n\r\n");
-    if client.write_all(answer.as_bytes()).await.is_err() || !answer.contains(" 200 ") {
+    let response = format!("HTTP/1.1 {response}\r\n\r\n");
+    if client.write_all(response.as_bytes()).await.is_err() || !response.contains(" 200 ") {
         return;
     }
     let Ok(client) = tls.accept(client.compat()).await else {
@@ -124,18 +129,18 @@ async fn pass(mut client: TcpStream, node: SocketAddr, tls: TlsAcceptor, cut_aft
     if limit == 0 {
         let _ = copy_bidirectional(&mut client.compat(), &mut { node }).await;
     } else {
-        cut(client.compat(), node, limit).await;
+        forward_truncated(client.compat(), node, limit).await;
     }
 }
 
 /// Forwards the request in full, but only `limit` bytes of the response.
-async fn cut(client: impl AsyncRead + AsyncWrite, node: TcpStream, limit: u64) {
+async fn forward_truncated(client: impl AsyncRead + AsyncWrite, node: TcpStream, limit: u64) {
     let (mut from_client, mut to_client) = tokio::io::split(client);
     let (from_node, mut to_node) = node.into_split();
-    let mut answers = from_node.take(limit);
+    let mut responses = from_node.take(limit);
     tokio::select! {
         _ = tokio::io::copy(&mut from_client, &mut to_node) => {}
-        _ = tokio::io::copy(&mut answers, &mut to_client) => {}
+        _ = tokio::io::copy(&mut responses, &mut to_client) => {}
     }
 }
 
@@ -154,12 +159,12 @@ fn works_behind_tls_intercepting_proxy() {
     let mut town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
-    let proxy = Proxy::before(https, &authority);
+    let proxy = Proxy::start(https, &authority);
     let [uelzen, luechow] = &mut town.nodes[..] else {
         unreachable!()
     };
     set(uelzen, "network.https_listen", &https.to_string());
-    let address = crate::paper::address_of(uelzen);
+    let address = crate::synthetic::address_of(uelzen);
     let peer_id = address.rsplit('/').next().unwrap();
     // Without private ranges, Lüchow cannot dial Uelzen's loopback addresses directly.
     set(luechow, "network.private_ranges", "[]");
@@ -173,7 +178,7 @@ fn works_behind_tls_intercepting_proxy() {
     uelzen.start();
     let trust = [("SSL_CERT_FILE", authority.to_str().unwrap())];
     luechow.start_with(&trust);
-    luechow.wait_answers();
+    luechow.wait_responsive();
     wait_for("the proxy to refuse the password", || {
         peer(luechow)["unreached"]["reason"] == "proxy_password"
     });
@@ -182,14 +187,14 @@ fn works_behind_tls_intercepting_proxy() {
     fs::write(luechow.home.join("proxy.txt"), "luechow:geheim\n").unwrap();
     luechow.start_with(&trust);
     luechow.wait_peers(1);
-    let way = peer(luechow);
+    let route = peer(luechow);
     assert_eq!(
-        (&way["path"], &way["transport"]),
+        (&route["path"], &route["transport"]),
         (&"proxy".into(), &"https".into())
     );
     write_asset(uelzen, 4, 3_000_000);
     uelzen.publish();
-    luechow.draft("landraeume", &crate::town::service("LandRäume"));
+    luechow.write_draft("landraeume", &crate::town::service("LandRäume"));
     wait_for("Lüchow to be allowed to sign", || {
         luechow
             .run(&["publish", "--yes", "--no-input", "--json"])
@@ -197,12 +202,12 @@ fn works_behind_tls_intercepting_proxy() {
             == 0
     });
     wait_for("Lüchow's catalog at Uelzen", || {
-        !uelzen.finds("LandRäume").is_empty()
+        !uelzen.search("LandRäume").is_empty()
     });
 
     // Truncate long responses from here on.
     proxy.cut_after.store(100_000, Ordering::Relaxed);
-    wait_for("kuubu at Lüchow", || !luechow.finds("kuubu").is_empty());
+    wait_for("kuubu at Lüchow", || !luechow.search("kuubu").is_empty());
     luechow
         .run(&["adopt", "uelzen/kuubu", "--yes", "--no-input", "--json"])
         .ok();
@@ -210,7 +215,7 @@ fn works_behind_tls_intercepting_proxy() {
 }
 
 /// Starts an HTTP server that responds to every request with `file`.
-fn offer(file: Vec<u8>) -> SocketAddr {
+fn serve_file(file: Vec<u8>) -> SocketAddr {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     std::thread::spawn(move || {
@@ -236,14 +241,14 @@ fn imports_bundle_from_url_through_proxy() {
     let path = bundle.to_str().unwrap();
     town.nodes[0].run(&["export", "bundle", "-o", path]).ok();
     let authority = town.folder().join("authority.pem");
-    let proxy = Proxy::before(offer(fs::read(&bundle).unwrap()), &authority);
+    let proxy = Proxy::start(serve_file(fs::read(&bundle).unwrap()), &authority);
     let import = |name: &str| {
         let url = format!("https://{name}/kreise.bundle");
         let mut command = town.nodes[1].command(&["import", &url, "--check", "--json"]);
         let proxy = format!("http://luechow:geheim@{}", proxy.address);
         command.env("KREISNETZ_PROXY__URL", proxy);
         let ran = command.env("SSL_CERT_FILE", &authority).output().unwrap();
-        crate::town::Ran::from(ran)
+        crate::town::CommandOutput::from(ran)
     };
     let imported = import(NAME).ok().json();
     assert_eq!(imported["data"]["catalogs"]["refused"], 0, "{imported}");

@@ -16,11 +16,11 @@ fn messages(node: &Node) -> Vec<String> {
 
 #[test]
 fn recall_notifies_adopters_and_blocks_adoption() {
-    let town = Town::of(4);
+    let town = Town::started(4);
     let [publisher, adopter, other, latecomer] = &town.nodes[..] else {
         panic!("four nodes")
     };
-    publisher.draft("landraeume", &service("LandRäume"));
+    publisher.write_draft("landraeume", &service("LandRäume"));
     publisher.publish();
     for node in [adopter, other] {
         wait_for(&format!("the entry at {}", node.slug), || {
@@ -76,11 +76,11 @@ fn recall_notifies_adopters_and_blocks_adoption() {
             .is_some_and(|items| items.len() == 2)
     });
     // Nodes that never adopted the entry keep no copy, so `show` reports the withdrawal.
-    wait_for("the recall at who never used it", || {
+    wait_for("the recall at a non-adopter", || {
         latecomer.run(&["show", REF, "--json"]).code == 4
     });
     // The draft still exists, but publishing another entry must not revive it.
-    publisher.draft("rufbus", &service("Rufbus"));
+    publisher.write_draft("rufbus", &service("Rufbus"));
     publisher.publish();
     wait_for("the next entry", || {
         latecomer.run(&["show", "uelzen/rufbus", "--json"]).code == 0
@@ -119,7 +119,7 @@ fn recall_notifies_adopters_and_blocks_adoption() {
 
 #[test]
 fn withdrawn_entry_can_still_be_recalled() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let [publisher, adopter] = &town.nodes[..] else {
         panic!("two nodes")
     };

@@ -7,7 +7,7 @@ pub(crate) struct Recipe(String);
 
 impl Recipe {
     /// `manual` is relative to the repository. The section ends at the next heading.
-    pub(crate) fn of(manual: &str, heading: &str) -> Self {
+    pub(crate) fn load(manual: &str, heading: &str) -> Self {
         let path = Path::new(env!("CARGO_MANIFEST_DIR"))
             .join("../..")
             .join(manual);

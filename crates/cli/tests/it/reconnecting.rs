@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use crate::line::Line;
+use crate::forwarder::Forwarder;
 use crate::town::{Node, Town, free_port, wait_for};
 
 /// Maps each connected peer to the time it connected.
-fn connected(node: &Node) -> BTreeMap<String, String> {
+fn connected_peers(node: &Node) -> BTreeMap<String, String> {
     let answer = node.run(&["peers", "--json"]).json();
     let items = answer["data"]["items"]
         .as_array()
@@ -22,7 +22,7 @@ fn connected(node: &Node) -> BTreeMap<String, String> {
 
 /// Founds a network following `docs/founding.md`, with one address per node, and publishes the
 /// drafts created by `init`.
-fn found(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
+fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
     town.found(address);
     for node in &mut town.nodes {
         node.start();
@@ -53,20 +53,24 @@ fn found(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
 #[test]
 fn founders_reconnect_after_outage() {
     let mut town = Town::unfounded(3);
-    let lines: Vec<Line> = town.nodes.iter().map(|node| Line::to(node.port)).collect();
-    found(&mut town, |place, _| {
-        format!("/ip4/127.0.0.1/tcp/{}", lines[place].port)
+    let forwarders: Vec<Forwarder> = town
+        .nodes
+        .iter()
+        .map(|node| Forwarder::start(node.port))
+        .collect();
+    found_and_start(&mut town, |index, _| {
+        format!("/ip4/127.0.0.1/tcp/{}", forwarders[index].port)
     });
     // One brief outage, and one long enough for dial back-off to set in.
     for cut in [0, 20] {
-        let before: Vec<_> = town.nodes.iter().map(connected).collect();
-        lines.iter().for_each(Line::cut);
+        let before: Vec<_> = town.nodes.iter().map(connected_peers).collect();
+        forwarders.iter().for_each(Forwarder::cut);
         sleep(Duration::from_secs(cut));
-        lines.iter().for_each(Line::mend);
-        let mended = Instant::now();
+        forwarders.iter().for_each(Forwarder::restore);
+        let restored = Instant::now();
         for (node, before) in town.nodes.iter().zip(&before) {
             wait_for(&format!("both peers of {} to be back", node.slug), || {
-                let now = connected(node);
+                let now = connected_peers(node);
                 now.len() == 2
                     && now
                         .iter()
@@ -75,7 +79,7 @@ fn founders_reconnect_after_outage() {
         }
         println!(
             "all were connected {:.1} s after a cut of {cut} s",
-            mended.elapsed().as_secs_f64()
+            restored.elapsed().as_secs_f64()
         );
     }
 }
@@ -86,7 +90,7 @@ fn founders_reconnect_after_outage() {
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);
     // The first node is unreachable. It dials one peer over TCP and one over QUIC.
-    found(&mut town, |place, node| match place {
+    found_and_start(&mut town, |index, node| match index {
         0 => format!("/ip4/127.0.0.1/tcp/{}", free_port()),
         1 => format!("/ip4/127.0.0.1/tcp/{}", node.port),
         _ => format!("/ip4/127.0.0.1/udp/{}/quic-v1", node.port),
@@ -97,8 +101,8 @@ fn unresponsive_peer_is_dropped_and_redialled() {
     others.iter().for_each(|node| node.signal("-STOP"));
     let stopped = Instant::now();
     for left in [1, 0] {
-        wait_for("dead peers not to count", || {
-            connected(uelzen).len() <= left
+        wait_for("dead peers to be dropped", || {
+            connected_peers(uelzen).len() <= left
         });
         println!(
             "{left} of two dead peers counted after {:.1} s",

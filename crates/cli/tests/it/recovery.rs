@@ -5,8 +5,8 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::assets::write_asset;
-use crate::backups::holds_all;
-use crate::health::{wait_told, watched};
+use crate::backups::has_all_files;
+use crate::health::{enable_metrics, wait_check_level};
 use crate::portals::get;
 use crate::town::{Node, Town, service, wait_for};
 
@@ -35,7 +35,7 @@ fn deleted_home_recovers_from_sheet() {
     uelzen.run(&["adopt", adopted, "--yes"]).ok();
     uelzen.withdraw("raeume", "recall");
     wait_for("catalog and files at the neighbour", || {
-        holds_all(luechow) && luechow.title("uelzen/raeume").is_none()
+        has_all_files(luechow) && luechow.title("uelzen/raeume").is_none()
     });
     uelzen.recover(&[]).fails(5, "home_in_use");
     uelzen.kill();
@@ -48,10 +48,10 @@ fn deleted_home_recovers_from_sheet() {
     uelzen.start();
     uelzen.wait_ready();
     wait_epoch(luechow, &recovered["data"]["epoch"]);
-    wait_for("its own files", || holds_all(uelzen));
+    wait_for("its own files", || has_all_files(uelzen));
     let adoptions = uelzen.run(&["adoptions", "--json"]).ok().json();
     assert_eq!(adoptions["data"]["items"][0]["ref"], adopted, "{adoptions}");
-    assert!(!uelzen.failing().contains(&"foreign_head".into()));
+    assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
     assert!(
         uelzen.home.join("drafts/kuubu.toml").exists(),
         "{recovered}"
@@ -68,14 +68,14 @@ fn deleted_home_recovers_from_sheet() {
     coesfeld.wait_ready();
     uelzen.publish_service("lotse", "Lotse");
     coesfeld.wait_title("uelzen/lotse", "Lotse");
-    wait_for("the files at the third county", || holds_all(coesfeld));
+    wait_for("the files at the third county", || has_all_files(coesfeld));
     let shown = coesfeld.run(&["show", "uelzen/raeume", "--json"]);
-    assert!(shown.out.contains("\"recall\""), "{shown:?}");
+    assert!(shown.stdout.contains("\"recall\""), "{shown:?}");
 }
 
 #[test]
 fn recovers_offline_from_bundle() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let path = |name: &str| town.folder().join(name).display().to_string();
     let (bundle, network) = (path("kreise.bundle"), path("charter.cbor"));
     let uelzen = &mut town.nodes[0];
@@ -106,7 +106,7 @@ fn recovers_offline_from_bundle() {
     uelzen.wait_ready();
     uelzen.publish_service("rufbus", "Rufbus");
     wait_for("the index", || {
-        let mut found = uelzen.finds("Grillplatz");
+        let mut found = uelzen.search("Grillplatz");
         found.sort();
         found == ["uelzen/raeume", "uelzen/rufbus"]
     });
@@ -114,14 +114,14 @@ fn recovers_offline_from_bundle() {
 
 #[test]
 fn key_theft_raises_alarm_and_recovery_reverts_it() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.nodes[0].publish_service("raeume", "Räume");
     town.nodes[0].stop();
-    let mut thief = town.clone_of(0);
+    let mut thief = town.clone_node(0);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
-    let (owner_port, thief_port) = (watched(uelzen), watched(&thief));
+    let (owner_port, thief_port) = (enable_metrics(uelzen), enable_metrics(&thief));
     thief.start();
     thief.wait_ready();
     thief.publish_service("falsch", "Fälschung");
@@ -133,7 +133,7 @@ fn key_theft_raises_alarm_and_recovery_reverts_it() {
 
     uelzen.start();
     uelzen.wait_ready();
-    wait_told(uelzen, owner_port, "foreign_head", 1);
+    wait_check_level(uelzen, owner_port, "foreign_head", 1);
     assert!(
         get(owner_port, "/metrics", &[])
             .2
@@ -150,7 +150,7 @@ fn key_theft_raises_alarm_and_recovery_reverts_it() {
         "kreisnetz recover",
         "kreisnetz acknowledge",
     ] {
-        assert!(status.out.contains(word), "{word}: {status:?}");
+        assert!(status.stdout.contains(word), "{word}: {status:?}");
     }
     uelzen.publish_service("lotse", "Lotse");
     uelzen.stop();
@@ -167,15 +167,15 @@ fn key_theft_raises_alarm_and_recovery_reverts_it() {
     }
 
     thief.start();
-    thief.wait_answers();
-    wait_told(&thief, thief_port, "moved", 2);
+    thief.wait_responsive();
+    wait_check_level(&thief, thief_port, "moved", 2);
     assert_eq!(thief.status()["keys"]["moved"], true);
     assert!(
         get(thief_port, "/metrics", &[])
             .2
             .contains("kreisnetz_moved 1\n")
     );
-    thief.draft("noch-eins", &service("Noch eine Fälschung"));
+    thief.write_draft("noch-eins", &service("Noch eine Fälschung"));
     thief
         .run(&["publish", "--yes", "--json"])
         .fails(23, "moved");

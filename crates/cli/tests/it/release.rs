@@ -43,7 +43,7 @@ fn verify_after(steps: &str) -> Result<(), String> {
 
 #[test]
 #[ignore = "needs ssh-keygen"]
-fn a_release_counts_only_as_two_different_maintainers_signed_it() {
+fn release_needs_two_maintainer_signatures() {
     assert_eq!(verify_after("sign coesfeld"), Ok(()));
     assert_eq!(verify_after("sign loerrach; sign stranger"), Ok(()));
     for (steps, refusal) in [
@@ -64,7 +64,7 @@ fn a_release_counts_only_as_two_different_maintainers_signed_it() {
         ("sign coesfeld; touch dist/kreisnetz_9.deb", "is not listed"),
         ("sign \"$RELEASE\"", "lies in the repository"),
     ] {
-        let said = verify_after(steps).unwrap_err();
-        assert!(said.contains(refusal), "{steps}: {said}");
+        let error = verify_after(steps).unwrap_err();
+        assert!(error.contains(refusal), "{steps}: {error}");
     }
 }

@@ -4,15 +4,15 @@ use crate::town::{Town, service, wait_for};
 
 #[test]
 fn entry_survives_publisher_loss_and_restart() {
-    let mut town = Town::of(8);
+    let mut town = Town::started(8);
     for node in &town.nodes {
         node.wait_peers(3);
     }
-    town.nodes[0].draft("landraeume", &service("LandRäume"));
+    town.nodes[0].write_draft("landraeume", &service("LandRäume"));
     town.nodes[0].publish();
     for node in &town.nodes {
         wait_for(&format!("the entry at {}", node.slug), || {
-            node.finds("Grillplatz") == ["uelzen/landraeume"]
+            node.search("Grillplatz") == ["uelzen/landraeume"]
         });
         let shown = node
             .run(&["show", "uelzen/landraeume", "--json"])
@@ -29,14 +29,14 @@ fn entry_survives_publisher_loss_and_restart() {
     town.nodes[0].kill();
     for node in &town.nodes[1..] {
         assert_eq!(
-            node.finds("Grillplatz"),
+            node.search("Grillplatz"),
             ["uelzen/landraeume"],
             "{}",
             node.slug
         );
     }
     for node in &mut town.nodes[1..] {
-        assert_eq!(node.stop(), 0, "an orderly stop ends with 0");
+        assert_eq!(node.stop(), 0, "a graceful shutdown exits with 0");
     }
     for node in &mut town.nodes {
         node.start();
@@ -44,7 +44,7 @@ fn entry_survives_publisher_loss_and_restart() {
     for node in &town.nodes {
         node.wait_ready();
         assert_eq!(
-            node.finds("Grillplatz"),
+            node.search("Grillplatz"),
             ["uelzen/landraeume"],
             "{}",
             node.slug
@@ -60,15 +60,15 @@ fn entry_survives_publisher_loss_and_restart() {
 
 #[test]
 fn withdrawal_replicates_with_reason() {
-    let town = Town::of(3);
+    let town = Town::started(3);
     for node in &town.nodes {
         node.wait_peers(2);
     }
-    town.nodes[0].draft("landraeume", &service("LandRäume"));
+    town.nodes[0].write_draft("landraeume", &service("LandRäume"));
     town.nodes[0].publish();
     for node in &town.nodes {
         wait_for("the entry", || {
-            node.finds("Grillplatz") == ["uelzen/landraeume"]
+            node.search("Grillplatz") == ["uelzen/landraeume"]
         });
     }
     town.nodes[0]
@@ -82,7 +82,7 @@ fn withdrawal_replicates_with_reason() {
         ])
         .ok();
     for node in &town.nodes {
-        wait_for("the withdrawal", || node.finds("Grillplatz").is_empty());
+        wait_for("the withdrawal", || node.search("Grillplatz").is_empty());
         let document = node
             .run(&["show", "uelzen/landraeume", "--json"])
             .fails(4, "withdrawn");
@@ -95,17 +95,17 @@ fn withdrawal_replicates_with_reason() {
 
 #[test]
 fn publisher_sees_adopters() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     for node in &town.nodes {
         node.wait_peers(1);
     }
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    uelzen.draft("landraeume", &service("LandRäume"));
+    uelzen.write_draft("landraeume", &service("LandRäume"));
     uelzen.publish();
     wait_for("the entry", || {
-        luechow.finds("Grillplatz") == ["uelzen/landraeume"]
+        luechow.search("Grillplatz") == ["uelzen/landraeume"]
     });
     let adopted = luechow.run(&[
         "adopt",

@@ -1,9 +1,9 @@
 //! Effects of settings on a running node. Settings that change a command's output are in `flags`.
 
 use crate::assets::write_asset;
-use crate::health::{wait_told, watched};
+use crate::health::{enable_metrics, wait_check_level};
 use crate::portals::get;
-use crate::town::{Node, Town, free_port, service, through, wait_for};
+use crate::town::{Node, Town, free_port, service, wait_for, wrap_command};
 
 fn set(node: &Node, settings: &[(&str, &str)]) {
     for (key, value) in settings {
@@ -14,7 +14,7 @@ fn set(node: &Node, settings: &[(&str, &str)]) {
 #[test]
 fn settings_take_effect() {
     let mut town = Town::founded(2);
-    let (metrics, web) = (watched(&town.nodes[1]), free_port());
+    let (metrics, web) = (enable_metrics(&town.nodes[1]), free_port());
     set(
         &town.nodes[1],
         &[
@@ -43,7 +43,7 @@ fn settings_take_effect() {
 
     write_asset(uelzen, 4, 2_000_000);
     uelzen.publish();
-    wait_for("the asset", || !node.finds("kuubu").is_empty());
+    wait_for("the asset", || !node.search("kuubu").is_empty());
     let refused = node.run(&["adopt", "uelzen/kuubu", "--yes", "--json"]);
     assert!(
         refused
@@ -52,10 +52,10 @@ fn settings_take_effect() {
             .contains("assets.total")
     );
 
-    wait_told(node, metrics, "no_peers", 0);
+    wait_check_level(node, metrics, "no_peers", 0);
     set(node, &[("health.peers_min", "2")]);
     node.signal("-HUP");
-    wait_told(node, metrics, "no_peers", 1);
+    wait_check_level(node, metrics, "no_peers", 1);
 }
 
 #[test]
@@ -75,11 +75,11 @@ fn connection_limits_are_enforced() {
         town.nodes.iter_mut().for_each(Node::start);
         for other in &town.nodes[1..] {
             other.wait_ready();
-            other.draft("raeume", &service("Räume"));
+            other.write_draft("raeume", &service("Räume"));
             other.publish();
         }
         let node = &town.nodes[0];
-        wait_for("both catalogs", || node.finds("Grillplatz").len() == 2);
+        wait_for("both catalogs", || node.search("Grillplatz").len() == 2);
         let status = node.run(&["status", "--json"]).json();
         assert_eq!(status["data"]["peers"]["connected"], 1, "{settings:?}");
     }
@@ -87,12 +87,12 @@ fn connection_limits_are_enforced() {
 
 #[test]
 fn head_renews_after_a_week() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.nodes[0].publish();
     for node in &mut town.nodes {
         node.stop();
     }
-    town.pass_days(8);
+    town.advance_days(8);
     town.nodes[1].start();
     town.nodes[1].wait_ready();
     let node = &mut town.nodes[0];
@@ -103,7 +103,7 @@ fn head_renews_after_a_week() {
 /// Loopback is always trusted as a reverse proxy, so this test needs a second address.
 #[test]
 #[ignore = "needs user namespaces"]
-fn https_proxies_decides_whose_header_counts() {
+fn trusts_forwarded_for_only_from_https_proxies() {
     // Exceeds the per-address limit on concurrent requests until the node logs the sender.
     let script = r#"ip link set lo up && ip address add 10.9.0.1/32 dev lo || exit
         "$@" 2>"$LOG" & node=$!
@@ -119,7 +119,7 @@ fn https_proxies_decides_whose_header_counts() {
         set(node, &[("network.https_proxies", proxies)]);
         let path = node.home.join(format!("{sender}log"));
         let wrapper = ["unshare", "-rn", "sh", "-c", script, "sh"];
-        let mut command = through(&wrapper, &node.command(&["run"]));
+        let mut command = wrap_command(&wrapper, &node.command(&["run"]));
         command.env("LOG", &path).output().unwrap();
         let log = std::fs::read_to_string(&path).unwrap();
         let line = log

@@ -8,24 +8,24 @@ use std::process::{Child, Command};
 use kreisnetz_identity::RecoveryKey;
 use regex::Regex;
 
-use crate::own_machine::files_below;
+use crate::host::list_files;
 use crate::terminal::Terminal;
-use crate::town::{Node, Ran, Town, through};
+use crate::town::{CommandOutput, Node, Town, wrap_command};
 
 const LEAVE_ALTERNATE_SCREEN: &str = "\u{1b}[?1049l";
 
 /// Returns an uninitialised county and its `init` command, without the sheet flags.
-fn county() -> (Town, Command) {
+fn uninitialised_county() -> (Town, Command) {
     let town = Town::unfounded(1);
     let network = town.folder().join("charter.cbor");
     let charter =
-        kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::real(), "testnet");
+        kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::production(), "testnet");
     fs::write(&network, charter.encode()).unwrap();
     let init = town.nodes[0].init_command("03360", &network);
     (town, init)
 }
 
-fn key_in(text: &str) -> String {
+fn extract_key(text: &str) -> String {
     let groups = Regex::new("[0-9A-Z]{5}( [0-9A-Z]{5}){7}").unwrap();
     let key = groups
         .find(text)
@@ -33,7 +33,7 @@ fn key_in(text: &str) -> String {
     key.as_str().to_owned()
 }
 
-fn recover(node: &Node, sheets: &[&Path]) -> Ran {
+fn recover(node: &Node, sheets: &[&Path]) -> CommandOutput {
     let mut command = node.command(&["recover", "--offline", "--yes", "--no-input", "--json"]);
     for sheet in sheets {
         command.arg("--sheet").arg(sheet);
@@ -42,15 +42,15 @@ fn recover(node: &Node, sheets: &[&Path]) -> Ran {
 }
 
 /// Starts a command in a terminal, with its stdout and stderr in the returned file.
-fn in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBuf) {
+fn spawn_in_terminal(town: &Town, command: &Command) -> (Terminal, Child, PathBuf) {
     let path = town.folder().join("output");
     let log = File::create(&path).unwrap();
-    let (terminal, child) = Terminal::of(command, log.try_clone().unwrap().into(), log.into());
+    let (terminal, child) = Terminal::spawn(command, log.try_clone().unwrap().into(), log.into());
     (terminal, child, path)
 }
 
 /// Asserts that no file contains the recovery key, or the root key's seed in raw or hex form.
-fn assert_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
+fn assert_key_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
     let seed = key.parse::<RecoveryKey>().unwrap().root_key().seed();
     let raw: String = seed.iter().map(|byte| format!("\\x{byte:02x}")).collect();
     let forms = format!(
@@ -69,70 +69,70 @@ fn assert_absent(key: &str, files: impl IntoIterator<Item = PathBuf>) {
 }
 
 fn home_files(node: &Node) -> impl Iterator<Item = PathBuf> {
-    files_below(&node.home)
+    list_files(&node.home)
         .into_iter()
         .map(|file| node.home.join(file))
 }
 
 #[test]
 fn init_and_recover_in_a_terminal() {
-    let (town, init) = county();
+    let (town, init) = uninitialised_county();
     let node = &town.nodes[0];
-    let (mut terminal, mut child, log) = in_terminal(&town, &init);
-    let key = key_in(&terminal.until("Written down?"));
+    let (mut terminal, mut child, log) = spawn_in_terminal(&town, &init);
+    let key = extract_key(&terminal.read_until("Written down?"));
     let groups: Vec<&str> = key.split(' ').collect();
-    terminal.types("");
-    terminal.until("of the key:");
-    terminal.types("wrong");
-    terminal.until("That does not match");
-    terminal.types("");
-    assert_eq!(key_in(&terminal.until("Written down?")), key);
-    terminal.types("");
-    terminal.until(LEAVE_ALTERNATE_SCREEN);
-    let asked = terminal.until("of the key:");
-    let number: usize = asked.split(' ').rev().nth(3).unwrap().parse().unwrap();
+    terminal.send_line("");
+    terminal.read_until("of the key:");
+    terminal.send_line("wrong");
+    terminal.read_until("That does not match");
+    terminal.send_line("");
+    assert_eq!(extract_key(&terminal.read_until("Written down?")), key);
+    terminal.send_line("");
+    terminal.read_until(LEAVE_ALTERNATE_SCREEN);
+    let prompt = terminal.read_until("of the key:");
+    let number: usize = prompt.split(' ').rev().nth(3).unwrap().parse().unwrap();
     assert!(
         !node.home.join("store.redb").exists(),
         "nothing is created before the check"
     );
-    terminal.types(groups[number - 1]);
+    terminal.send_line(groups[number - 1]);
     assert!(
         child.wait().unwrap().success(),
         "{:?}",
         fs::read_to_string(&log)
     );
-    assert_absent(&key, home_files(node).chain([log]));
+    assert_key_absent(&key, home_files(node).chain([log]));
 
     let recover = node.command(&["recover", "--offline", "--yes"]);
-    let (mut terminal, mut child, log) = in_terminal(&town, &recover);
-    terminal.until("Recovery key");
-    terminal.types(&key.to_lowercase());
+    let (mut terminal, mut child, log) = spawn_in_terminal(&town, &recover);
+    terminal.read_until("Recovery key");
+    terminal.send_line(&key.to_lowercase());
     assert!(
         child.wait().unwrap().success(),
         "{:?}",
         fs::read_to_string(&log)
     );
     assert!(node.status()["keys"]["epoch"].as_u64() > Some(1));
-    assert_absent(&key, home_files(node).chain([log]));
+    assert_key_absent(&key, home_files(node).chain([log]));
 }
 
 #[test]
 fn ctrl_c_clears_key_from_screen() {
-    let (town, init) = county();
-    let (mut terminal, mut child, _) = in_terminal(&town, &init);
-    terminal.until("Written down?");
-    terminal.interrupts();
-    terminal.until(LEAVE_ALTERNATE_SCREEN);
+    let (town, init) = uninitialised_county();
+    let (mut terminal, mut child, _) = spawn_in_terminal(&town, &init);
+    terminal.read_until("Written down?");
+    terminal.send_ctrl_c();
+    terminal.read_until(LEAVE_ALTERNATE_SCREEN);
     assert!(!child.wait().unwrap().success());
     assert!(!town.nodes[0].home.join("store.redb").exists());
 }
 
 #[test]
 fn headless_init_needs_sheet_file() {
-    let (town, init) = county();
-    let refused = Ran::from(through(&["setsid", "--wait"], &init).output().unwrap());
+    let (town, init) = uninitialised_county();
+    let refused = CommandOutput::from(wrap_command(&["setsid", "--wait"], &init).output().unwrap());
     assert!(
-        refused.code == 2 && refused.err.contains("--sheet"),
+        refused.code == 2 && refused.stderr.contains("--sheet"),
         "{refused:?}"
     );
     let network = town.folder().join("charter.cbor");
@@ -146,8 +146,8 @@ fn mistyped_and_foreign_sheets_are_refused() {
     let sheet = fs::read_to_string(node.sheet()).unwrap();
     let mode = fs::metadata(node.sheet()).unwrap().permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
-    let key = key_in(&sheet);
-    assert_absent(&key, home_files(node));
+    let key = extract_key(&sheet);
+    assert_key_absent(&key, home_files(node));
 
     // The first character of the fifth group.
     let mut typo = key.clone();
@@ -161,7 +161,7 @@ fn mistyped_and_foreign_sheets_are_refused() {
 
     let foreign = recover(node, &[town.nodes[1].sheet().as_ref()]);
     foreign.fails(5, "already_initialised");
-    let foreign_key = key_in(&fs::read_to_string(town.nodes[1].sheet()).unwrap());
+    let foreign_key = extract_key(&fs::read_to_string(town.nodes[1].sheet()).unwrap());
     fs::write(&mistyped, foreign_key).unwrap();
     recover(node, &[&mistyped]).fails(20, "signature_invalid");
     assert_eq!(node.status()["keys"]["epoch"], 1);
@@ -169,10 +169,10 @@ fn mistyped_and_foreign_sheets_are_refused() {
 
 #[test]
 fn two_of_three_sheets_recover_home() {
-    let (town, mut init) = county();
+    let (town, mut init) = uninitialised_county();
     let node = &town.nodes[0];
     init.args(["--root-keys", "2/3", "--lang", "de", "--json", "--sheet"]);
-    let made = Ran::from(init.arg(town.folder().join("blatt.html")).output().unwrap());
+    let made = CommandOutput::from(init.arg(town.folder().join("blatt.html")).output().unwrap());
     let made = made.ok().json();
     let [first, second, third] = [1, 2, 3].map(|n| town.folder().join(format!("blatt-{n}.html")));
     let page = fs::read_to_string(&second).unwrap();

@@ -4,13 +4,13 @@ use std::io::Write;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use crate::town::{Node, Town, service, through, wait_for};
+use crate::town::{Node, Town, service, wait_for, wrap_command};
 
 /// Runs a command in a terminal using script(1), answers its prompt and returns the terminal
 /// output.
-fn at_terminal(node: &Node, arguments: &[&str], answer: &str) -> String {
+fn run_in_terminal(node: &Node, arguments: &[&str], answer: &str) -> String {
     let log = node.home.join("terminal.log");
-    let mut command = through(
+    let mut command = wrap_command(
         &[
             "sh",
             "-c",
@@ -36,43 +36,43 @@ fn at_terminal(node: &Node, arguments: &[&str], answer: &str) -> String {
 
 #[test]
 fn signing_needs_confirmation() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let entries = || {
         uelzen.run(&["status", "--json"]).json()["data"]["catalog"]["entries"]
             .as_u64()
             .unwrap()
     };
-    uelzen.draft("raeume", &service("LandRäume"));
+    uelzen.write_draft("raeume", &service("LandRäume"));
     let refused = uelzen.run(&["publish", "--json"]).fails(2, "missing_input");
     assert_eq!(refused["error"]["context"]["flag"], "--yes");
-    let seen = at_terminal(uelzen, &["publish"], "n");
+    let seen = run_in_terminal(uelzen, &["publish"], "n");
     assert!(
         seen.contains("raeume") && seen.contains("Sign it?"),
         "{seen}"
     );
     assert_eq!(entries(), 0);
-    at_terminal(uelzen, &["publish"], "y");
+    run_in_terminal(uelzen, &["publish"], "y");
     assert!(entries() > 0);
     let before = entries();
     uelzen
         .run(&["withdraw", "raeume", "--reason", "mistake", "--json"])
         .fails(2, "missing_input");
     assert!(
-        at_terminal(uelzen, &["withdraw", "raeume", "--reason", "mistake"], "")
+        run_in_terminal(uelzen, &["withdraw", "raeume", "--reason", "mistake"], "")
             .contains("Sign it?"),
-        "no answer is none"
+        "an empty answer declines"
     );
     assert_eq!(entries(), before);
 }
 
 #[test]
 fn change_during_prompt_aborts_signing() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    uelzen.draft("raeume", &service("LandRäume"));
+    uelzen.write_draft("raeume", &service("LandRäume"));
     uelzen.publish();
     wait_for("the entry", || {
         luechow.run(&["show", "uelzen/raeume", "--json"]).code == 0
@@ -83,7 +83,7 @@ fn change_during_prompt_aborts_signing() {
     let stage =
         || luechow.run(&["adoptions", "--json"]).ok().json()["data"]["items"][0]["stage"].clone();
 
-    let changed = after_a_colleague(
+    let changed = confirm_after_change(
         luechow,
         &["adopt", "uelzen/raeume", "--effort-days", "7"],
         || {
@@ -103,11 +103,11 @@ fn change_during_prompt_aborts_signing() {
     assert!(changed.contains("no longer what was shown"), "{changed}");
     assert_eq!(stage(), "ended");
 
-    let changed = after_a_colleague(
+    let changed = confirm_after_change(
         uelzen,
         &["withdraw", "raeume", "--reason", "mistake"],
         || {
-            uelzen.draft("raeume", &service("LandRäume und Säle"));
+            uelzen.write_draft("raeume", &service("LandRäume und Säle"));
             uelzen.publish();
         },
     );
@@ -115,12 +115,12 @@ fn change_during_prompt_aborts_signing() {
     uelzen.run(&["show", "uelzen/raeume", "--json"]).ok();
 }
 
-/// Runs a command in a terminal, calls `colleague` while the prompt is open, then confirms. Returns
+/// Runs a command in a terminal, calls `change` while the prompt is open, then confirms. Returns
 /// the terminal output.
-fn after_a_colleague(node: &Node, arguments: &[&str], colleague: impl FnOnce()) -> String {
+fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) -> String {
     let log = node.home.join("colleague.log");
     let seen = || String::from_utf8_lossy(&std::fs::read(&log).unwrap_or_default()).into_owned();
-    let mut command = through(
+    let mut command = wrap_command(
         &[
             "sh",
             "-c",
@@ -134,8 +134,8 @@ fn after_a_colleague(node: &Node, arguments: &[&str], colleague: impl FnOnce()) 
         .stdout(Stdio::null())
         .spawn()
         .unwrap();
-    wait_for("the question", || seen().contains("Sign it?"));
-    colleague();
+    wait_for("the prompt", || seen().contains("Sign it?"));
+    change();
     running.stdin.take().unwrap().write_all(b"y\n").unwrap();
     running.wait().unwrap();
     let text = seen();
@@ -150,12 +150,12 @@ fn publishes_right_after_start_without_peers() {
     // One fast start is enough to pass, since tests running in parallel may slow down the other
     // attempts.
     let is_fast = |round: u32| {
-        uelzen.draft("raeume", &service(&format!("Räume {round}")));
-        let began = Instant::now();
+        uelzen.write_draft("raeume", &service(&format!("Räume {round}")));
+        let started = Instant::now();
         uelzen.start();
-        uelzen.wait_answers();
+        uelzen.wait_responsive();
         let published = uelzen.run(&["publish", "--yes"]).ok();
-        let elapsed = began.elapsed();
+        let elapsed = started.elapsed();
         println!("published {elapsed:.2?} after the start");
         assert!(
             format!("{published:?}").contains("No other node is known to hold this yet"),
@@ -169,13 +169,13 @@ fn publishes_right_after_start_without_peers() {
 
 #[test]
 fn publish_reports_peer_with_new_head() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     town.nodes[1].publish();
     let uelzen = &town.nodes[0];
     let mut round = 0;
     wait_for("a holder within the short wait", || {
         round += 1;
-        uelzen.draft("raeume", &service(&format!("Räume {round}")));
+        uelzen.write_draft("raeume", &service(&format!("Räume {round}")));
         let published = uelzen.run(&["publish", "--yes", "--json"]).ok().json();
         published["data"]["held_by"][0]["slug"] == "luechow-dannenberg"
     });
@@ -183,30 +183,30 @@ fn publish_reports_peer_with_new_head() {
 
 #[test]
 fn publishes_after_ten_years() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     town.nodes[0].publish_service("raeume", "Räume");
     for node in &mut town.nodes {
         assert_eq!(node.stop(), 0);
     }
-    town.pass_days(3_653);
+    town.advance_days(3_653);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     let published = town.nodes[0].publish_service("rufbus", "Rufbus");
     assert_eq!(published["epoch"], 1);
     town.nodes[1].wait_title("uelzen/raeume", "Räume");
     wait_for("the new entry in the search", || {
-        town.nodes[1].finds("Rufbus") == ["uelzen/rufbus"]
+        town.nodes[1].search("Rufbus") == ["uelzen/rufbus"]
     });
 }
 
 #[test]
 fn deleted_store_stops_signing() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let node = &town.nodes[0];
     node.publish_service("erster", "Erster Dienst");
     std::fs::remove_file(node.home.join("store.redb")).unwrap();
-    node.draft("zweiter", &service("Zweiter Dienst"));
+    node.write_draft("zweiter", &service("Zweiter Dienst"));
     node.run(&["publish", "--yes", "--no-input", "--json"])
         .fails(41, "store_damaged");
-    assert!(node.failing().contains(&"files_lost".to_owned()));
+    assert!(node.failing_checks().contains(&"files_lost".to_owned()));
 }

@@ -7,18 +7,18 @@ use serde_json::Value;
 
 use crate::assets::{adopt, wait_known};
 use crate::portals::get;
-use crate::town::{COUNTIES, Node, Town, copy, free_port, wait_for};
+use crate::town::{COUNTIES, Node, Town, copy_home, free_port, wait_for};
 
 const KUUBU: &str = "uelzen/kuubu";
 
 /// Copies a county's demo drafts to a node, except those that refer to other counties.
-fn take_demo_content(node: &Node, county: &str) {
+fn copy_demo_content(node: &Node, county: &str) {
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");
     for file in fs::read_dir(content.join(county)).unwrap() {
         let path = file.unwrap().path();
         let slug = path.file_stem().unwrap().to_str().unwrap();
         if path.is_dir() {
-            copy(&path, &node.home.join("drafts").join(slug));
+            copy_home(&path, &node.home.join("drafts").join(slug));
             continue;
         }
         let text = fs::read_to_string(&path).unwrap();
@@ -27,7 +27,7 @@ fn take_demo_content(node: &Node, county: &str) {
             COUNTIES.iter().any(names)
         };
         if slug != "county" && (county == node.slug || !text.lines().any(is_foreign)) {
-            node.draft(slug, &text);
+            node.write_draft(slug, &text);
         }
     }
 }
@@ -50,11 +50,16 @@ fn wait_copies(node: &Node, count: u64) {
 fn assert_found_as_silent(node: &Node) {
     let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
     let hits = found["data"]["items"].as_array().unwrap();
-    assert!(hits.len() > 6, "there is no competition: {found}");
+    assert!(hits.len() > 6, "too few hits to test the ranking: {found}");
     let hit = hits[..3].iter().find(|hit| hit["ref"] == KUUBU);
-    let hit = hit.unwrap_or_else(|| panic!("{:?}", node.finds("ehrenamt")));
+    let hit = hit.unwrap_or_else(|| panic!("{:?}", node.search("ehrenamt")));
     assert!(hit["silent_since"].is_string(), "{hit}");
-    assert!(node.run(&["show", KUUBU]).ok().out.contains("silent since"));
+    assert!(
+        node.run(&["show", KUUBU])
+            .ok()
+            .stdout
+            .contains("silent since")
+    );
 }
 
 #[track_caller]
@@ -62,8 +67,9 @@ fn assert_listed_as_silent(port: u16) {
     let (_, _, page) = get(port, "/entries?q=ehrenamt", &["-H", "Accept-Language: de"]);
     let (_, hits) = page.split_once("class=\"list hits\"").unwrap();
     let mut first = hits.split("<li").skip(1).take(3);
-    let is_it = |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("verstummt seit");
-    assert!(first.any(is_it), "{hits}");
+    let is_silent_kuubu =
+        |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("verstummt seit");
+    assert!(first.any(is_silent_kuubu), "{hits}");
 }
 
 #[test]
@@ -79,9 +85,9 @@ fn entries_and_files_outlive_publisher_and_stewards() {
     );
     set(&town.nodes[adopter], "assets.steward", "false");
     set(&town.nodes[adopter], "network.inbound", "false");
-    take_demo_content(&town.nodes[0], "uelzen");
+    copy_demo_content(&town.nodes[0], "uelzen");
     for (_, county) in &COUNTIES[1..] {
-        take_demo_content(&town.nodes[survivor], county);
+        copy_demo_content(&town.nodes[survivor], county);
     }
     town.nodes.iter_mut().for_each(Node::start);
     for node in &town.nodes {
@@ -101,7 +107,7 @@ fn entries_and_files_outlive_publisher_and_stewards() {
     assert_eq!(copies(&town.nodes[survivor]), 3, "confirmations are stored");
 
     // The steward claims to have the files, but sends wrong bytes.
-    town.pass_days(2);
+    town.advance_days(2);
     town.nodes[steward].start_with(&[("KREISNETZ_TEST_FILES", "corrupt")]);
     for place in [adopter, survivor] {
         town.nodes[place].start();
@@ -116,7 +122,7 @@ fn entries_and_files_outlive_publisher_and_stewards() {
     // is on a node behind a firewall. After 400 days, that node goes offline too.
     set(&town.nodes[survivor], "assets.steward", "true");
     for (days, (ags, slug)) in [30, 368, 3_250].into_iter().zip(&COUNTIES[4..]) {
-        town.pass_days(days);
+        town.advance_days(days);
         if days == 3_250 {
             // None of the charter's addresses is reachable any more.
             town.nodes[survivor].port = free_port();
@@ -136,20 +142,20 @@ fn entries_and_files_outlive_publisher_and_stewards() {
         let entry = town.nodes[survivor]
             .run(&["show", "coesfeld/node", "--json"])
             .ok()
-            .out;
+            .stdout;
         let peer = entry
             .split('"')
             .find(|word| word.starts_with("12D3"))
             .unwrap();
         let at = town.nodes[survivor].port;
         let known = format!("[\"/ip4/127.0.0.1/udp/{at}/quic-v1/p2p/{peer}\"]");
-        town.join_after(ags, slug, |node| set(node, "network.bootstrap", &known));
+        town.join_with(ags, slug, |node| set(node, "network.bootstrap", &known));
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {
             let shown = newcomer.run(&["show", KUUBU, "--json"]).json();
             let counts = &shown["data"]["adopters"];
             (counts["confirmed"] == 1 || counts["unconfirmed"] == 1)
-                && newcomer.finds("ehrenamt").len() > 6
+                && newcomer.search("ehrenamt").len() > 6
         });
         assert_found_as_silent(&newcomer);
         assert_found_as_silent(&town.nodes[survivor]);
@@ -159,7 +165,7 @@ fn entries_and_files_outlive_publisher_and_stewards() {
         assert!(adopted["fetched_bytes"].as_u64() > Some(0), "{adopted}");
         assert!(
             !town.nodes[survivor]
-                .failing()
+                .failing_checks()
                 .contains(&"part_failed".to_owned())
         );
         newcomer.stop();
@@ -173,7 +179,7 @@ fn substitutes_replace_unreachable_stewards() {
     // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);
     for (_, county) in COUNTIES {
-        take_demo_content(&town.nodes[0], county);
+        copy_demo_content(&town.nodes[0], county);
     }
     town.nodes[..4].iter_mut().for_each(Node::start);
     town.nodes[..4].iter().for_each(Node::wait_ready);

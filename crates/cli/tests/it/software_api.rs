@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::portals::{SOFTWARE, get, with_portal};
+use crate::portals::{SOFTWARE, get, restart_with_web};
 use crate::prerequisites::python;
 use crate::town::{Town, wait_for};
 
@@ -39,7 +39,7 @@ impl Portal {
     /// Requests `path`, asserts the status and records the response for validation against
     /// `schema`.
     #[track_caller]
-    fn answers(&self, path: &str, status: u16, schema: &str, more: &[&str]) -> Value {
+    fn request(&self, path: &str, status: u16, schema: &str, more: &[&str]) -> Value {
         let (code, kind, body) = get(self.0, &format!("/api/v1{path}"), more);
         let expected = if schema == "Error" {
             "application/problem+json"
@@ -47,16 +47,16 @@ impl Portal {
             "application/json"
         };
         assert_eq!((code, kind.as_str()), (status, expected), "{path}: {body}");
-        let answer: Value = serde_json::from_str(&body).unwrap();
+        let response: Value = serde_json::from_str(&body).unwrap();
         self.1
             .borrow_mut()
-            .push((path.to_owned(), schema.to_owned(), answer.clone()));
-        answer
+            .push((path.to_owned(), schema.to_owned(), response.clone()));
+        response
     }
 
     #[track_caller]
     fn software(&self, query: &str) -> Value {
-        self.answers(&format!("/software{query}"), 200, "SoftwareList", &[])
+        self.request(&format!("/software{query}"), 200, "SoftwareList", &[])
     }
 
     /// Returns the sorted repository URLs of one result page.
@@ -76,24 +76,24 @@ impl Portal {
 
 #[test]
 #[ignore = "needs Python"]
-fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
-    let mut town = Town::of(2);
-    town.nodes[0].draft("kuubu", SOFTWARE);
+fn responses_match_schema() {
+    let mut town = Town::started(2);
+    town.nodes[0].write_draft("kuubu", SOFTWARE);
     town.nodes[0].publish();
     for (slug, state, more) in OTHER {
         let draft = SOFTWARE
             .replace("KUUBU", slug)
             .replace("state = \"operation\"", state);
-        town.nodes[1].draft(
+        town.nodes[1].write_draft(
             slug,
             &draft.replace("repository = \"https://code.example/uelzen/kuubu\"", more),
         );
     }
     town.nodes[1].publish();
     wait_for("the entry at the neighbour", || {
-        !town.nodes[1].finds("kuubu").is_empty()
+        !town.nodes[1].search("kuubu").is_empty()
     });
-    let portal = Portal(with_portal(&mut town.nodes[1]), RefCell::default());
+    let portal = Portal(restart_with_web(&mut town.nodes[1]), RefCell::default());
     let [kuubu, bank, old] = [
         "https://code.example/uelzen/kuubu",
         "https://code.example/lk/mitfahrbank.git",
@@ -144,7 +144,7 @@ fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
 
     let item = &first["data"][0];
     assert_eq!(
-        &portal.answers(
+        &portal.request(
             &format!("/software/{}", item["id"].as_str().unwrap()),
             200,
             "Software",
@@ -152,7 +152,7 @@ fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
         ),
         item
     );
-    let publishers = portal.answers(
+    let publishers = portal.request(
         "/publishers?all=true&page[size]=100&from=2020-01-01T00:00:00Z",
         200,
         "PublisherList",
@@ -163,55 +163,55 @@ fn every_answer_about_software_keeps_the_schema_of_the_api_that_it_names() {
         for name in ["id", "alternativeId"] {
             let path = format!("/publishers/{}", publisher[name].as_str().unwrap());
             assert_eq!(
-                &portal.answers(&path, 200, "Publisher", &[]),
+                &portal.request(&path, 200, "Publisher", &[]),
                 publisher,
                 "{name}"
             );
         }
     }
-    refuses(&portal);
-    keeps_the_schema(&portal.1.borrow());
+    check_error_responses(&portal);
+    assert_match_schema(&portal.1.borrow());
 }
 
 /// Validates all responses with Python's jsonschema.
-fn keeps_the_schema(answers: &[(String, String, Value)]) {
+fn assert_match_schema(responses: &[(String, String, Value)]) {
     let python = python();
-    assert!(answers.len() > 30, "{}", answers.len());
+    assert!(responses.len() > 30, "{}", responses.len());
     let script = concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/../../testnet/tests/foreign/json_schema.py"
     );
-    let mut judge = Command::new(python)
+    let mut validator = Command::new(python)
         .arg(script)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
         .unwrap();
-    let asked =
-        json!({ "schemas": serde_json::from_str::<Value>(API).unwrap(), "answers": answers });
-    judge
+    let input =
+        json!({ "schemas": serde_json::from_str::<Value>(API).unwrap(), "answers": responses });
+    validator
         .stdin
         .take()
         .unwrap()
-        .write_all(asked.to_string().as_bytes())
+        .write_all(input.to_string().as_bytes())
         .unwrap();
-    let judged = judge.wait_with_output().unwrap();
+    let output = validator.wait_with_output().unwrap();
     assert!(
-        judged.status.success(),
+        output.status.success(),
         "{}",
-        String::from_utf8_lossy(&judged.stdout)
+        String::from_utf8_lossy(&output.stdout)
     );
 }
 
-fn refuses(portal: &Portal) {
-    let nobody = "00000000-0000-4000-8000-000000000000";
+fn check_error_responses(portal: &Portal) {
+    let unknown_id = "00000000-0000-4000-8000-000000000000";
     for path in [
-        &format!("/software/{nobody}"),
-        &format!("/publishers/{nobody}"),
+        &format!("/software/{unknown_id}"),
+        &format!("/publishers/{unknown_id}"),
         "/software/kuubu",
         "/catalogs",
     ] {
-        portal.answers(path, 404, "Error", &[]);
+        portal.request(path, 404, "Error", &[]);
     }
     for query in [
         "page[size]=0",
@@ -222,18 +222,18 @@ fn refuses(portal: &Portal) {
         "seite=2",
     ] {
         for list in ["software", "publishers"] {
-            let refused = portal.answers(&format!("/{list}?{query}"), 422, "Error", &[]);
+            let refused = portal.request(&format!("/{list}?{query}"), 422, "Error", &[]);
             assert_eq!(refused["status"], 422, "{refused}");
         }
     }
-    portal.answers("/publishers?url=https://code.example/", 422, "Error", &[]);
-    portal.answers(
+    portal.request("/publishers?url=https://code.example/", 422, "Error", &[]);
+    portal.request(
         "/software",
         405,
         "Error",
         &["--request", "POST", "--data", "x"],
     );
-    portal.answers(
+    portal.request(
         "/software",
         421,
         "Error",

@@ -26,13 +26,13 @@ fn messages(node: &Node) -> Vec<Value> {
         .collect()
 }
 
-fn operate(node: &Node, reference: &str) {
+fn adopt_in_operation(node: &Node, reference: &str) {
     wait_for("the entry to adopt", || node.title(reference).is_some());
     let stage = ["--stage", "operation", "--operating-model", "saas", "--yes"];
     node.run(&[&["adopt", reference], &stage[..]].concat()).ok();
 }
 
-fn run(node: &Node, words: &[String]) -> crate::town::Ran {
+fn run(node: &Node, words: &[String]) -> crate::town::CommandOutput {
     let mut command = node.command(&words.iter().map(String::as_str).collect::<Vec<_>>());
     command
         .args(["--yes", "--json"])
@@ -58,7 +58,7 @@ fn assert_editable(node: &Node, slug: &str) {
 
 #[test]
 fn one_county_absorbs_another() {
-    let mut town = Town::of(3);
+    let mut town = Town::started(3);
     let [old, successor, adopter] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -66,8 +66,8 @@ fn one_county_absorbs_another() {
     old.publish_service("rufbus", "Rufbus Uelzen");
     successor.publish_service("rufbus", "Rufbus Wendland");
     adopter.publish_service("markt", "Marktplatz");
-    operate(adopter, "uelzen/kuubu");
-    operate(old, "coesfeld/markt");
+    adopt_in_operation(adopter, "uelzen/kuubu");
+    adopt_in_operation(old, "coesfeld/markt");
     successor.wait_title("uelzen/nachnutzung-markt", "Marktplatz in Uelzen");
     let early = ["publish", "--from", "uelzen", "--yes", "--json"];
     successor.run(&early).fails(2, "usage");
@@ -77,12 +77,12 @@ fn one_county_absorbs_another() {
     for node in [&*old, &*successor] {
         let (_, row) = manual.split_once(&format!("| {} | `", node.slug)).unwrap();
         let draft = fs::read_to_string(node.home.join("drafts/county.toml")).unwrap();
-        node.draft(
+        node.write_draft(
             "county",
             &format!("{draft}\n{}\n", row.split('`').next().unwrap()),
         );
     }
-    let recipe = Recipe::of(MANUAL, "One county absorbs another").replace("SHEET", &old.sheet());
+    let recipe = Recipe::load(MANUAL, "One county absorbs another").replace("SHEET", &old.sheet());
     let old = RefCell::new(old);
     recipe.run(|county, words| {
         if words[0] == "recover" {
@@ -104,7 +104,7 @@ fn one_county_absorbs_another() {
     let epoch = |node| data(node, &["show", "uelzen/county"])["signed"]["epoch"].as_u64();
     wait_for("the last head", || epoch(adopter) > Some(1));
     wait_for("one hit", || {
-        adopter.finds("kuubu") == ["luechow-dannenberg/kuubu"]
+        adopter.search("kuubu") == ["luechow-dannenberg/kuubu"]
     });
     let shown = data(adopter, &["show", "uelzen/kuubu"]);
     assert_eq!(shown["ref"], "luechow-dannenberg/kuubu");
@@ -117,7 +117,7 @@ fn one_county_absorbs_another() {
     assert_eq!(users.as_array().unwrap().len(), 1);
     assert_eq!(users[0]["publisher"]["slug"], "luechow-dannenberg");
     assert!(messages(adopter).contains(&"continued".into()));
-    let watched = adopter.run(&["watch", "--count", "1"]).ok().out;
+    let watched = adopter.run(&["watch", "--count", "1"]).ok().stdout;
     assert!(
         watched.contains("\tcontinued\tluechow-dannenberg/kuubu"),
         "{watched}"
@@ -126,7 +126,7 @@ fn one_county_absorbs_another() {
     // The adopter fetches the old version by its old reference, then updates to the successor's
     // version.
     let draft = fs::read_to_string(successor.home.join("drafts/kuubu.toml")).unwrap();
-    successor.draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
+    successor.write_draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
     successor.publish();
     wait_for("the new version", || {
         messages(adopter).contains(&"new_version".into())
@@ -154,7 +154,7 @@ fn one_county_absorbs_another() {
         "personal-data",
         "--dry-run",
     ];
-    let warnings = successor.run(&erase).ok().err;
+    let warnings = successor.run(&erase).ok().stderr;
     assert!(
         warnings.contains("does not erase uelzen/kuubu"),
         "{warnings}"
@@ -163,7 +163,7 @@ fn one_county_absorbs_another() {
     // The old recovery sheet can still be used to withdraw an old entry.
     old.recover(&[]).ok();
     old.start();
-    old.wait_answers();
+    old.wait_responsive();
     old.withdraw("kuubu", "recall");
     wait_for("the recall", || {
         adopter.run(&["show", "uelzen/kuubu@2.1.0"]).code != 0
@@ -172,7 +172,7 @@ fn one_county_absorbs_another() {
 
 #[test]
 fn new_identity_inherits_entries() {
-    let mut town = Town::of(3);
+    let mut town = Town::started(3);
     let vouch = |town: &Town, id: &str| {
         for node in &town.nodes[..3] {
             wait_for("a vouch", || node.run(&["vouch", id, "--yes"]).code == 0);
@@ -189,7 +189,7 @@ fn new_identity_inherits_entries() {
     town.nodes[3].publish_service("rufbus", "Rufbus");
     let old_id = id(&town.nodes[3]);
     vouch(&town, &old_id);
-    operate(&town.nodes[0], "celle/kuubu");
+    adopt_in_operation(&town.nodes[0], "celle/kuubu");
     let mut old = town.nodes.remove(3);
     old.run(&["vouch", "uelzen", "--yes"]).ok();
     wait_for("the old identity's vouch", || {
@@ -206,7 +206,7 @@ fn new_identity_inherits_entries() {
         new.title(&format!("{old_id}/vouch-03360")).is_some()
     });
     // The asset is copied later, once the old identity is hidden.
-    let recipe = Recipe::of(MANUAL, "The sheet is lost or stolen").replace("NEW_ID", &new_id);
+    let recipe = Recipe::load(MANUAL, "The sheet is lost or stolen").replace("NEW_ID", &new_id);
     recipe.run(|county, mut words| {
         if county == "celle" {
             words.extend(["rufbus", "vouch-03360"].map(str::to_owned));
@@ -230,22 +230,22 @@ fn new_identity_inherits_entries() {
     wait_for("the message", || messages(adopter) == ["new_identity"]);
     assert_eq!(data(new, &["show", "kuubu"])["adopters"]["confirmed"], 1);
     assert!(adopter.title("celle/vouch-03360").is_some());
-    wait_for("one hit", || adopter.finds("kuubu") == ["celle/kuubu"]);
+    wait_for("one hit", || adopter.search("kuubu") == ["celle/kuubu"]);
     adopter.run(&["adopt", "celle/kuubu", "--yes"]).ok();
     assert!(messages(adopter).is_empty());
 }
 
 #[test]
 fn confirming_changes_only_the_county_entry() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     town.nodes[0].publish_service("rufbus", "Rufbus");
     town.nodes[0].stop();
-    town.pass_days(367);
+    town.advance_days(367);
     let node = &mut town.nodes[0];
-    let is_reminded = |node: &Node| node.failing().contains(&"entries_old".to_owned());
+    let is_reminded = |node: &Node| node.failing_checks().contains(&"entries_old".to_owned());
     assert!(is_reminded(node));
     node.start();
-    node.wait_answers();
+    node.wait_responsive();
     let confirmed = node
         .run(&["publish", "--confirm", "--yes", "--json"])
         .ok()

@@ -11,9 +11,9 @@ fn suggested(node: &Node, line: &str) -> Value {
 
 #[test]
 fn commands_suggest_live_entries() {
-    let town = Town::of(2);
+    let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
-    uelzen.draft("kuubu", &service("kuubu"));
+    uelzen.write_draft("kuubu", &service("kuubu"));
     uelzen.publish();
     wait_for("the entry", || {
         neighbour.run(&["show", "uelzen/kuubu"]).code == 0
@@ -52,12 +52,12 @@ fn commands_suggest_live_entries() {
         Value::Null
     );
     let other = neighbour.run(&["show", "rufbus"]);
-    assert!(other.err.contains("search rufbus"), "{other:?}");
+    assert!(other.stderr.contains("search rufbus"), "{other:?}");
 
-    neighbour.draft("nutzung", "kind = \"adoption\"\nabout = \"kuubu\"\n");
+    neighbour.write_draft("nutzung", "kind = \"adoption\"\nabout = \"kuubu\"\n");
     let draft = neighbour.run(&["publish", "nutzung", "--dry-run"]);
     assert!(
-        draft.err.contains("did you mean \"uelzen/kuubu\""),
+        draft.stderr.contains("did you mean \"uelzen/kuubu\""),
         "{draft:?}"
     );
 

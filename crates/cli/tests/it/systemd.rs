@@ -11,7 +11,7 @@ use std::time::Duration;
 use kreisnetz_home::{Home, open_reader};
 use serde_json::Value;
 
-use crate::town::{Node, Ran, Town, service, wait_for};
+use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
 /// The receiving end of `NOTIFY_SOCKET`.
 struct Systemd(UnixDatagram);
@@ -42,7 +42,7 @@ impl Systemd {
         })
     }
 
-    fn hears(&self, text: &str) {
+    fn wait_message(&self, text: &str) {
         wait_for(text, || {
             self.messages().any(|message| message.contains(text))
         });
@@ -64,27 +64,27 @@ fn notifies_start_reload_and_stop() {
     let uelzen = &mut town.nodes[0];
     let reader = open_reader(&Home::new(&uelzen.home)).unwrap();
     let systemd = Systemd::start(uelzen, socket.to_str().unwrap());
-    systemd.hears("EXTEND_TIMEOUT_USEC=");
+    systemd.wait_message("EXTEND_TIMEOUT_USEC=");
     wait_for("Uelzen to wait", || {
         uelzen.log().contains("waiting_for_reader")
     });
     let status = uelzen.run(&["status"]);
-    assert!(status.err.contains("node_starting"), "{status:?}");
+    assert!(status.stderr.contains("node_starting"), "{status:?}");
     assert!(systemd.messages().all(|message| message != "READY=1"));
 
     drop(reader);
-    systemd.hears("READY=1");
+    systemd.wait_message("READY=1");
     assert_eq!(uelzen.run(&["status", "--json"]).json()["source"], "node");
-    systemd.hears("uelzen, connected nodes: 0");
+    systemd.wait_message("uelzen, connected nodes: 0");
     // The reload completes even if the settings are rejected.
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
     uelzen.signal("-HUP");
-    systemd.hears("RELOADING=1\nMONOTONIC_USEC=");
-    systemd.hears("READY=1");
-    systemd.hears("STATUS=degraded");
+    systemd.wait_message("RELOADING=1\nMONOTONIC_USEC=");
+    systemd.wait_message("READY=1");
+    systemd.wait_message("STATUS=degraded");
     uelzen.signal("-TERM");
-    systemd.hears("STOPPING=1");
-    assert_eq!(uelzen.wait_end(), Some(0));
+    systemd.wait_message("STOPPING=1");
+    assert_eq!(uelzen.wait_exit(), Some(0));
 }
 
 #[test]
@@ -93,22 +93,22 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
         let mut town = Town::founded(1);
         let uelzen = &mut town.nodes[0];
         let systemd = Systemd::start(uelzen, &format!("@{}", uelzen.home.display()));
-        systemd.hears("WATCHDOG=1");
-        let order = |order: &str| {
+        systemd.wait_message("WATCHDOG=1");
+        let set_failpoint = |set_failpoint: &str| {
             let next = uelzen.home.join("failpoint.next");
-            fs::write(&next, format!("{write} {order}")).unwrap();
+            fs::write(&next, format!("{write} {set_failpoint}")).unwrap();
             fs::rename(next, uelzen.home.join("failpoint")).unwrap();
         };
-        order("wait");
-        uelzen.draft("landraeume", &service("LandRäume"));
+        set_failpoint("wait");
+        uelzen.write_draft("landraeume", &service("LandRäume"));
         let mut publish = uelzen.command(&["publish", "--yes", "--json"]);
         let mut publish = publish.stdout(Stdio::null()).spawn().unwrap();
         for _ in 0..15 {
-            systemd.hears("WATCHDOG=1");
+            systemd.wait_message("WATCHDOG=1");
         }
 
         let logged = uelzen.log().len();
-        order("hang");
+        set_failpoint("hang");
         wait_for("the stuck part to be named", || {
             let is_named = uelzen.log()[logged..].contains(&format!("part=\"{part}\""));
             systemd.messages().for_each(drop);
@@ -156,7 +156,7 @@ fn signs_with_credential_and_detects_stale_one() {
     uelzen.publish();
     let create = ["backup", "create", &folder, "--json"];
     uelzen.run(&create).fails(24, "key_missing");
-    let made = Ran::from(uelzen.command(&create).envs(variables).output().unwrap());
+    let made = CommandOutput::from(uelzen.command(&create).envs(variables).output().unwrap());
     assert_eq!(made.ok().json()["data"]["signed"], true);
 
     uelzen.stop();
@@ -165,22 +165,22 @@ fn signs_with_credential_and_detects_stale_one() {
         format!("{recovered:?}").contains("systemd-creds encrypt"),
         "{recovered:?}"
     );
-    let stale = Ran::from(uelzen.command(&["run"]).envs(variables).output().unwrap());
+    let stale = CommandOutput::from(uelzen.command(&["run"]).envs(variables).output().unwrap());
     assert!(
-        stale.code == 24 && stale.err.contains("systemd-creds encrypt"),
+        stale.code == 24 && stale.stderr.contains("systemd-creds encrypt"),
         "{stale:?}"
     );
 
     renew();
     uelzen.start_with(&variables);
     uelzen.wait_ready();
-    uelzen.draft("landraeume", &service("LandRäume"));
+    uelzen.write_draft("landraeume", &service("LandRäume"));
     uelzen.publish();
 }
 
 #[test]
 fn warns_about_old_backup() {
-    let mut town = Town::of(1);
+    let mut town = Town::started(1);
     let warns = |town: &Town| failed_check(&town.nodes[0], "backup_old").is_some();
     town.nodes[0].publish();
     town.nodes[0].stop();
@@ -188,11 +188,11 @@ fn warns_about_old_backup() {
         .run(&["config", "set", "backup.dir", "sicherungen"])
         .ok();
     assert!(!warns(&town), "the node is new");
-    town.pass_days(8);
-    assert!(warns(&town), "there never was one");
+    town.advance_days(8);
+    assert!(warns(&town), "no backup exists");
     town.nodes[0].run(&["backup", "create"]).ok();
     assert!(!warns(&town));
-    town.pass_days(8);
+    town.advance_days(8);
     assert!(warns(&town), "it is too old");
     town.nodes[0]
         .run(&["config", "set", "health.backup_max_age", "30d"])
@@ -202,17 +202,17 @@ fn warns_about_old_backup() {
 
 #[test]
 fn rehearsal_rejects_unstartable_backup() {
-    let town = Town::of(1);
+    let town = Town::started(1);
     let (uelzen, scratch) = (&town.nodes[0], town.folder().join("tmp"));
     fs::create_dir(&scratch).unwrap();
     let back_up_and_verify = |folder| {
         uelzen.run(&["config", "set", "backup.dir", folder]).ok();
         uelzen.run(&["backup", "create"]).ok();
         let mut verify = uelzen.command(&["backup", "verify", "--json"]);
-        Ran::from(verify.env("TMPDIR", &scratch).output().unwrap())
+        CommandOutput::from(verify.env("TMPDIR", &scratch).output().unwrap())
     };
     let early = uelzen.run(&["backup", "create", scratch.to_str().unwrap()]);
-    assert!(early.err.contains("no catalog to back up"), "{early:?}");
+    assert!(early.stderr.contains("no catalog to back up"), "{early:?}");
     uelzen.publish();
     assert_eq!(
         back_up_and_verify("montag").ok().json()["data"]["rehearsed"],
@@ -221,7 +221,7 @@ fn rehearsal_rejects_unstartable_backup() {
     fs::write(uelzen.home.join("charter.cbor"), "kaputt").unwrap();
     let failed = back_up_and_verify("dienstag");
     assert!(
-        failed.code != 0 && failed.out.contains("charter.cbor"),
+        failed.code != 0 && failed.stdout.contains("charter.cbor"),
         "{failed:?}"
     );
     assert_eq!(fs::read_dir(&scratch).unwrap().count(), 0);

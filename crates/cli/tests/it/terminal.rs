@@ -7,23 +7,23 @@ use std::process::{Child, Command, Stdio};
 use rustix::fs::{Mode, OFlags};
 use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 
-use crate::town::through;
+use crate::town::wrap_command;
 
 /// The master side of the pseudo-terminal.
 pub(crate) struct Terminal {
-    screen: File,
-    seen: String,
+    master: File,
+    buffered: String,
 }
 
 impl Terminal {
     /// Spawns a command with a new controlling terminal and the given stdout and stderr.
-    pub(crate) fn of(command: &Command, stdout: Stdio, stderr: Stdio) -> (Self, Child) {
-        let screen =
+    pub(crate) fn spawn(command: &Command, stdout: Stdio, stderr: Stdio) -> (Self, Child) {
+        let master =
             openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC).unwrap();
-        grantpt(&screen).unwrap();
-        unlockpt(&screen).unwrap();
-        let name = ptsname(&screen, Vec::new()).unwrap();
-        let wire = rustix::fs::open(
+        grantpt(&master).unwrap();
+        unlockpt(&master).unwrap();
+        let name = ptsname(&master, Vec::new()).unwrap();
+        let slave = rustix::fs::open(
             name,
             OFlags::RDWR | OFlags::NOCTTY | OFlags::CLOEXEC,
             Mode::empty(),
@@ -31,7 +31,7 @@ impl Terminal {
         .unwrap();
         // setsid(1) makes stdin the controlling terminal. The timeout fails the test if a prompt is
         // never answered.
-        let mut command = through(
+        let mut command = wrap_command(
             &[
                 "setsid",
                 "--ctty",
@@ -43,7 +43,7 @@ impl Terminal {
             command,
         );
         let child = command
-            .stdin(wire)
+            .stdin(slave)
             .stdout(stdout)
             .stderr(stderr)
             .env("TERM", "xterm")
@@ -51,8 +51,8 @@ impl Terminal {
             .unwrap();
         (
             Self {
-                screen: screen.into(),
-                seen: String::new(),
+                master: master.into(),
+                buffered: String::new(),
             },
             child,
         )
@@ -60,28 +60,28 @@ impl Terminal {
 
     /// Reads until `text` appears, and returns the output up to and including it. Panics if the
     /// command exits first.
-    pub(crate) fn until(&mut self, text: &str) -> String {
-        let mut part = [0; 1024];
+    pub(crate) fn read_until(&mut self, text: &str) -> String {
+        let mut chunk = [0; 1024];
         loop {
-            if let Some(at) = self.seen.find(text) {
-                let rest = self.seen.split_off(at + text.len());
-                return std::mem::replace(&mut self.seen, rest);
+            if let Some(at) = self.buffered.find(text) {
+                let rest = self.buffered.split_off(at + text.len());
+                return std::mem::replace(&mut self.buffered, rest);
             }
             let count = self
-                .screen
-                .read(&mut part)
-                .unwrap_or_else(|error| panic!("{error}, without {text:?}: {}", self.seen));
-            self.seen.push_str(&String::from_utf8_lossy(&part[..count]));
+                .master
+                .read(&mut chunk)
+                .unwrap_or_else(|error| panic!("{error}, without {text:?}: {}", self.buffered));
+            self.buffered
+                .push_str(&String::from_utf8_lossy(&chunk[..count]));
         }
     }
 
-    /// Presses Ctrl-C.
-    pub(crate) fn interrupts(&mut self) {
-        self.screen.write_all(b"\x03").unwrap();
+    pub(crate) fn send_ctrl_c(&mut self) {
+        self.master.write_all(b"\x03").unwrap();
     }
 
-    pub(crate) fn types(&mut self, line: &str) {
-        self.screen
+    pub(crate) fn send_line(&mut self, line: &str) {
+        self.master
             .write_all(format!("{line}\n").as_bytes())
             .unwrap();
     }

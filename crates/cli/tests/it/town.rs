@@ -15,8 +15,8 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 /// Maximum time without progress. Longer than the reconciliation interval of five minutes.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(400);
-/// `PATIENCE` in seconds, for `curl --speed-time`.
+pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
+/// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
 /// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
@@ -66,24 +66,24 @@ pub(crate) struct Node {
     pub(crate) port: u16,
     pub(crate) program: PathBuf,
     process: Option<Child>,
-    ahead: u32,
+    clock_offset_days: u32,
     /// The uid to run commands as. `None` means the current user.
     pub(crate) user: Option<u32>,
-    disk: Option<Disk>,
+    tmpfs: Option<Tmpfs>,
 }
 
 /// Output and exit code of a command.
 #[derive(Debug)]
-pub(crate) struct Ran {
+pub(crate) struct CommandOutput {
     pub(crate) code: i32,
-    pub(crate) out: String,
-    pub(crate) err: String,
+    pub(crate) stdout: String,
+    pub(crate) stderr: String,
 }
 
-impl Ran {
+impl CommandOutput {
     /// Parses stdout as a single JSON document.
     pub(crate) fn json(&self) -> Value {
-        serde_json::from_str(&self.out).unwrap_or_else(|error| panic!("{error}: {self:?}"))
+        serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("{error}: {self:?}"))
     }
 
     pub(crate) fn ok(self) -> Self {
@@ -101,20 +101,20 @@ impl Ran {
     }
 }
 
-impl From<Output> for Ran {
+impl From<Output> for CommandOutput {
     fn from(output: Output) -> Self {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         Self {
             code: output.status.code().unwrap_or(-1),
-            out: text(&output.stdout),
-            err: text(&output.stderr),
+            stdout: text(&output.stdout),
+            stderr: text(&output.stderr),
         }
     }
 }
 
 impl Town {
     /// Creates a network of `count` nodes, starts them and waits until they are ready.
-    pub(crate) fn of(count: usize) -> Self {
+    pub(crate) fn started(count: usize) -> Self {
         let mut town = Self::founded(count);
         for node in &mut town.nodes {
             node.start();
@@ -127,11 +127,11 @@ impl Town {
 
     /// Creates a network of `count` nodes without starting them.
     pub(crate) fn founded(count: usize) -> Self {
-        Self::founded_by(PROGRAM.as_ref(), count)
+        Self::founded_with(PROGRAM.as_ref(), count)
     }
 
     /// Like [`Self::founded`], but with another build of the program.
-    pub(crate) fn founded_by(program: &Path, count: usize) -> Self {
+    pub(crate) fn founded_with(binary: &Path, count: usize) -> Self {
         let folder = Folder::new();
         let file = folder.path().join("charter.cbor");
         let network = kreisnetz_identity::NetworkId::derive("testnet", &[1; 16]);
@@ -141,9 +141,9 @@ impl Town {
         for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
             std::fs::write(&file, charter.encode()).unwrap();
             let mut node = Node::new(slug, folder.path().join(ags));
-            node.program = program.into();
-            let made = node.init(ags, &file).ok().json();
-            let (peer, port) = (made["data"]["peer_id"].as_str().unwrap(), node.port);
+            node.program = binary.into();
+            let created = node.init(ags, &file).ok().json();
+            let (peer, port) = (created["data"]["peer_id"].as_str().unwrap(), node.port);
             let inception = std::fs::read(node.home.join("identity.cbor")).unwrap();
             let identity = kreisnetz_identity::Identity::verify(&inception, network);
             let mut terms = charter.terms().clone();
@@ -182,25 +182,25 @@ impl Town {
         let file = self.folder.path().join("charter.cbor");
         std::fs::write(
             &file,
-            Chain::unfounded(kreisnetz_identity::NetworkId::real(), "kreisnetz").encode(),
+            Chain::unfounded(kreisnetz_identity::NetworkId::production(), "kreisnetz").encode(),
         )
         .unwrap();
         let text = |path: &Path| path.to_str().unwrap().to_owned();
-        let mut words = Vec::from(["charter", "propose", "-o", &text(&file)].map(str::to_owned));
-        for (place, node) in self.nodes.iter().enumerate() {
-            let made = node.init(COUNTIES[place].0, &file).ok().json();
+        let mut args = Vec::from(["charter", "propose", "-o", &text(&file)].map(str::to_owned));
+        for (index, node) in self.nodes.iter().enumerate() {
+            let created = node.init(COUNTIES[index].0, &file).ok().json();
             node.listen();
-            let peer = made["data"]["peer_id"].as_str().unwrap();
-            words.extend([
+            let peer = created["data"]["peer_id"].as_str().unwrap();
+            args.extend([
                 "--trustee".to_owned(),
                 text(&node.home.join("identity.cbor")),
                 "--address".to_owned(),
-                format!("{}={}/p2p/{peer}", node.slug, address(place, node)),
+                format!("{}={}/p2p/{peer}", node.slug, address(index, node)),
             ]);
         }
         std::fs::remove_file(&file).unwrap();
         self.nodes[0]
-            .run(&words.iter().map(String::as_str).collect::<Vec<_>>())
+            .run(&args.iter().map(String::as_str).collect::<Vec<_>>())
             .ok();
         for node in &self.nodes {
             node.run(&["charter", "take", &text(&file), "--yes", "--no-input"])
@@ -209,9 +209,9 @@ impl Town {
     }
 
     /// Advances the clock by `days` for all commands and nodes started from now on.
-    pub(crate) fn pass_days(&mut self, days: u32) {
+    pub(crate) fn advance_days(&mut self, days: u32) {
         for node in &mut self.nodes {
-            node.ahead += days;
+            node.clock_offset_days += days;
         }
     }
 
@@ -222,30 +222,35 @@ impl Town {
 
     /// Copies a node's home like a machine image. The clone gets its own port and can run alongside
     /// the original.
-    pub(crate) fn clone_of(&self, place: usize) -> Node {
-        let node = &self.nodes[place];
+    pub(crate) fn clone_node(&self, index: usize) -> Node {
+        let node = &self.nodes[index];
         let home = node.home.with_extension("clone");
-        copy(&node.home, &home);
+        copy_home(&node.home, &home);
         let _ = std::fs::remove_dir_all(home.join("run"));
         let mut clone = Node::new(node.slug, home);
-        (clone.ahead, clone.user) = (node.ahead, node.user);
+        (clone.clock_offset_days, clone.user) = (node.clock_offset_days, node.user);
         clone.listen();
         clone
     }
 
     /// Adds a county that is not in the charter, starts its node and waits until it is ready.
     pub(crate) fn join(&mut self, ags: &str, slug: &'static str) {
-        self.join_after(ags, slug, |_| ());
+        self.join_with(ags, slug, |_| ());
     }
 
-    /// Like [`Self::join`], but calls `done` before starting the node.
-    pub(crate) fn join_after(&mut self, ags: &str, slug: &'static str, done: impl FnOnce(&Node)) {
+    /// Like [`Self::join`], but calls `configure` before starting the node.
+    pub(crate) fn join_with(
+        &mut self,
+        ags: &str,
+        slug: &'static str,
+        configure: impl FnOnce(&Node),
+    ) {
         let mut node = Node::new(slug, self.folder.path().join(ags));
-        node.ahead = self.nodes[0].ahead;
+        node.clock_offset_days = self.nodes[0].clock_offset_days;
         node.init(ags, &self.folder.path().join("charter.cbor"))
             .ok();
         node.listen();
-        done(&node);
+        configure(&node);
         node.start();
         node.wait_ready();
         self.nodes.push(node);
@@ -260,13 +265,13 @@ impl Node {
             port: free_port(),
             program: PROGRAM.into(),
             process: None,
-            ahead: 0,
+            clock_offset_days: 0,
             user: None,
-            disk: None,
+            tmpfs: None,
         }
     }
 
-    pub(crate) fn init(&self, ags: &str, network: &Path) -> Ran {
+    pub(crate) fn init(&self, ags: &str, network: &Path) -> CommandOutput {
         let mut command = self.init_command(ags, network);
         command.args(["--no-input", "--json", "--sheet", &self.sheet()]);
         command.output().unwrap().into()
@@ -286,9 +291,9 @@ impl Node {
     }
 
     /// Runs `recover` with the county's sheet and further arguments. The node must be stopped.
-    pub(crate) fn recover(&self, more: &[&str]) -> Ran {
-        let words = ["recover", "--sheet", &self.sheet(), "--yes", "--json"];
-        let mut command = self.command(&[&words, more].concat());
+    pub(crate) fn recover(&self, extra: &[&str]) -> CommandOutput {
+        let args = ["recover", "--sheet", &self.sheet(), "--yes", "--json"];
+        let mut command = self.command(&[&args, extra].concat());
         // A deleted home has no settings that allow loopback.
         command.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
         command.output().unwrap().into()
@@ -297,14 +302,14 @@ impl Node {
     /// Copies the home of a stopped node.
     pub(crate) fn snapshot(&self) -> PathBuf {
         let snapshot = self.home.with_extension("snapshot");
-        copy(&self.home, &snapshot);
+        copy_home(&self.home, &snapshot);
         snapshot
     }
 
     /// Replaces the home of a stopped node with a snapshot.
     pub(crate) fn restore(&self, snapshot: &Path) {
         std::fs::remove_dir_all(&self.home).unwrap();
-        copy(snapshot, &self.home);
+        copy_home(snapshot, &self.home);
     }
 
     /// Returns `data` of `status --json`.
@@ -313,7 +318,7 @@ impl Node {
     }
 
     /// Returns the ids of the health checks that fail.
-    pub(crate) fn failing(&self) -> Vec<String> {
+    pub(crate) fn failing_checks(&self) -> Vec<String> {
         let status = self.status();
         let checks = status["checks"].as_array().unwrap().iter();
         checks
@@ -349,7 +354,7 @@ impl Node {
 
     /// Publishes a service, and returns `data` of the response.
     pub(crate) fn publish_service(&self, slug: &str, title: &str) -> Value {
-        self.draft(slug, &service(title));
+        self.write_draft(slug, &service(title));
         self.publish()["data"].take()
     }
 
@@ -390,17 +395,20 @@ impl Node {
         if let Some(user) = self.user {
             command.uid(user).gid(user);
         }
-        if self.ahead > 0 {
-            command.env("KREISNETZ_TEST_NOW", format!("+{}d", self.ahead));
+        if self.clock_offset_days > 0 {
+            command.env(
+                "KREISNETZ_TEST_NOW",
+                format!("+{}d", self.clock_offset_days),
+            );
         }
-        match &self.disk {
-            Some(disk) => through(&disk.entrance(), &command),
+        match &self.tmpfs {
+            Some(tmpfs) => wrap_command(&tmpfs.nsenter_prefix(), &command),
             None => command,
         }
     }
 
     /// Transfers the home to `user` and runs all later commands as that user. Requires root.
-    pub(crate) fn give_to(&mut self, user: u32) {
+    pub(crate) fn chown_to(&mut self, user: u32) {
         let town = self.home.parent().unwrap();
         std::fs::set_permissions(town, std::fs::Permissions::from_mode(0o755)).unwrap();
         assert!(
@@ -416,7 +424,7 @@ impl Node {
     }
 
     /// Runs a command to completion.
-    pub(crate) fn run(&self, arguments: &[&str]) -> Ran {
+    pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
         self.command(arguments).output().unwrap().into()
     }
 
@@ -426,17 +434,17 @@ impl Node {
 
     /// Starts the node with extra environment variables.
     pub(crate) fn start_with(&mut self, variables: &[(&str, &str)]) {
-        self.start_words(&["run"], variables);
+        self.start_with_args(&["run"], variables);
     }
 
     /// Starts the node with custom arguments and extra environment variables.
-    pub(crate) fn start_words(&mut self, words: &[&str], variables: &[(&str, &str)]) {
+    pub(crate) fn start_with_args(&mut self, args: &[&str], variables: &[(&str, &str)]) {
         let log = std::fs::OpenOptions::new()
             .create(true)
             .append(true)
             .open(self.home.join("node.log"))
             .unwrap();
-        let mut command = self.command(words);
+        let mut command = self.command(args);
         command
             .stdout(log.try_clone().unwrap())
             .stderr(log)
@@ -445,13 +453,13 @@ impl Node {
     }
 
     /// Starts the node through a wrapper program, appending the node's command line to `wrapper`.
-    pub(crate) fn start_through(&mut self, wrapper: &[&str], variables: &[(&str, &str)]) {
+    pub(crate) fn start_wrapped(&mut self, wrapper: &[&str], variables: &[(&str, &str)]) {
         let log = std::fs::OpenOptions::new()
             .create(true)
             .append(true)
             .open(self.home.join("node.log"))
             .unwrap();
-        let mut command = through(wrapper, &self.command(&["run"]));
+        let mut command = wrap_command(wrapper, &self.command(&["run"]));
         command
             .stdout(log.try_clone().unwrap())
             .stderr(log)
@@ -461,14 +469,17 @@ impl Node {
 
     /// Moves a folder of the home (the entire home if `None`) to a tmpfs of the given size, visible
     /// only to this node's commands.
-    pub(crate) fn put_on_disk(&mut self, folder: Option<&str>, mebibytes: u32) {
+    pub(crate) fn mount_tmpfs(&mut self, folder: Option<&str>, mebibytes: u32) {
         let folder = folder.map_or_else(|| self.home.clone(), |folder| self.home.join(folder));
-        self.disk = Some(Disk::under(&folder, mebibytes));
+        self.tmpfs = Some(Tmpfs::mount(&folder, mebibytes));
     }
 
-    /// Returns the path by which the test can access a file in the home after `put_on_disk`.
-    pub(crate) fn on_disk(&self, path: &str) -> PathBuf {
-        self.disk.as_ref().unwrap().seen(&self.home.join(path))
+    /// Returns the path by which the test can access a file in the home after `mount_tmpfs`.
+    pub(crate) fn tmpfs_path(&self, path: &str) -> PathBuf {
+        self.tmpfs
+            .as_ref()
+            .unwrap()
+            .host_path(&self.home.join(path))
     }
 
     pub(crate) fn wait_ready(&self) {
@@ -485,10 +496,10 @@ impl Node {
     }
 
     /// Waits until the node responds, regardless of its state.
-    pub(crate) fn wait_answers(&self) {
-        wait_for(&format!("{} to answer", self.slug), || {
+    pub(crate) fn wait_responsive(&self) {
+        wait_for(&format!("{} to respond", self.slug), || {
             let status = self.run(&["status", "--json"]);
-            !status.out.is_empty() && status.json()["source"] == "node"
+            !status.stdout.is_empty() && status.json()["source"] == "node"
         });
     }
 
@@ -504,10 +515,10 @@ impl Node {
     }
 
     /// Waits for the process to exit on its own, and returns its exit code.
-    pub(crate) fn wait_end(&mut self) -> Option<i32> {
+    pub(crate) fn wait_exit(&mut self) -> Option<i32> {
         let mut process = self.process.take().unwrap();
         let mut ended = None;
-        wait_for("the process to end", || {
+        wait_for("the process to exit", || {
             ended = process.try_wait().unwrap();
             ended.is_some()
         });
@@ -526,8 +537,7 @@ impl Node {
         );
     }
 
-    /// Returns the process id.
-    pub(crate) fn id(&self) -> u32 {
+    pub(crate) fn pid(&self) -> u32 {
         self.process.as_ref().unwrap().id()
     }
 
@@ -543,7 +553,7 @@ impl Node {
     }
 
     /// Waits up to `time` for the process to exit on its own, and returns its status.
-    pub(crate) fn ended_within(&mut self, time: Duration) -> Option<ExitStatus> {
+    pub(crate) fn exited_within(&mut self, time: Duration) -> Option<ExitStatus> {
         let end = Instant::now() + time;
         loop {
             if let Some(status) = self.process.as_mut().unwrap().try_wait().unwrap() {
@@ -568,17 +578,17 @@ impl Node {
                 .unwrap()
                 .success()
         );
-        let end = Instant::now() + PATIENCE;
+        let end = Instant::now() + STALL_TIMEOUT;
         loop {
             if let Some(status) = process.try_wait().unwrap() {
                 return status.code().unwrap_or(-1);
             }
-            assert!(Instant::now() < end, "{} does not stop", self.slug);
+            assert!(Instant::now() < end, "{} did not stop", self.slug);
             sleep(Duration::from_millis(20));
         }
     }
 
-    pub(crate) fn draft(&self, slug: &str, text: &str) {
+    pub(crate) fn write_draft(&self, slug: &str, text: &str) {
         std::fs::create_dir_all(self.home.join("drafts")).unwrap();
         let mut file =
             std::fs::File::create(self.home.join("drafts").join(format!("{slug}.toml"))).unwrap();
@@ -586,8 +596,8 @@ impl Node {
     }
 
     pub(crate) fn publish(&self) -> Value {
-        let timeout = format!("{}s", PATIENCE.as_secs());
-        let words = [
+        let timeout = format!("{}s", STALL_TIMEOUT.as_secs());
+        let args = [
             "publish",
             "--yes",
             "--no-input",
@@ -597,13 +607,13 @@ impl Node {
             "--timeout",
             &timeout,
         ];
-        self.run(&words).ok().json()
+        self.run(&args).ok().json()
     }
 
     /// Runs a search and returns the references of the hits.
-    pub(crate) fn finds(&self, words: &str) -> Vec<String> {
-        let answer = self.run(&["search", words, "--json"]).ok().json();
-        answer["data"]["items"]
+    pub(crate) fn search(&self, query: &str) -> Vec<String> {
+        let response = self.run(&["search", query, "--json"]).ok().json();
+        response["data"]["items"]
             .as_array()
             .unwrap()
             .iter()
@@ -632,16 +642,16 @@ impl Drop for Node {
 
 /// A small tmpfs in a private mount namespace, kept alive by a child process.
 #[derive(Debug)]
-pub(crate) struct Disk(Child);
+pub(crate) struct Tmpfs(Child);
 
-impl Disk {
+impl Tmpfs {
     /// Mounts a tmpfs on `folder`, preserving its contents.
-    fn under(folder: &Path, mebibytes: u32) -> Self {
+    fn mount(folder: &Path, mebibytes: u32) -> Self {
         let script = format!(
             "set -e; mkdir -p \"$0\" \"$0.copy\"; cp -a \"$0/.\" \"$0.copy\"; mount -t tmpfs -o size={mebibytes}m,mode=700 tmpfs \"$0\"; \
              cp -a \"$0.copy/.\" \"$0\"; rm -r \"$0.copy\"; echo; exec sleep infinity"
         );
-        Self::made_by(
+        Self::unshare(
             &[
                 "--user",
                 "--map-current-user",
@@ -655,24 +665,24 @@ impl Disk {
         )
     }
 
-    /// Runs `unshare` with `words` and `folder` as arguments, and waits for its first line of
+    /// Runs `unshare` with `args` and `folder` as arguments, and waits for its first line of
     /// output.
-    pub(crate) fn made_by(words: &[&str], folder: &Path) -> Self {
+    pub(crate) fn unshare(args: &[&str], folder: &Path) -> Self {
         let mut command = Command::new("unshare");
         let mut holder = command
-            .args(words)
+            .args(args)
             .arg(folder)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .spawn()
             .unwrap();
         let read = holder.stdout.as_mut().unwrap().read(&mut [0]).unwrap();
-        assert_eq!(read, 1, "there is no disk");
+        assert_eq!(read, 1, "failed to set up the mount namespace");
         Self(holder)
     }
 
     /// Returns the `nsenter` command prefix that enters the namespace.
-    fn entrance(&self) -> [String; 6] {
+    fn nsenter_prefix(&self) -> [String; 6] {
         let holder = self.0.id().to_string();
         [
             "nsenter",
@@ -686,17 +696,17 @@ impl Disk {
     }
 
     /// Returns the id of the process that keeps the namespace alive.
-    pub(crate) fn id(&self) -> u32 {
+    pub(crate) fn pid(&self) -> u32 {
         self.0.id()
     }
 
     /// Translates a path inside the namespace to one that is accessible from outside.
-    pub(crate) fn seen(&self, path: &Path) -> PathBuf {
+    pub(crate) fn host_path(&self, path: &Path) -> PathBuf {
         Path::new(&format!("/proc/{}/root", self.0.id())).join(path.strip_prefix("/").unwrap())
     }
 }
 
-impl Drop for Disk {
+impl Drop for Tmpfs {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -704,7 +714,7 @@ impl Drop for Disk {
 }
 
 /// Writes to a file until the disk is full.
-pub(crate) fn fill(path: &Path) {
+pub(crate) fn fill_disk(path: &Path) {
     let mut file = std::fs::OpenOptions::new()
         .create(true)
         .append(true)
@@ -718,16 +728,16 @@ pub(crate) fn fill(path: &Path) {
     }
 }
 
-/// Wraps `call` in another program, preserving its arguments and environment.
-pub(crate) fn through(wrapper: &[impl AsRef<std::ffi::OsStr>], call: &Command) -> Command {
-    let (program, words) = wrapper.split_first().unwrap();
+/// Wraps `inner` in another program, preserving its arguments and environment.
+pub(crate) fn wrap_command(wrapper: &[impl AsRef<std::ffi::OsStr>], inner: &Command) -> Command {
+    let (program, args) = wrapper.split_first().unwrap();
     let mut command = Command::new(program);
     command
-        .args(words)
-        .arg(call.get_program())
-        .args(call.get_args())
+        .args(args)
+        .arg(inner.get_program())
+        .args(inner.get_args())
         .stdin(Stdio::null());
-    for (name, value) in call.get_envs() {
+    for (name, value) in inner.get_envs() {
         match value {
             Some(value) => command.env(name, value),
             None => command.env_remove(name),
@@ -737,11 +747,11 @@ pub(crate) fn through(wrapper: &[impl AsRef<std::ffi::OsStr>], call: &Command) -
 }
 
 #[track_caller]
-pub(crate) fn wait_for(what: &str, holds: impl FnMut() -> bool) {
-    wait_until(what, holds, |holds| *holds);
+pub(crate) fn wait_for(what: &str, condition: impl FnMut() -> bool) {
+    wait_until(what, condition, |condition| *condition);
 }
 
-/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for [`PATIENCE`].
+/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for [`STALL_TIMEOUT`].
 #[track_caller]
 pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     what: &str,
@@ -758,34 +768,34 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
             (best, since) = (Some(now), Instant::now());
         } else {
             assert!(
-                since.elapsed() < PATIENCE,
-                "waited in vain for {what}; last: {now:?}"
+                since.elapsed() < STALL_TIMEOUT,
+                "timed out waiting for {what}; last value: {now:?}"
             );
         }
         sleep(Duration::from_millis(50));
     }
 }
 
-/// Returns a pseudorandom number less than `below` (xorshift64). The caller supplies the seed, so
+/// Returns a pseudorandom number less than `bound` (xorshift64). The caller supplies the seed, so
 /// that failures are reproducible.
-pub(crate) fn draw(state: &mut u64, below: usize) -> usize {
+pub(crate) fn random_below(state: &mut u64, bound: usize) -> usize {
     *state ^= *state << 13;
     *state ^= *state >> 7;
     *state ^= *state << 17;
-    usize::try_from(*state % below as u64).unwrap()
+    usize::try_from(*state % bound as u64).unwrap()
 }
 
 /// Copies a home, even while its node is running. Errors on index files are ignored, since a
 /// damaged index is rebuilt.
-pub(crate) fn copy(from: &Path, to: &Path) {
+pub(crate) fn copy_home(from: &Path, to: &Path) {
     let copied = Command::new("cp")
         .arg("-a")
         .args([from, to])
         .output()
         .unwrap();
-    let complaints = String::from_utf8_lossy(&copied.stderr).into_owned();
-    let is_index = |complaint: &str| complaint.contains("/index/");
-    assert!(complaints.lines().all(is_index), "{complaints}");
+    let errors = String::from_utf8_lossy(&copied.stderr).into_owned();
+    let is_index = |line: &str| line.contains("/index/");
+    assert!(errors.lines().all(is_index), "{errors}");
 }
 
 /// Returns a port that is currently free for TCP and UDP.
@@ -795,13 +805,13 @@ pub(crate) fn copy(from: &Path, to: &Path) {
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;
-    const APART: u32 = 37;
-    static TAKEN: AtomicU32 = AtomicU32::new(0);
+    const PID_STRIDE: u32 = 37;
+    static TRIED: AtomicU32 = AtomicU32::new(0);
     loop {
-        let place = std::process::id()
-            .wrapping_mul(APART)
-            .wrapping_add(TAKEN.fetch_add(1, Ordering::Relaxed));
-        let port = u16::try_from(FIRST + place % COUNT).unwrap();
+        let offset = std::process::id()
+            .wrapping_mul(PID_STRIDE)
+            .wrapping_add(TRIED.fetch_add(1, Ordering::Relaxed));
+        let port = u16::try_from(FIRST + offset % COUNT).unwrap();
         if TcpListener::bind(("127.0.0.1", port)).is_ok()
             && UdpSocket::bind(("127.0.0.1", port)).is_ok()
         {

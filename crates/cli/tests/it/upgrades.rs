@@ -30,7 +30,7 @@ fn start(node: &mut Node) {
 
 #[test]
 fn undo_restores_copy_and_catches_up() {
-    let mut town = Town::of(2);
+    let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -66,7 +66,7 @@ fn undo_restores_copy_and_catches_up() {
 
     fs::write(&copy, &before).unwrap();
     make_newer(uelzen);
-    assert!(uelzen.run(&["run"]).err.contains("store_newer"));
+    assert!(uelzen.run(&["run"]).stderr.contains("store_newer"));
     uelzen.run(&["migrate", "--undo", "--dry-run"]).ok();
     assert!(copy.exists());
     uelzen.run(&undo).ok();
@@ -83,9 +83,9 @@ fn undo_restores_copy_and_catches_up() {
 
 #[test]
 #[ignore = "needs a debug build of the previous version in TEST_PREVIOUS"]
-fn the_previous_version_exchanges_entries_with_this_one_and_takes_its_home_back() {
+fn previous_version_interoperates_and_rolls_back() {
     let previous = PathBuf::from(std::env::var_os("TEST_PREVIOUS").unwrap());
-    let mut town = Town::founded_by(&previous, 2);
+    let mut town = Town::founded_with(&previous, 2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -101,7 +101,7 @@ fn the_previous_version_exchanges_entries_with_this_one_and_takes_its_home_back(
         }
         for node in both {
             for (name, reference) in &published {
-                wait_for(reference, || node.finds(name).contains(reference));
+                wait_for(reference, || node.search(name).contains(reference));
             }
             assert!(node.publisher("uelzen")["conflict"].is_null());
         }

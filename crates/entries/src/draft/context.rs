@@ -9,7 +9,7 @@ use crate::entry::{Entry, EntryRef, Writer};
 use crate::manifest::ManifestFile;
 use crate::path::SafePath;
 use crate::reference::Reference;
-use crate::{Slug, ThisNode};
+use crate::{LocalNode, Slug};
 
 /// Supplies the external state needed to resolve a draft.
 pub trait Context {
@@ -36,16 +36,16 @@ pub trait Context {
     /// Lists the file or folder at `path` for the manifest of the entry `slug`.
     ///
     /// The returned paths start with `path`. Inside a folder, names that match
-    /// [`is_left_out`](super::is_left_out) are skipped.
+    /// [`is_excluded`](super::is_excluded) are skipped.
     ///
     /// # Errors
     ///
     /// Returns [`FilesError`] if the files cannot be listed.
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<Found, FilesError>;
+    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
     /// Returns the files and folders in the entry's folder that none of the `named` paths covers,
     /// sorted. Hidden files do not count.
-    fn unnamed_files(&self, _slug: &Slug, _named: &[&str]) -> Vec<String> {
+    fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
@@ -55,7 +55,7 @@ pub trait Context {
 
     /// Returns the local node, if the program manages its peer id and addresses. These override the
     /// values in the draft of the `node` entry.
-    fn this_node(&self) -> Option<&ThisNode> {
+    fn local_node(&self) -> Option<&LocalNode> {
         None
     }
 }
@@ -67,13 +67,13 @@ pub enum RefError {
     #[error("no such entry")]
     NotFound,
     /// There is no such entry. Contains a similar reference to suggest.
-    #[error("no such entry, but a similar one")]
+    #[error("no such entry (a similar one exists)")]
     Similar(String),
     /// No publisher has this name.
     #[error("no such publisher")]
     Publisher,
     /// Several publishers have this name. Contains their slugs.
-    #[error("several publishers are called so")]
+    #[error("ambiguous publisher name")]
     Ambiguous(Vec<String>),
     /// The entry exists, but not in the requested version.
     #[error("no such version")]
@@ -82,24 +82,24 @@ pub enum RefError {
     #[error("withdrawn")]
     Withdrawn,
     /// The entry has the wrong kind. Contains its actual kind.
-    #[error("an entry of the kind {0}")]
+    #[error("wrong kind of entry: {0}")]
     Kind(String),
     /// The entry has no such part.
     #[error("no such part")]
     Part,
     /// The reference could not be looked up. This is a note when linting and an error when
     /// publishing.
-    #[error("not looked up")]
+    #[error("reference not checked")]
     Unchecked,
 }
 
 /// The files found under a path given in a draft.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Found {
+pub struct FileListing {
     /// The files to add to the manifest.
     pub files: Vec<ManifestFile>,
     /// Paths of skipped files and folders.
-    pub left_out: Vec<String>,
+    pub skipped: Vec<String>,
 }
 
 /// Error listing the files of a draft.
@@ -109,15 +109,15 @@ pub enum FilesError {
     #[error("no such file or folder")]
     NotFound,
     /// The path is unreadable, is neither a file nor a folder, or contains an unsafe name.
-    #[error("cannot be read: {0}")]
+    #[error("unreadable: {0}")]
     Unreadable(String),
     /// The file at this path contains a private key or an access token.
-    #[error("a secret: {0}")]
+    #[error("contains a secret: {0}")]
     Secret(String),
     /// The file at this path names a person.
     #[error("names a person: {0}")]
     Person(String),
     /// The files were not checked. This is a note when linting and an error when publishing.
-    #[error("not looked at")]
+    #[error("files not checked")]
     Unchecked,
 }

@@ -5,16 +5,16 @@
 //! A value that cannot be converted is replaced by a placeholder, which the check skips.
 
 use super::context::RefError;
-use super::source::{Given, Source};
+use super::source::{RawValue, Source};
 use crate::entry::EntryRef;
 use crate::reference::Reference;
 use crate::schema::value::{ORGANISATION, SCORE, type_name};
 use crate::schema::{
-    Fault, Field, GivenBy, Need, Path, PathStep, Schema, Shape, envelope, licence, slug,
+    Field, Issue, Path, PathStep, Presence, Schema, SetBy, Shape, envelope, licence, slug,
 };
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
-use crate::{text, typed};
+use crate::{lenient, text};
 
 /// Callback that resolves a reference, given its key path and the allowed kinds.
 pub(super) type Resolve<'r> =
@@ -25,9 +25,9 @@ pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
     /// Whether an unchecked reference is an error.
     strict: bool,
-    faults: Vec<Fault>,
+    issues: Vec<Issue>,
     failed: Vec<Path>,
-    floating: Vec<Path>,
+    unpinned: Vec<Path>,
 }
 
 /// The result of converting a draft.
@@ -35,15 +35,15 @@ pub(super) struct Lowered {
     /// The entry, without the fields that are set on publication.
     pub(super) root: TreeMap,
     /// Conversion errors.
-    pub(super) faults: Vec<Fault>,
+    pub(super) issues: Vec<Issue>,
     /// Paths of the values that failed to convert.
     pub(super) failed: Vec<Path>,
     /// Paths of unpinned references in the encoded entry.
-    pub(super) floating: Vec<Path>,
+    pub(super) unpinned: Vec<Path>,
 }
 
 /// The result of converting one value.
-enum Became {
+enum Converted {
     Tree(Tree),
     /// An empty string, list or table. Entries never contain these.
     Empty,
@@ -56,304 +56,321 @@ impl<'r> Lowering<'r> {
         Self {
             resolve,
             strict,
-            faults: Vec::new(),
+            issues: Vec::new(),
             failed: Vec::new(),
-            floating: Vec::new(),
+            unpinned: Vec::new(),
         }
     }
 
     pub(super) fn entry(mut self, source: &Source, schema: &Schema) -> Lowered {
         let envelope = envelope(schema);
         let (mut root, mut body) = (TreeMap::default(), TreeMap::default());
-        for (key, given) in source.keys() {
-            let path = Path::of(key);
+        for (key, raw) in source.keys() {
+            let path = Path::from_key(key);
             let own = schema.body.iter().find(|field| field.name == key);
             let shared = envelope.iter().find(|field| field.name == key);
             match (shared, own) {
-                (Some(field), _) => self.field(&mut root, &path, field, given),
-                (None, Some(field)) => self.field(&mut body, &path, field, given),
+                (Some(field), _) => self.field(&mut root, &path, field, raw),
+                (None, Some(field)) => self.field(&mut body, &path, field, raw),
                 // `body` exists only in the encoded entry, not in drafts.
                 (None, None) if key == "body" => {
-                    self.fault(path, slug::UNKNOWN_KEY, [("allowed", String::new())])
+                    self.report(path, slug::UNKNOWN_KEY, [("allowed", String::new())])
                 }
                 (None, None) => {
-                    root.insert(key.clone(), MARK);
+                    root.insert(key.clone(), PLACEHOLDER);
                 }
             }
         }
         if !body.is_empty() {
             root.insert("body", Tree::Map(body));
         }
-        let floating = self
-            .floating
+        let unpinned = self
+            .unpinned
             .iter()
-            .map(|path| in_bytes(path, schema))
+            .map(|path| encoded_path(path, schema))
             .collect();
         Lowered {
             root,
-            faults: self.faults,
+            issues: self.issues,
             failed: self.failed,
-            floating,
+            unpinned,
         }
     }
 
-    fn field(&mut self, table: &mut TreeMap, path: &Path, field: &Field, given: &Given) {
-        if field.given_by == GivenBy::Publish {
+    fn field(&mut self, table: &mut TreeMap, path: &Path, field: &Field, raw: &RawValue) {
+        if field.set_by == SetBy::Publish {
             let slug = if field.name == "slug" {
                 slug::SET_BY_FILE_NAME
             } else {
                 slug::SET_BY_PUBLISH
             };
-            self.fault(path.clone(), slug, []);
+            self.report(path.clone(), slug, []);
             return;
         }
-        match self.value(path, &field.shape, given) {
-            Became::Tree(tree) => {
+        match self.value(path, &field.shape, raw) {
+            Converted::Tree(tree) => {
                 table.insert(field.name, tree);
             }
             // Treat an empty value as absent. The check reports `missing` if the field is required.
-            Became::Empty if field.need == Need::Required || needs_nothing(&field.shape) => {}
-            Became::Empty => {
-                self.failed_with(path, slug::EMPTY, []);
-                table.insert(field.name, MARK);
+            Converted::Empty
+                if field.presence == Presence::Required || is_optional_table(&field.shape) => {}
+            Converted::Empty => {
+                self.fail(path, slug::EMPTY, []);
+                table.insert(field.name, PLACEHOLDER);
             }
-            Became::Failed => {
-                table.insert(field.name, MARK);
+            Converted::Failed => {
+                table.insert(field.name, PLACEHOLDER);
             }
         }
     }
 
-    fn value(&mut self, path: &Path, shape: &Shape, given: &Given) -> Became {
-        match (shape, given) {
+    fn value(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
+        match (shape, raw) {
             (
                 Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-                Given::Text(text),
-            ) => in_german(text),
+                RawValue::Text(text),
+            ) => german_text(text),
             (
                 Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-                Given::Table(keys),
+                RawValue::Table(keys),
             ) => self.languages(path, keys),
-            (Shape::Uint { min, max }, Given::Integer(number)) => {
+            (Shape::Uint { min, max }, RawValue::Integer(number)) => {
                 self.number(path, *number, *min, *max)
             }
-            (Shape::Uint { .. }, Given::Text(text) | Given::Float(text)) => {
-                match typed::whole(text) {
-                    Some(number) => Became::Tree(Tree::Uint(number)),
-                    None => self.wrong_type(path, shape, given),
+            (Shape::Uint { .. }, RawValue::Text(text) | RawValue::Float(text)) => {
+                match lenient::integer(text) {
+                    Some(number) => Converted::Tree(Tree::Uint(number)),
+                    None => self.wrong_type(path, shape, raw),
                 }
             }
-            (Shape::Bool, Given::Text(text)) => match typed::yes_or_no(text) {
-                Some(value) => Became::Tree(Tree::Bool(value)),
-                None => self.wrong_type(path, shape, given),
+            (Shape::Bool, RawValue::Text(text)) => match lenient::boolean(text) {
+                Some(value) => Converted::Tree(Tree::Bool(value)),
+                None => self.wrong_type(path, shape, raw),
             },
-            (Shape::Date | Shape::FactDate, Given::Text(text)) => {
-                written(&typed::date(text).map_or_else(|| text.clone(), |date| date.to_string()))
+            (Shape::Date | Shape::PastDate, RawValue::Text(text)) => text_value(
+                &lenient::date(text).map_or_else(|| text.clone(), |date| date.to_string()),
+            ),
+            (Shape::Land, RawValue::Text(text)) => {
+                text_value(lenient::land(text).as_ref().unwrap_or(text))
             }
-            (Shape::Land, Given::Text(text)) => written(typed::land(text).as_ref().unwrap_or(text)),
-            (Shape::Term(vocabulary), Given::Text(text)) => written(value_of(vocabulary, text)),
-            (Shape::State(life), Given::Text(text)) => written(value_of(life.labels(), text)),
-            (Shape::Decimal | Shape::Euro, given) => self.amount(path, shape, given),
-            (Shape::Bool, Given::Bool(value)) => Became::Tree(Tree::Bool(*value)),
-            (Shape::Date | Shape::FactDate, Given::Date(date)) => {
-                Became::Tree(Tree::from(date.as_str()))
+            (Shape::Term(vocabulary), RawValue::Text(text)) => {
+                text_value(value_of(vocabulary, text))
             }
-            (Shape::Ref(kinds), Given::Text(text)) => self.reference(path, &kinds.names(), text),
-            (Shape::RefOrUrl(kinds), Given::Text(text)) if !text.contains("://") => {
+            (Shape::State(lifecycle), RawValue::Text(text)) => {
+                text_value(value_of(lifecycle.labels(), text))
+            }
+            (Shape::Decimal | Shape::Euro, raw) => self.amount(path, shape, raw),
+            (Shape::Bool, RawValue::Bool(value)) => Converted::Tree(Tree::Bool(*value)),
+            (Shape::Date | Shape::PastDate, RawValue::Date(date)) => {
+                Converted::Tree(Tree::from(date.as_str()))
+            }
+            (Shape::Ref(kinds), RawValue::Text(text)) => self.reference(path, &kinds.names(), text),
+            (Shape::RefOrUrl(kinds), RawValue::Text(text)) if !text.contains("://") => {
                 self.reference(path, &kinds.names(), text)
             }
-            (Shape::Org, Given::Table(keys)) => self.table(path, ORGANISATION, keys),
-            (Shape::Table(fields), Given::Table(keys)) => self.table(path, fields, keys),
-            (Shape::DateOf(terms), Given::Table(keys)) => {
-                self.keyed(path, terms, keys, &Shape::FactDate)
+            (Shape::Org, RawValue::Table(keys)) => self.table(path, ORGANISATION, keys),
+            (Shape::Table(fields), RawValue::Table(keys)) => self.table(path, fields, keys),
+            (Shape::DateOf(terms), RawValue::Table(keys)) => {
+                self.keyed(path, terms, keys, &Shape::PastDate)
             }
-            (Shape::ScoreOf(terms), Given::Table(keys)) => self.keyed(path, terms, keys, SCORE),
-            (Shape::List { of, .. }, Given::List(items)) => self.list(path, of, items),
-            (Shape::Digest, Given::Text(text)) if text.trim().is_empty() => Became::Empty,
-            (Shape::Digest, Given::Text(text)) => {
+            (Shape::ScoreOf(terms), RawValue::Table(keys)) => self.keyed(path, terms, keys, SCORE),
+            (Shape::List { element, .. }, RawValue::List(items)) => self.list(path, element, items),
+            (Shape::Digest, RawValue::Text(text)) if text.trim().is_empty() => Converted::Empty,
+            (Shape::Digest, RawValue::Text(text)) => {
                 match text.trim().parse::<kreisnetz_identity::Digest>() {
-                    Ok(digest) => Became::Tree(Tree::Bytes(digest.as_bytes().to_vec())),
-                    Err(_) => self.failed_with(path, slug::BAD_DIGEST, [("actual", text.clone())]),
+                    Ok(digest) => Converted::Tree(Tree::Bytes(digest.as_bytes().to_vec())),
+                    Err(_) => self.fail(path, slug::BAD_DIGEST, [("actual", text.clone())]),
                 }
             }
-            (Shape::Spdx, Given::Text(text)) => {
-                written(&licence::canonical(text.trim()).unwrap_or_else(|_| text.clone()))
+            (Shape::Spdx, RawValue::Text(text)) => {
+                text_value(&licence::canonical(text.trim()).unwrap_or_else(|_| text.clone()))
             }
             // Shell completion appends a slash to folder names.
-            (Shape::FilePath, Given::Text(text)) => {
+            (Shape::FilePath, RawValue::Text(text)) => {
                 let path = text.trim().trim_start_matches("./");
-                written(
+                text_value(
                     path.strip_suffix('/')
                         .filter(|path| !path.is_empty())
                         .unwrap_or(path),
                 )
             }
-            (shape, Given::Text(text)) if type_name(shape) == "text" => written(text),
-            (shape, given) => self.wrong_type(path, shape, given),
+            (shape, RawValue::Text(text)) if type_name(shape) == "text" => text_value(text),
+            (shape, raw) => self.wrong_type(path, shape, raw),
         }
     }
 
-    fn wrong_type(&mut self, path: &Path, shape: &Shape, given: &Given) -> Became {
+    fn wrong_type(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
         let args = [
             ("expected", type_name(shape).to_owned()),
-            ("actual", given.type_name().to_owned()),
+            ("actual", raw.type_name().to_owned()),
         ];
-        self.failed_with(path, slug::WRONG_TYPE, args)
+        self.fail(path, slug::WRONG_TYPE, args)
     }
 
-    fn number(&mut self, path: &Path, number: i64, least: u64, limit: u64) -> Became {
+    fn number(&mut self, path: &Path, number: i64, min: u64, limit: u64) -> Converted {
         match u64::try_from(number) {
-            Ok(number) => Became::Tree(Tree::Uint(number)),
+            Ok(number) => Converted::Tree(Tree::Uint(number)),
             Err(_) => {
                 let args = [
-                    ("least", least.to_string()),
+                    ("least", min.to_string()),
                     ("limit", limit.to_string()),
                     ("actual", number.to_string()),
                 ];
-                self.failed_with(path, slug::NUMBER_RANGE, args)
+                self.fail(path, slug::NUMBER_RANGE, args)
             }
         }
     }
 
     /// Converts a decimal or euro amount from its digits, avoiding floating point.
-    fn amount(&mut self, path: &Path, shape: &Shape, given: &Given) -> Became {
-        let digits = match given {
-            Given::Integer(number) => number.to_string(),
-            Given::Float(digits) | Given::Text(digits) => {
+    fn amount(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
+        let digits = match raw {
+            RawValue::Integer(number) => number.to_string(),
+            RawValue::Float(digits) | RawValue::Text(digits) => {
                 digits.trim().trim_start_matches('+').to_owned()
             }
             other => return self.wrong_type(path, shape, other),
         };
-        let (tree, bad) = match shape {
+        let (tree, error_slug) = match shape {
             // An unquoted `3.500` is ambiguous: 3.5 in TOML, but 3500 in German notation.
-            Shape::Euro if matches!(given, Given::Float(_)) && typed::whole(&digits).is_some() => {
+            Shape::Euro
+                if matches!(raw, RawValue::Float(_)) && lenient::integer(&digits).is_some() =>
+            {
                 (None, slug::BAD_EURO)
             }
-            Shape::Euro => (typed::cents(&digits).map(Tree::Uint), slug::BAD_EURO),
-            _ => (typed::decimal(&digits).map(Tree::Text), slug::BAD_DECIMAL),
+            Shape::Euro => (lenient::cents(&digits).map(Tree::Uint), slug::BAD_EURO),
+            _ => (lenient::decimal(&digits).map(Tree::Text), slug::BAD_DECIMAL),
         };
         match tree {
-            Some(tree) => Became::Tree(tree),
-            None => self.failed_with(path, bad, [("actual", digits)]),
+            Some(tree) => Converted::Tree(tree),
+            None => self.fail(path, error_slug, [("actual", digits)]),
         }
     }
 
-    fn languages(&mut self, path: &Path, keys: &[(String, Given)]) -> Became {
-        let is_empty = |given: &Given| matches!(given, Given::Text(text) if text.trim().is_empty());
-        if keys.iter().all(|(_, given)| is_empty(given)) {
-            return Became::Empty;
+    fn languages(&mut self, path: &Path, keys: &[(String, RawValue)]) -> Converted {
+        let is_empty =
+            |raw: &RawValue| matches!(raw, RawValue::Text(text) if text.trim().is_empty());
+        if keys.iter().all(|(_, raw)| is_empty(raw)) {
+            return Converted::Empty;
         }
         let mut map = TreeMap::default();
-        for (language, given) in keys {
+        for (language, raw) in keys {
             let path = path.key(language);
-            let became = match given {
-                Given::Text(text) => written(text),
+            let converted = match raw {
+                RawValue::Text(text) => text_value(text),
                 other => self.wrong_type(&path, &Shape::Line { max: 1 }, other),
             };
-            self.keep(&mut map, &path, language, became);
+            self.insert(&mut map, &path, language, converted);
         }
-        some(map)
+        map_value(map)
     }
 
     fn keyed(
         &mut self,
         path: &Path,
         terms: &Vocabulary,
-        keys: &[(String, Given)],
-        of: &Shape,
-    ) -> Became {
+        keys: &[(String, RawValue)],
+        element: &Shape,
+    ) -> Converted {
         let mut map = TreeMap::default();
-        for (label, given) in keys {
+        for (label, raw) in keys {
             let key = value_of(terms, label);
             if map.get(key).is_some() {
-                self.fault(
+                self.report(
                     path.key(label),
                     slug::ID_TWICE,
                     [("actual", key.to_owned())],
                 );
             }
             let path = path.key(key);
-            let became = self.value(&path, of, given);
-            self.keep(&mut map, &path, key, became);
+            let converted = self.value(&path, element, raw);
+            self.insert(&mut map, &path, key, converted);
         }
-        some(map)
+        map_value(map)
     }
 
-    fn table(&mut self, path: &Path, fields: &[Field], keys: &[(String, Given)]) -> Became {
+    fn table(&mut self, path: &Path, fields: &[Field], keys: &[(String, RawValue)]) -> Converted {
         let mut map = TreeMap::default();
-        for (key, given) in keys {
+        for (key, raw) in keys {
             match fields.iter().find(|field| field.name == key) {
-                Some(field) => self.field(&mut map, &path.key(key), field, given),
+                Some(field) => self.field(&mut map, &path.key(key), field, raw),
                 None => {
-                    map.insert(key.clone(), MARK);
+                    map.insert(key.clone(), PLACEHOLDER);
                 }
             }
         }
-        some(map)
+        map_value(map)
     }
 
-    fn list(&mut self, path: &Path, of: &Shape, items: &[Given]) -> Became {
-        let became: Vec<Became> = items
+    fn list(&mut self, path: &Path, element: &Shape, items: &[RawValue]) -> Converted {
+        let converted: Vec<Converted> = items
             .iter()
             .enumerate()
-            .map(|(place, given)| self.value(&path.index(place), of, given))
+            .map(|(index, raw)| self.value(&path.index(index), element, raw))
             .collect();
-        if became.iter().all(|became| matches!(became, Became::Empty)) {
-            return Became::Empty;
+        if converted
+            .iter()
+            .all(|converted| matches!(converted, Converted::Empty))
+        {
+            return Converted::Empty;
         }
         // Keep a placeholder for every failed item, so that indices match those in the draft.
-        let items = became
+        let items = converted
             .into_iter()
             .enumerate()
-            .map(|(place, became)| match became {
-                Became::Tree(tree) => tree,
-                Became::Failed => MARK,
-                Became::Empty => {
-                    self.failed_with(&path.index(place), slug::EMPTY, []);
-                    MARK
+            .map(|(index, converted)| match converted {
+                Converted::Tree(tree) => tree,
+                Converted::Failed => PLACEHOLDER,
+                Converted::Empty => {
+                    self.fail(&path.index(index), slug::EMPTY, []);
+                    PLACEHOLDER
                 }
             });
-        Became::Tree(Tree::List(items.collect()))
+        Converted::Tree(Tree::List(items.collect()))
     }
 
-    fn reference(&mut self, path: &Path, kinds: &[&str], text: &str) -> Became {
+    fn reference(&mut self, path: &Path, kinds: &[&str], text: &str) -> Converted {
         let actual = text.trim().to_owned();
         if actual.is_empty() {
-            return Became::Empty;
+            return Converted::Empty;
         }
         let Ok(reference) = actual.parse::<Reference>() else {
-            return self.failed_with(path, slug::BAD_REF, [("actual", actual)]);
+            return self.fail(path, slug::BAD_REF, [("actual", actual)]);
         };
         if reference.pin().is_none() {
-            self.floating.push(path.clone());
+            self.unpinned.push(path.clone());
         }
         match (self.resolve)(path, &reference, kinds) {
-            Ok(found) => Became::Tree(found.to_tree()),
+            Ok(found) => Converted::Tree(found.to_tree()),
             Err(error) => self.unresolved(path, actual, kinds, error),
         }
     }
 
-    fn unresolved(&mut self, path: &Path, text: String, kinds: &[&str], error: RefError) -> Became {
+    fn unresolved(
+        &mut self,
+        path: &Path,
+        text: String,
+        kinds: &[&str],
+        error: RefError,
+    ) -> Converted {
         let actual = ("actual", text);
         match error {
-            RefError::Unchecked if !self.strict => {
-                self.failed_with(path, slug::REF_UNCHECKED, [actual])
-            }
+            RefError::Unchecked if !self.strict => self.fail(path, slug::REF_UNCHECKED, [actual]),
             RefError::NotFound | RefError::Unchecked => {
-                self.failed_with(path, slug::REF_NOT_FOUND, [actual])
+                self.fail(path, slug::REF_NOT_FOUND, [actual])
             }
             RefError::Similar(nearest) => {
-                self.failed_with(path, slug::REF_NEAREST, [("nearest", nearest), actual])
+                self.fail(path, slug::REF_NEAREST, [("nearest", nearest), actual])
             }
-            RefError::Publisher => self.failed_with(path, slug::REF_PUBLISHER, [actual]),
-            RefError::Ambiguous(slugs) => self.failed_with(
+            RefError::Publisher => self.fail(path, slug::REF_PUBLISHER, [actual]),
+            RefError::Ambiguous(slugs) => self.fail(
                 path,
                 slug::REF_AMBIGUOUS,
                 [("allowed", slugs.join(", ")), actual],
             ),
-            RefError::Version => self.failed_with(path, slug::REF_VERSION, [actual]),
-            RefError::Withdrawn => self.failed_with(path, slug::REF_WITHDRAWN, [actual]),
-            RefError::Part => self.failed_with(path, slug::REF_PART, [actual]),
-            RefError::Kind(kind) => self.failed_with(
+            RefError::Version => self.fail(path, slug::REF_VERSION, [actual]),
+            RefError::Withdrawn => self.fail(path, slug::REF_WITHDRAWN, [actual]),
+            RefError::Part => self.fail(path, slug::REF_PART, [actual]),
+            RefError::Kind(kind) => self.fail(
                 path,
                 slug::REF_KIND,
                 [("allowed", kinds.join(", ")), ("actual", kind)],
@@ -361,46 +378,46 @@ impl<'r> Lowering<'r> {
         }
     }
 
-    fn keep(&mut self, map: &mut TreeMap, path: &Path, key: &str, became: Became) {
-        let tree = match became {
-            Became::Tree(tree) => tree,
-            Became::Failed => MARK,
-            Became::Empty => {
-                self.failed_with(path, slug::EMPTY, []);
-                MARK
+    fn insert(&mut self, map: &mut TreeMap, path: &Path, key: &str, converted: Converted) {
+        let tree = match converted {
+            Converted::Tree(tree) => tree,
+            Converted::Failed => PLACEHOLDER,
+            Converted::Empty => {
+                self.fail(path, slug::EMPTY, []);
+                PLACEHOLDER
             }
         };
         map.insert(key, tree);
     }
 
-    fn fault<const N: usize>(
+    fn report<const N: usize>(
         &mut self,
         path: Path,
         slug: &'static str,
         args: [(&'static str, String); N],
     ) {
-        self.faults.push(Fault::new(path, slug, args));
+        self.issues.push(Issue::new(path, slug, args));
     }
 
-    fn failed_with<const N: usize>(
+    fn fail<const N: usize>(
         &mut self,
         path: &Path,
         slug: &'static str,
         args: [(&'static str, String); N],
-    ) -> Became {
-        self.fault(path.clone(), slug, args);
+    ) -> Converted {
+        self.report(path.clone(), slug, args);
         self.failed.push(path.clone());
-        Became::Failed
+        Converted::Failed
     }
 }
 
 /// Placeholder for a value that failed to convert or whose key is unknown.
-const MARK: Tree = Tree::Bool(false);
+const PLACEHOLDER: Tree = Tree::Bool(false);
 
 /// Returns whether `shape` is a table with only optional fields, so that an empty table can be
 /// omitted.
-fn needs_nothing(shape: &Shape) -> bool {
-    matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.need == Need::Optional))
+fn is_optional_table(shape: &Shape) -> bool {
+    matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.presence == Presence::Optional))
 }
 
 /// Maps a label to its vocabulary value. Unknown text is passed through for the check to report.
@@ -408,36 +425,36 @@ fn value_of<'t>(vocabulary: &Vocabulary, text: &'t str) -> &'t str {
     vocabulary.by_label(text).map_or(text, |term| term.value)
 }
 
-fn in_german(text: &str) -> Became {
-    match written(text) {
-        Became::Tree(tree) => some([("de", tree)].into_iter().collect()),
+fn german_text(text: &str) -> Converted {
+    match text_value(text) {
+        Converted::Tree(tree) => map_value([("de", tree)].into_iter().collect()),
         other => other,
     }
 }
 
-fn written(text: &str) -> Became {
+fn text_value(text: &str) -> Converted {
     let text = text::normalise(text);
     if text.is_empty() {
-        Became::Empty
+        Converted::Empty
     } else {
-        Became::Tree(Tree::Text(text))
+        Converted::Tree(Tree::Text(text))
     }
 }
 
-fn some(map: TreeMap) -> Became {
+fn map_value(map: TreeMap) -> Converted {
     if map.is_empty() {
-        Became::Empty
+        Converted::Empty
     } else {
-        Became::Tree(Tree::Map(map))
+        Converted::Tree(Tree::Map(map))
     }
 }
 
 /// Maps a path in the draft to the corresponding path in the encoded entry.
-fn in_bytes(path: &Path, schema: &Schema) -> Path {
+fn encoded_path(path: &Path, schema: &Schema) -> Path {
     let first = path.steps().first();
     let own = matches!(first, Some(PathStep::Key(key)) if schema.body.iter().any(|field| field.name == key));
     let start = if own {
-        Path::of("body")
+        Path::from_key("body")
     } else {
         Path::default()
     };
@@ -448,7 +465,7 @@ fn in_bytes(path: &Path, schema: &Schema) -> Path {
 }
 
 /// Returns the value at `path`.
-pub(super) fn at<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
+pub(super) fn get_path<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
     path.steps().iter().try_fold(tree, |tree, step| match step {
         PathStep::Key(key) => tree.as_map()?.get(key),
         PathStep::Index(index) => tree.items().get(*index),
@@ -456,7 +473,7 @@ pub(super) fn at<'t>(tree: &'t Tree, path: &Path) -> Option<&'t Tree> {
 }
 
 /// Returns a mutable reference to the value at `path`.
-pub(super) fn at_mut<'t>(tree: &'t mut Tree, path: &Path) -> Option<&'t mut Tree> {
+pub(super) fn get_path_mut<'t>(tree: &'t mut Tree, path: &Path) -> Option<&'t mut Tree> {
     path.steps()
         .iter()
         .try_fold(tree, |tree, step| match (step, tree) {

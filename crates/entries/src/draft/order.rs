@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Draft, Problem};
 use crate::Slug;
-use crate::schema::{Fault, Path, slug};
+use crate::schema::{Issue, Path, slug};
 
 /// A reference to another draft of the same run.
 struct Edge {
@@ -13,7 +13,7 @@ struct Edge {
     to: usize,
     /// Whether the target is already published, so that a cycle can be broken by referring to the
     /// published version.
-    can_wait: bool,
+    breakable: bool,
 }
 
 /// Returns the indices of `drafts`, ordered so that each draft follows those it refers to.
@@ -32,7 +32,7 @@ pub fn order(
     let by_slug: BTreeMap<&str, usize> = drafts
         .iter()
         .enumerate()
-        .map(|(place, draft)| (draft.slug().as_str(), place))
+        .map(|(index, draft)| (draft.slug().as_str(), index))
         .collect();
     let edges: Vec<Vec<Edge>> = drafts
         .iter()
@@ -47,66 +47,66 @@ pub fn order(
                 .map(|(path, to)| Edge {
                     path,
                     to,
-                    can_wait: is_published(drafts[to].slug()),
+                    breakable: is_published(drafts[to].slug()),
                 })
                 .collect()
         })
         .collect();
-    let mut waiting: BTreeSet<usize> = (0..drafts.len()).collect();
-    let mut done = Vec::with_capacity(drafts.len());
-    while !waiting.is_empty() {
-        let blocked = |place: usize, hard_only: bool| {
-            edges[place]
+    let mut pending: BTreeSet<usize> = (0..drafts.len()).collect();
+    let mut sorted = Vec::with_capacity(drafts.len());
+    while !pending.is_empty() {
+        let blocked = |index: usize, hard_only: bool| {
+            edges[index]
                 .iter()
-                .any(|edge| waiting.contains(&edge.to) && !(hard_only && edge.can_wait))
+                .any(|edge| pending.contains(&edge.to) && !(hard_only && edge.breakable))
         };
-        let next = waiting
+        let next = pending
             .iter()
-            .find(|place| !blocked(**place, false))
-            .or_else(|| waiting.iter().find(|place| !blocked(**place, true)));
+            .find(|index| !blocked(**index, false))
+            .or_else(|| pending.iter().find(|index| !blocked(**index, true)));
         match next.copied() {
-            Some(place) => {
-                waiting.remove(&place);
-                done.push(place);
+            Some(index) => {
+                pending.remove(&index);
+                sorted.push(index);
             }
-            None => return Err(circle(drafts, &edges, &waiting)),
+            None => return Err(report_cycle(drafts, &edges, &pending)),
         }
     }
-    Ok(done)
+    Ok(sorted)
 }
 
-/// Finds a cycle among the `waiting` drafts and reports each draft in it.
-fn circle(drafts: &[Draft], edges: &[Vec<Edge>], waiting: &BTreeSet<usize>) -> Vec<Problem> {
-    let mut way: Vec<usize> = Vec::new();
-    let mut here = waiting.first().copied();
-    while let Some(place) = here {
-        if let Some(start) = way.iter().position(|passed| *passed == place) {
-            way.drain(..start);
+/// Finds a cycle among the `pending` drafts and reports each draft in it.
+fn report_cycle(drafts: &[Draft], edges: &[Vec<Edge>], pending: &BTreeSet<usize>) -> Vec<Problem> {
+    let mut cycle: Vec<usize> = Vec::new();
+    let mut current = pending.first().copied();
+    while let Some(index) = current {
+        if let Some(start) = cycle.iter().position(|visited| *visited == index) {
+            cycle.drain(..start);
             break;
         }
-        way.push(place);
-        here = edges[place]
+        cycle.push(index);
+        current = edges[index]
             .iter()
-            .find(|edge| waiting.contains(&edge.to) && !edge.can_wait)
+            .find(|edge| pending.contains(&edge.to) && !edge.breakable)
             .map(|edge| edge.to);
     }
-    let slugs: Vec<&str> = way
+    let slugs: Vec<&str> = cycle
         .iter()
-        .map(|place| drafts[*place].slug().as_str())
+        .map(|index| drafts[*index].slug().as_str())
         .collect();
     let slugs = slugs.join(", ");
-    let on_the_way = |place: &usize| {
-        edges[*place]
+    let cycle_edge = |index: &usize| {
+        edges[*index]
             .iter()
-            .find(|edge| way.contains(&edge.to) && !edge.can_wait)
+            .find(|edge| cycle.contains(&edge.to) && !edge.breakable)
     };
-    let report = |place: &usize| {
-        let path = on_the_way(place).map_or_else(Path::default, |edge| edge.path.clone());
-        drafts[*place].source.problem(&Fault::new(
+    let report = |index: &usize| {
+        let path = cycle_edge(index).map_or_else(Path::default, |edge| edge.path.clone());
+        drafts[*index].source.problem(&Issue::new(
             path,
             slug::REF_CIRCLE,
             [("slugs", slugs.clone())],
         ))
     };
-    way.iter().map(report).collect()
+    cycle.iter().map(report).collect()
 }

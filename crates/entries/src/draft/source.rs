@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use toml::de::{DeTable, DeValue};
 
 use super::{DRAFT_BYTES_MAX, Problem};
-use crate::schema::{Fault, Path, slug};
+use crate::schema::{Issue, Path, slug};
 
 /// A line and a column, both starting at 1.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -16,7 +16,7 @@ pub(super) struct SourcePosition {
 
 /// A TOML value as written in the draft.
 #[derive(Clone, Debug)]
-pub(super) enum Given {
+pub(super) enum RawValue {
     Text(String),
     Integer(i64),
     /// A float, kept as its source text.
@@ -30,7 +30,7 @@ pub(super) enum Given {
     Table(Vec<(String, Self)>),
 }
 
-impl Given {
+impl RawValue {
     /// Returns the type name used in translated messages.
     pub(super) const fn type_name(&self) -> &'static str {
         match self {
@@ -50,9 +50,9 @@ impl Given {
 #[derive(Clone, Debug)]
 pub(super) struct Source {
     file: String,
-    keys: Vec<(String, Given)>,
+    keys: Vec<(String, RawValue)>,
     /// Start positions of each key and its value.
-    places: BTreeMap<Path, (SourcePosition, SourcePosition)>,
+    positions: BTreeMap<Path, (SourcePosition, SourcePosition)>,
 }
 
 impl Source {
@@ -61,21 +61,21 @@ impl Source {
         let mut source = Self {
             file: file.to_owned(),
             keys: Vec::new(),
-            places: BTreeMap::new(),
+            positions: BTreeMap::new(),
         };
         if text.len() > DRAFT_BYTES_MAX {
             let args = [
                 ("limit", DRAFT_BYTES_MAX.to_string()),
                 ("actual", text.len().to_string()),
             ];
-            let problem = source.problem(&Fault::new(Path::default(), slug::DRAFT_TOO_LARGE, args));
+            let problem = source.problem(&Issue::new(Path::default(), slug::DRAFT_TOO_LARGE, args));
             return (source, vec![problem]);
         }
-        let lines = Lines::of(text);
+        let lines = Lines::new(text);
         // U+FFFD marks a decoding failure, so the file was not UTF-8.
         if let Some(at) = text.find(char::REPLACEMENT_CHARACTER) {
-            let mut problem = source.problem(&Fault::new(Path::default(), slug::NOT_UTF8, []));
-            let SourcePosition { line, column } = lines.place(at);
+            let mut problem = source.problem(&Issue::new(Path::default(), slug::NOT_UTF8, []));
+            let SourcePosition { line, column } = lines.position(at);
             (problem.line, problem.column) = (line, column);
             return (source, vec![problem]);
         }
@@ -85,7 +85,7 @@ impl Source {
         }
         let mut problems: Vec<Problem> = errors
             .iter()
-            .map(|error| source.syntax(error, text, &lines))
+            .map(|error| source.syntax_problem(error, text, &lines))
             .collect();
         // The parser may report the same error several times.
         let mut seen = BTreeSet::new();
@@ -93,34 +93,34 @@ impl Source {
         (source, problems)
     }
 
-    fn syntax(&self, error: &toml::de::Error, text: &str, lines: &Lines<'_>) -> Problem {
+    fn syntax_problem(&self, error: &toml::de::Error, text: &str, lines: &Lines<'_>) -> Problem {
         let SourcePosition { line, column } =
-            lines.place(error.span().map_or(0, |span| span.start));
+            lines.position(error.span().map_or(0, |span| span.start));
         // The parser only reports which token it expected. Give specific messages for typographic
         // quotes, Windows paths and missing quotes.
-        let wrong = text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
-        let value = wrong
+        let line_text = text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
+        let value = line_text
             .split_once('=')
             .map_or("", |(_, value)| value)
             .trim_start_matches([' ', '[', '{']);
-        let fault = if value.starts_with(['„', '“', '”', '‚', '‘', '’', '«', '»']) {
-            Fault::new(Path::default(), slug::TOML_QUOTES, [])
-        } else if wrong.contains('\\') && error.message().contains("escape") {
-            Fault::new(Path::default(), slug::TOML_BACKSLASH, [])
-        } else if let Some(value) = unquoted(wrong, column) {
-            Fault::new(
+        let issue = if value.starts_with(['„', '“', '”', '‚', '‘', '’', '«', '»']) {
+            Issue::new(Path::default(), slug::TOML_QUOTES, [])
+        } else if line_text.contains('\\') && error.message().contains("escape") {
+            Issue::new(Path::default(), slug::TOML_BACKSLASH, [])
+        } else if let Some(value) = unquoted(line_text, column) {
+            Issue::new(
                 Path::default(),
                 slug::TOML_UNQUOTED,
                 [("actual", value.to_owned())],
             )
         } else {
-            Fault::new(
+            Issue::new(
                 Path::default(),
                 slug::TOML_SYNTAX,
                 [("detail", error.message().replace('\n', " "))],
             )
         };
-        let mut problem = self.problem(&fault);
+        let mut problem = self.problem(&issue);
         (problem.line, problem.column) = (line, column);
         problem
     }
@@ -130,42 +130,42 @@ impl Source {
     }
 
     /// Returns the top-level keys and their values in alphabetical order.
-    pub(super) fn keys(&self) -> &[(String, Given)] {
+    pub(super) fn keys(&self) -> &[(String, RawValue)] {
         &self.keys
     }
 
     /// Returns the value of `key` if it is a string.
     pub(super) fn text(&self, key: &str) -> Option<&str> {
-        self.keys.iter().find_map(|(name, given)| match given {
-            Given::Text(text) if name == key => Some(text.trim()),
+        self.keys.iter().find_map(|(name, raw)| match raw {
+            RawValue::Text(text) if name == key => Some(text.trim()),
             _ => None,
         })
     }
 
     /// Returns the German text of a multilingual field. A plain string counts as German.
     pub(super) fn german(&self, key: &str) -> Option<&str> {
-        let of_table = || {
-            let (_, given) = self.keys.iter().find(|(name, _)| name == key)?;
-            let Given::Table(texts) = given else {
+        let from_table = || {
+            let (_, raw) = self.keys.iter().find(|(name, _)| name == key)?;
+            let RawValue::Table(texts) = raw else {
                 return None;
             };
             texts.iter().find_map(|(language, text)| match text {
-                Given::Text(text) if language == "de" => Some(text.trim()),
+                RawValue::Text(text) if language == "de" => Some(text.trim()),
                 _ => None,
             })
         };
-        self.text(key).or_else(of_table)
+        self.text(key).or_else(from_table)
     }
 
-    /// Returns the position of the value at `path`, or of its key if `of_the_key` is set. Falls
+    /// Returns the position of the value at `path`, or of its key if `at_key` is set. Falls
     /// back to the parent if the path does not exist.
-    pub(super) fn place(&self, path: &Path, of_the_key: bool) -> SourcePosition {
-        if let Some((key, value)) = self.places.get(path) {
-            return if of_the_key { *key } else { *value };
+    pub(super) fn position(&self, path: &Path, at_key: bool) -> SourcePosition {
+        if let Some((key, value)) = self.positions.get(path) {
+            return if at_key { *key } else { *value };
         }
         path.parent()
-            .map_or(SourcePosition { line: 1, column: 1 }, |holder| {
-                self.place(&holder, of_the_key)
+            .map_or(SourcePosition { line: 1, column: 1 }, |parent| {
+                self.position(&parent, at_key)
             })
     }
 
@@ -174,15 +174,15 @@ impl Source {
         table: &DeTable<'_>,
         path: &Path,
         lines: &Lines<'_>,
-    ) -> Vec<(String, Given)> {
+    ) -> Vec<(String, RawValue)> {
         let mut keys = Vec::new();
         for (key, value) in table {
             let path = path.key(key.get_ref());
-            self.places.insert(
+            self.positions.insert(
                 path.clone(),
                 (
-                    lines.place(key.span().start),
-                    lines.place(value.span().start),
+                    lines.position(key.span().start),
+                    lines.position(value.span().start),
                 ),
             );
             keys.push((
@@ -193,27 +193,27 @@ impl Source {
         keys
     }
 
-    fn value(&mut self, value: &DeValue<'_>, path: &Path, lines: &Lines<'_>) -> Given {
+    fn value(&mut self, value: &DeValue<'_>, path: &Path, lines: &Lines<'_>) -> RawValue {
         match value {
-            DeValue::String(text) => Given::Text(text.to_string()),
+            DeValue::String(text) => RawValue::Text(text.to_string()),
             DeValue::Integer(number) => i64::from_str_radix(number.as_str(), number.radix())
-                .map_or(Given::Other("number"), Given::Integer),
-            DeValue::Float(number) => Given::Float(number.as_str().to_owned()),
-            DeValue::Boolean(value) => Given::Bool(*value),
-            DeValue::Datetime(moment) if moment.time.is_none() && moment.offset.is_none() => {
-                Given::Date(moment.to_string())
+                .map_or(RawValue::Other("number"), RawValue::Integer),
+            DeValue::Float(number) => RawValue::Float(number.as_str().to_owned()),
+            DeValue::Boolean(value) => RawValue::Bool(*value),
+            DeValue::Datetime(datetime) if datetime.time.is_none() && datetime.offset.is_none() => {
+                RawValue::Date(datetime.to_string())
             }
-            DeValue::Datetime(_) => Given::Other("time"),
-            DeValue::Table(table) => Given::Table(self.table(table, path, lines)),
+            DeValue::Datetime(_) => RawValue::Other("time"),
+            DeValue::Table(table) => RawValue::Table(self.table(table, path, lines)),
             DeValue::Array(items) => {
                 let mut list = Vec::new();
-                for (place, item) in items.iter().enumerate() {
-                    let path = path.index(place);
-                    let start = lines.place(item.span().start);
-                    self.places.insert(path.clone(), (start, start));
+                for (index, item) in items.iter().enumerate() {
+                    let path = path.index(index);
+                    let start = lines.position(item.span().start);
+                    self.positions.insert(path.clone(), (start, start));
                     list.push(self.value(item.get_ref(), &path, lines));
                 }
-                Given::List(list)
+                RawValue::List(list)
             }
         }
     }
@@ -221,12 +221,12 @@ impl Source {
 
 /// Returns the value at or before `column` if it is a string that lacks quotes.
 fn unquoted(line: &str, column: usize) -> Option<&str> {
-    let (sign, _) = line
+    let (equals, _) = line
         .char_indices()
         .take(column - 1)
         .filter(|(_, c)| *c == '=')
         .last()?;
-    let rest = line[sign + 1..].trim_start_matches([' ', '[']);
+    let rest = line[equals + 1..].trim_start_matches([' ', '[']);
     let value = rest
         .split(", ")
         .next()?
@@ -244,14 +244,14 @@ struct Lines<'t> {
 }
 
 impl<'t> Lines<'t> {
-    fn of(text: &'t str) -> Self {
+    fn new(text: &'t str) -> Self {
         let starts = std::iter::once(0)
             .chain(text.match_indices('\n').map(|(at, _)| at + 1))
             .collect();
         Self { text, starts }
     }
 
-    fn place(&self, offset: usize) -> SourcePosition {
+    fn position(&self, offset: usize) -> SourcePosition {
         let line = self.starts.partition_point(|start| *start <= offset).max(1);
         let start = self.starts.get(line - 1).copied().unwrap_or_default();
         let before = self.text.get(start..offset).unwrap_or_default();

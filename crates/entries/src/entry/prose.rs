@@ -6,11 +6,11 @@ use crate::schema::{self, Field, Shape};
 use crate::tree::{Tree, TreeMap};
 
 /// Fields that are not indexed, because they label cost items rather than describe the entry.
-const BILLS: [&str; 2] = ["costs", "fees"];
+const COST_FIELDS: [&str; 2] = ["costs", "fees"];
 
 /// Texts and names found in a body.
 #[derive(Debug, Default)]
-struct Found<'a> {
+struct TextCollector<'a> {
     texts: Vec<LangMap<'a>>,
     names: Vec<&'a str>,
 }
@@ -21,29 +21,29 @@ impl Entry {
     /// Excludes cost items and the features of an asset (see [`super::AssetView::features`]).
     #[must_use]
     pub fn body_texts(&self) -> Vec<LangMap<'_>> {
-        self.found().texts
+        self.collect_texts().texts
     }
 
     /// Returns the organisation names in the body.
     #[must_use]
     pub fn body_names(&self) -> Vec<&str> {
-        self.found().names
+        self.collect_texts().names
     }
 
-    fn found(&self) -> Found<'_> {
-        let mut found = Found::default();
+    fn collect_texts(&self) -> TextCollector<'_> {
+        let mut collect_texts = TextCollector::default();
         if let (Some(kind), Some(body)) = (self.kind(), self.body()) {
-            found.fields(schema::of(kind).body, body);
+            collect_texts.fields(schema::of(kind).body, body);
         }
-        found
+        collect_texts
     }
 }
 
-impl<'a> Found<'a> {
+impl<'a> TextCollector<'a> {
     fn fields(&mut self, fields: &[Field], map: &'a TreeMap) {
         for field in fields
             .iter()
-            .filter(|field| field.name != "features" && !BILLS.contains(&field.name))
+            .filter(|field| field.name != "features" && !COST_FIELDS.contains(&field.name))
         {
             if let Some(value) = map.get(field.name) {
                 self.value(&field.shape, value);
@@ -54,7 +54,7 @@ impl<'a> Found<'a> {
     fn value(&mut self, shape: &Shape, value: &'a Tree) {
         match shape {
             Shape::LangLine { .. } | Shape::LangText { .. } => {
-                self.texts.extend(LangMap::of(value))
+                self.texts.extend(LangMap::from_tree(value))
             }
             Shape::Org => self
                 .names
@@ -64,7 +64,10 @@ impl<'a> Found<'a> {
                     self.fields(fields, map);
                 }
             }
-            Shape::List { of, .. } => value.items().iter().for_each(|item| self.value(of, item)),
+            Shape::List { element, .. } => value
+                .items()
+                .iter()
+                .for_each(|item| self.value(element, item)),
             _ => {}
         }
     }

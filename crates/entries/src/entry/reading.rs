@@ -1,11 +1,11 @@
 //! Tolerant reading of received entries. Only authors apply the strict rules.
 
 use super::{Entry, Writer};
-use crate::schema::{self, Fault, Known, tolerant};
+use crate::schema::{self, Issue, ValidationContext, tolerant};
 
 /// An entry reduced to what this version understands and may show.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Reading {
+pub struct SanitisedEntry {
     /// The entry with unknown and invalid fields removed. It keeps the original bytes and digest.
     ///
     /// It may still contain unknown terms, languages and licences, which are safe to display as
@@ -21,12 +21,12 @@ pub enum Status {
     /// Searched and counted, even if its kind is unknown.
     Readable {
         /// Errors that caused optional values to be removed.
-        hidden: Vec<Fault>,
+        hidden: Vec<Issue>,
     },
     /// Ignored, because the format version is newer or `crit` names an unknown field.
     NeedsUpgrade,
     /// Ignored, because a required field is missing or invalid.
-    Invalid(Vec<Fault>),
+    Invalid(Vec<Issue>),
 }
 
 impl Status {
@@ -38,9 +38,9 @@ impl Status {
 
     /// Returns the errors that caused fields or the entire entry to be ignored.
     #[must_use]
-    pub fn faults(&self) -> &[Fault] {
+    pub fn issues(&self) -> &[Issue] {
         match self {
-            Self::Readable { hidden: faults } | Self::Invalid(faults) => faults,
+            Self::Readable { hidden: issues } | Self::Invalid(issues) => issues,
             Self::NeedsUpgrade => &[],
         }
     }
@@ -56,17 +56,17 @@ impl Entry {
 
     /// Reads an entry of `author`'s catalog. The result does not depend on the date.
     #[must_use]
-    pub fn read(mut self, author: &Writer) -> Reading {
+    pub fn read(mut self, author: &Writer) -> SanitisedEntry {
         let needs_upgrade = self.needs_upgrade();
         let kind = self.kind().filter(|_| !needs_upgrade);
         let schema = kind.map_or(&tolerant::ANY_KIND, schema::of);
-        let known = Known::default().with_author(author);
-        let status = match tolerant::prune(schema, &mut self.root, known) {
+        let context = ValidationContext::default().with_author(author);
+        let status = match tolerant::prune(schema, &mut self.root, context) {
             _ if needs_upgrade => Status::NeedsUpgrade,
             Ok(hidden) => Status::Readable { hidden },
-            Err(faults) => Status::Invalid(faults),
+            Err(issues) => Status::Invalid(issues),
         };
-        Reading {
+        SanitisedEntry {
             entry: self,
             status,
         }

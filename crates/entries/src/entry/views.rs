@@ -27,14 +27,14 @@ macro_rules! getters {
     (@read $self:ident, $name:ident, text) => { $self.0.text(stringify!($name)) };
     (@read $self:ident, $name:ident, uint) => { $self.0.uint(stringify!($name)) };
     (@read $self:ident, $name:ident, date) => { $self.0.text(stringify!($name)).and_then(scalar::date) };
-    (@read $self:ident, $name:ident, lang) => { $self.0.get(stringify!($name)).and_then(LangMap::of) };
+    (@read $self:ident, $name:ident, lang) => { $self.0.get(stringify!($name)).and_then(LangMap::from_tree) };
     (@read $self:ident, $name:ident, texts) => { $self.0.texts(stringify!($name)).collect() };
-    (@read $self:ident, $name:ident, langs) => { $self.0.items(stringify!($name)).iter().filter_map(LangMap::of).collect() };
-    (@read $self:ident, $name:ident, costs) => { $self.0.items(stringify!($name)).iter().filter_map(Cost::of).collect() };
+    (@read $self:ident, $name:ident, langs) => { $self.0.items(stringify!($name)).iter().filter_map(LangMap::from_tree).collect() };
+    (@read $self:ident, $name:ident, costs) => { $self.0.items(stringify!($name)).iter().filter_map(Cost::from_tree).collect() };
     (@read $self:ident, $name:ident, refs) => {
-        $self.0.items(stringify!($name)).iter().filter_map(|item| EntryRef::of(item.as_map()?)).collect()
+        $self.0.items(stringify!($name)).iter().filter_map(|item| EntryRef::from_map(item.as_map()?)).collect()
     };
-    (@read $self:ident, $name:ident, reference) => { EntryRef::of($self.0.map(stringify!($name))?) };
+    (@read $self:ident, $name:ident, reference) => { EntryRef::from_map($self.0.map(stringify!($name))?) };
 }
 pub(super) use getters;
 
@@ -43,7 +43,7 @@ pub(super) use getters;
 pub struct Contact<'a>(&'a TreeMap);
 
 impl<'a> Contact<'a> {
-    pub(super) fn of(tree: &'a Tree) -> Option<Self> {
+    pub(super) fn from_tree(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
@@ -83,7 +83,7 @@ impl<'a> MirrorView<'a> {
 pub struct Link<'a>(&'a TreeMap);
 
 impl<'a> Link<'a> {
-    pub(super) fn of(tree: &'a Tree) -> Option<Self> {
+    pub(super) fn from_tree(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
@@ -102,7 +102,7 @@ impl<'a> Link<'a> {
 pub struct Cost<'a>(&'a TreeMap);
 
 impl<'a> Cost<'a> {
-    fn of(tree: &'a Tree) -> Option<Self> {
+    fn from_tree(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
@@ -129,7 +129,7 @@ impl<'a> Cost<'a> {
 pub struct CountyView<'a>(&'a TreeMap);
 
 impl<'a> CountyView<'a> {
-    pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
         body.text("level").map(|_| Self(body))
     }
 
@@ -191,7 +191,10 @@ impl<'a> CountyView<'a> {
         let body: &'a TreeMap = self.0;
         body.items("programmes").iter().filter_map(|item| {
             let item = item.as_map()?;
-            Some((EntryRef::of(item.map("programme")?)?, item.text("role")?))
+            Some((
+                EntryRef::from_map(item.map("programme")?)?,
+                item.text("role")?,
+            ))
         })
     }
 }
@@ -202,10 +205,10 @@ pub struct NodeView<'a>(&'a TreeMap);
 
 /// One node of a publisher.
 #[derive(Clone, Copy, Debug)]
-pub struct OnePeer<'a>(&'a TreeMap);
+pub struct PeerView<'a>(&'a TreeMap);
 
 impl<'a> NodeView<'a> {
-    pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
         body.get("nodes").map(|_| Self(body))
     }
 
@@ -214,17 +217,17 @@ impl<'a> NodeView<'a> {
         export_url: text;
     }
 
-    pub fn nodes(&self) -> impl Iterator<Item = OnePeer<'a>> + use<'a> {
+    pub fn nodes(&self) -> impl Iterator<Item = PeerView<'a>> + use<'a> {
         self.0
             .items("nodes")
             .iter()
-            .filter_map(|item| item.as_map().map(OnePeer))
+            .filter_map(|item| item.as_map().map(PeerView))
     }
 }
 
-impl<'a> OnePeer<'a> {
+impl<'a> PeerView<'a> {
     /// Returns the node's signature proving that it belongs to the publisher. See
-    /// [`ThisNode::statement`](crate::ThisNode::statement).
+    /// [`LocalNode::statement`](crate::LocalNode::statement).
     #[must_use]
     pub fn proof(&self) -> Option<Signature> {
         let Tree::Bytes(bytes) = self.0.get("proof")? else {
@@ -248,7 +251,7 @@ impl<'a> OnePeer<'a> {
 pub struct ServiceView<'a>(&'a TreeMap);
 
 impl<'a> ServiceView<'a> {
-    pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
         body.get("channels").map(|_| Self(body))
     }
 
@@ -303,7 +306,7 @@ pub struct ManifestSummary {
 }
 
 impl<'a> AssetView<'a> {
-    pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
         body.text("type").map(|_| Self(body))
     }
 
@@ -375,7 +378,7 @@ impl<'a> AssetView<'a> {
     /// Returns the maintainer, if given as a reference.
     #[must_use]
     pub fn maintainer(&self) -> Option<EntryRef> {
-        EntryRef::of(self.0.map("maintenance")?.map("by")?.map("ref")?)
+        EntryRef::from_map(self.0.map("maintenance")?.map("by")?.map("ref")?)
     }
 
     /// Returns the maintainer, if given by name.
@@ -401,7 +404,7 @@ impl<'a> AssetView<'a> {
     /// Returns the manifest digest, total size and file count.
     #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
-        ManifestSummary::of(self.0)
+        ManifestSummary::from_body(self.0)
     }
 }
 
@@ -417,7 +420,7 @@ impl<'a> FileView<'a> {
 }
 
 impl ManifestSummary {
-    pub(super) fn of(body: &TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &TreeMap) -> Option<Self> {
         let manifest = body.map("manifest")?;
         Some(Self {
             digest: Digest::from_bytes(manifest.get("digest")?.as_bytes32()?),
@@ -450,10 +453,10 @@ impl ManifestSummary {
 pub struct AdoptionView<'a>(&'a TreeMap, EntryRef, &'a str);
 
 impl<'a> AdoptionView<'a> {
-    pub(super) fn of(body: &'a TreeMap) -> Option<Self> {
+    pub(super) fn from_body(body: &'a TreeMap) -> Option<Self> {
         Some(Self(
             body,
-            EntryRef::of(body.map("about")?)?,
+            EntryRef::from_map(body.map("about")?)?,
             body.text("stage")?,
         ))
     }

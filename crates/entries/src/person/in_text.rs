@@ -35,7 +35,7 @@ const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika
     Werner Wolfgang Yvonne";
 const PARTICLES: &str = "von van de zu";
 /// Suffixes of streets and institutions that are named after a person.
-const NAMESAKES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
+const EPONYM_SUFFIXES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
 /// Maximum number of words in a name, excluding the word that introduces it.
 const WORDS_MAX: usize = 4;
 
@@ -106,7 +106,9 @@ fn name_words<'a>(words: &[&'a str]) -> Vec<&'a str> {
 fn is_institution(words: &[&str]) -> bool {
     words.iter().map(|word| word.to_lowercase()).any(|word| {
         word.split('-').any(is_organisation_word)
-            || NAMESAKES.split(' ').any(|ending| word.ends_with(ending))
+            || EPONYM_SUFFIXES
+                .split(' ')
+                .any(|suffix| word.ends_with(suffix))
     })
 }
 

@@ -50,7 +50,7 @@ pub enum Owner {
     /// A person: the domain belongs to a consumer provider.
     Consumer,
     /// Cannot be determined, as for `muster@kreis.example`.
-    Unclear,
+    Unknown,
 }
 
 /// Returns whether `text` matches `^[a-z0-9.+_-]{1,64}@([a-z0-9-]+\.)+[a-z]{2,24}$`.
@@ -64,14 +64,14 @@ pub fn is_email(text: &str) -> bool {
         && local
             .bytes()
             .all(|b| is_label(b) || matches!(b, b'.' | b'+' | b'_'));
-    let Some((labels, top)) = domain.rsplit_once('.') else {
+    let Some((labels, tld)) = domain.rsplit_once('.') else {
         return false;
     };
     let label_ok = |label: &str| !label.is_empty() && label.bytes().all(is_label);
     local_ok
         && labels.split('.').all(label_ok)
-        && (2..=24).contains(&top.len())
-        && top.bytes().all(|b| b.is_ascii_lowercase())
+        && (2..=24).contains(&tld.len())
+        && tld.bytes().all(|b| b.is_ascii_lowercase())
 }
 
 /// Guesses the owner of an email address.
@@ -96,12 +96,12 @@ pub fn owner(address: &str) -> Owner {
     if names > 1 {
         Owner::Person
     } else {
-        Owner::Unclear
+        Owner::Unknown
     }
 }
 
 fn is_consumer(domain: &str) -> bool {
-    let is_below = |known: &&str| {
+    let is_within_domain = |known: &&str| {
         domain
             .strip_suffix(*known)
             .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
@@ -110,7 +110,7 @@ fn is_consumer(domain: &str) -> bool {
         .rsplit('.')
         .skip(1)
         .skip_while(|label| matches!(*label, "co" | "com"));
-    CONSUMER_DOMAINS.iter().any(is_below)
+    CONSUMER_DOMAINS.iter().any(is_within_domain)
         || labels
             .next()
             .is_some_and(|name| CONSUMER_NAMES.contains(&name))
@@ -120,7 +120,7 @@ fn is_consumer(domain: &str) -> bool {
 ///
 /// Returns the byte range of each address and its normalised form (lowercase, with `@`), in order.
 #[must_use]
-pub fn mail_addresses(text: &str) -> Vec<(Range<usize>, String)> {
+pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
     let is_local = |c: char| is_domain(c) || matches!(c, '+' | '_');
     let mut found: Vec<(Range<usize>, String)> = Vec::new();
@@ -148,17 +148,17 @@ pub fn mail_addresses(text: &str) -> Vec<(Range<usize>, String)> {
 /// Returns the ranges of `@`, `(at)` and `[at]`. The last two include adjacent spaces.
 fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
     text.match_indices(['@', '(', '['])
-        .filter_map(|(start, sign)| {
-            if sign == "@" {
+        .filter_map(|(start, marker)| {
+            if marker == "@" {
                 return Some(start..start + 1);
             }
-            let spelt = text.get(start..start + 4)?.to_ascii_lowercase();
+            let token = text.get(start..start + 4)?.to_ascii_lowercase();
             let end = start + 4;
-            let space = |beside: Option<&str>| usize::from(beside == Some(" "));
+            let space = |adjacent: Option<&str>| usize::from(adjacent == Some(" "));
             let before = start
                 .checked_sub(1)
                 .and_then(|before| text.get(before..start));
-            matches!(spelt.as_str(), "(at)" | "[at]")
+            matches!(token.as_str(), "(at)" | "[at]")
                 .then(|| start - space(before)..end + space(text.get(end..end + 1)))
         })
 }
@@ -215,14 +215,14 @@ mod tests {
             "muster@notgmx.de",
             "muster@live.kreis.example",
         ] {
-            assert_eq!(owner(address), Owner::Unclear, "{address}");
+            assert_eq!(owner(address), Owner::Unknown, "{address}");
         }
     }
 
     #[test]
     fn finds_addresses_in_text() {
         let found = |text: &str| {
-            mail_addresses(text)
+            find_emails(text)
                 .into_iter()
                 .map(|(range, mail)| (text[range].to_owned(), mail))
                 .collect::<Vec<_>>()

@@ -30,7 +30,7 @@ pub fn is_organisation(name: &str) -> bool {
     let lower = name.to_lowercase();
     let registered = [" e. v.", " e.v.", " e.v", " ev"]
         .iter()
-        .any(|ending| lower.trim_end().ends_with(ending));
+        .any(|suffix| lower.trim_end().ends_with(suffix));
     registered
         || words(name)
             .iter()

@@ -181,7 +181,7 @@ const ROLE_WORDS: &[&str] = &[
 ];
 
 /// Suffixes of compound words that name an office.
-const ROLE_ENDINGS: &[&str] = &[
+const ROLE_SUFFIXES: &[&str] = &[
     "amt",
     "behoerde",
     "behörde",
@@ -285,7 +285,7 @@ const ORGANISATION_STEMS: &[&str] = &[
 
 /// Returns whether the lowercase `word` names an office or a role.
 pub(super) fn is_role(word: &str) -> bool {
-    ROLE_WORDS.contains(&word) || ROLE_ENDINGS.iter().any(|ending| word.ends_with(ending))
+    ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
 /// Returns whether a segment of an email's local part names an office. Also matches inside

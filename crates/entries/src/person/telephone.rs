@@ -18,16 +18,16 @@ pub fn is_phone(text: &str) -> bool {
 /// Returns the byte ranges of likely phone numbers in `text`. Dates, official keys and amounts do
 /// not match.
 #[must_use]
-pub fn telephone_numbers(text: &str) -> Vec<Range<usize>> {
+pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
-    found.retain(|run| is_dialled(&text[run.clone()]));
+    found.retain(|run| looks_like_phone(&text[run.clone()]));
     found
 }
 
 /// Returns the byte ranges of all digit sequences in `text`, allowing separators (including dots)
 /// between the digits.
 #[must_use]
-pub fn numbers(text: &str) -> Vec<Range<usize>> {
+pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
         matches!(c, '+' | ' ' | '/' | '-' | '(' | ')' | '.')
     })
@@ -42,14 +42,14 @@ pub fn significant_digits(number: &str) -> Option<String> {
         .chars()
         .filter(char::is_ascii_digit)
         .collect();
-    let abroad = number
+    let without_country_code = number
         .trim_start()
         .starts_with('+')
         .then(|| digits.get(2..))
         .flatten();
     let national = digits
         .strip_prefix("0049")
-        .or(abroad)
+        .or(without_country_code)
         .unwrap_or(&digits)
         .trim_start_matches('0');
     (national.len() >= DIGITS_MIN).then(|| national.to_owned())
@@ -74,7 +74,7 @@ fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
     found
 }
 
-fn is_dialled(run: &str) -> bool {
+fn looks_like_phone(run: &str) -> bool {
     let run = run.trim_start_matches('(');
     let digits = run.bytes().filter(u8::is_ascii_digit).count();
     if run.starts_with('+') {
@@ -102,7 +102,7 @@ mod tests {
             ("seit 2022 / +49 581 82 2500", "+49 581 82 2500"),
             ("(0581) 82-2500, (werktags)", "(0581) 82-2500"),
         ] {
-            assert_eq!(found(text, telephone_numbers(text)), [number]);
+            assert_eq!(found(text, find_phone_numbers(text)), [number]);
         }
         for text in [
             "2026-03-01",
@@ -112,7 +112,7 @@ mod tests {
             "99012003011001",
             "0 bis 5000000 ",
         ] {
-            assert!(telephone_numbers(text).is_empty(), "{text}");
+            assert!(find_phone_numbers(text).is_empty(), "{text}");
         }
     }
 
@@ -137,7 +137,10 @@ mod tests {
     #[test]
     fn finds_numbers_in_text() {
         let text = "Ruf 0581.820-0123 an, seit 2022.";
-        assert_eq!(found(text, numbers(text)), ["0581.820-0123", "2022"]);
+        assert_eq!(
+            found(text, find_digit_runs(text)),
+            ["0581.820-0123", "2022"]
+        );
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! `actor`: an organisation active in a county. Never a person.
 
 use super::check::Check;
-use super::{Facet, Field, Label, Need, Path, Schema, Shape, WITH_AGS, slug};
+use super::{Facet, Field, Label, Path, Presence, Schema, Shape, WITH_AGS, slug};
 use crate::lifecycle;
 use crate::vocabulary::ACTOR_TYPE;
 
@@ -10,8 +10,8 @@ pub(super) const ACTOR: Schema = Schema {
     de: Label::new("Akteur", "Akteure"),
     en: Label::new("actor", "Actors"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::ACTOR),
-    topics: Need::Optional,
+    lifecycle: Some(&lifecycle::ACTOR),
+    topics: Presence::Optional,
     third_party: true,
     facets: &[Facet::field("actor_type", "type")],
     overview: &["type", "seat", "since", "until"],
@@ -25,17 +25,17 @@ pub(super) const ACTOR: Schema = Schema {
         Field::required("seat", Shape::Ags, "Sitz", "seat"),
         Field::optional(
             "since",
-            Shape::FactDate,
+            Shape::PastDate,
             "Teilnahme seit",
             "participant since",
         ),
         Field::optional(
             "until",
-            Shape::FactDate,
+            Shape::PastDate,
             "Teilnahme bis",
             "participant until",
         )
-        .needed(Need::exactly_when("state", &["left"])),
+        .with_presence(Presence::exactly_when("state", &["left"])),
         Field::optional(
             "publisher",
             Shape::Digest,
@@ -48,8 +48,8 @@ pub(super) const ACTOR: Schema = Schema {
 };
 
 fn rules(check: &mut Check<'_>) {
-    check.dates_in_order(check.body(), &Path::default(), "since", "until");
+    check.require_date_order(check.body(), &Path::default(), "since", "until");
     if check.is_author("publisher") {
-        check.fault(Path::of("publisher"), slug::OWN_ACTOR, []);
+        check.report_at(Path::from_key("publisher"), slug::OWN_ACTOR, []);
     }
 }

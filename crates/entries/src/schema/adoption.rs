@@ -7,25 +7,25 @@
 use super::check::Check;
 use super::envelope::COSTS_8;
 use super::{
-    Facet, Field, Label, Listing, Need, Origin, Path, Schema, Shape, Targets, WITH_AGS, slug,
+    Facet, Field, Label, Listing, Origin, Path, Presence, Schema, Shape, Targets, WITH_AGS, slug,
 };
 use crate::lifecycle;
 use crate::vocabulary::{CONNECTION, ENDED_REASON, OPERATING_MODEL, STAGE};
 
 /// Stages that require an operating model.
-const AGREED_ON: &[&str] = &["agreed", "rollout", "operation"];
+const AGREED_STAGES: &[&str] = &["agreed", "rollout", "operation"];
 
 pub(super) const ADOPTION: Schema = Schema {
     name: "adoption",
     de: Label::new("Nachnutzung", "Nachnutzungen"),
     en: Label::new("adoption", "Adoptions"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::ADOPTION),
-    summary: Need::Optional,
-    topics: Need::Optional,
+    lifecycle: Some(&lifecycle::ADOPTION),
+    summary: Presence::Optional,
+    topics: Presence::Optional,
     origin: Origin::Command,
-    titled: false,
-    goes_stale: false,
+    has_title: false,
+    can_go_stale: false,
     listing: Listing::Search,
     shown_elsewhere: &["stage"],
     facets: &[
@@ -70,18 +70,18 @@ pub(super) const ADOPTION: Schema = Schema {
         ),
         Field::optional(
             "confirmed_on",
-            Shape::FactDate,
+            Shape::PastDate,
             "zuletzt bestätigt am",
             "last confirmed on",
         )
-        .needed(Need::required_when("stage", &["operation"])),
+        .with_presence(Presence::required_when("stage", &["operation"])),
         Field::optional(
             "operating_model",
             Shape::Term(&OPERATING_MODEL),
             "Betriebsmodell",
             "operating model",
         )
-        .needed(Need::required_when("stage", AGREED_ON)),
+        .with_presence(Presence::required_when("stage", AGREED_STAGES)),
         Field::optional(
             "connection",
             Shape::Term(&CONNECTION),
@@ -94,14 +94,14 @@ pub(super) const ADOPTION: Schema = Schema {
             "Grund der Beendigung",
             "reason for ending",
         )
-        .needed(Need::exactly_when("stage", &["ended"])),
+        .with_presence(Presence::exactly_when("stage", &["ended"])),
         Field::optional(
             "replaced_by",
             Shape::Ref(Targets::Any),
             "ersetzt durch",
             "replaced by",
         )
-        .needed(Need::only_when("stage", &["ended"])),
+        .with_presence(Presence::only_when("stage", &["ended"])),
         Field::optional("costs", COSTS_8, "Kosten", "costs"),
         Field::optional(
             "effort_days",
@@ -134,7 +134,7 @@ pub(super) const ADOPTION: Schema = Schema {
 
 fn rules(check: &mut Check<'_>) {
     if check.is_author("about.publisher") {
-        check.fault(Path::of("about"), slug::OWN_ENTRY, []);
+        check.report_at(Path::from_key("about"), slug::OWN_ENTRY, []);
     }
     let Some(stage) = check
         .body()
@@ -143,19 +143,19 @@ fn rules(check: &mut Check<'_>) {
     else {
         return;
     };
-    stage_has_its_date(check, stage);
-    dates_are_in_order(check, stage);
-    ended_after_agreement(check, stage);
+    check_stage_date(check, stage);
+    check_date_order(check, stage);
+    check_ended_operating_model(check, stage);
 }
 
-fn stage_has_its_date(check: &mut Check<'_>, stage: &str) {
+fn check_stage_date(check: &mut Check<'_>, stage: &str) {
     if check
         .body()
         .map("dates")
         .is_some_and(|dates| dates.get(stage).is_none())
     {
-        check.fault(
-            Path::of("dates"),
+        check.report_at(
+            Path::from_key("dates"),
             slug::NO_STAGE_DATE,
             [("expected", stage.to_owned())],
         );
@@ -164,13 +164,13 @@ fn stage_has_its_date(check: &mut Check<'_>, stage: &str) {
 
 /// Checks that the stage dates are in lifecycle order, and that the last confirmation does not
 /// precede the start of operation.
-fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
+fn check_date_order(check: &mut Check<'_>, stage: &str) {
     let Some(dates) = check.body().map("dates") else {
         return;
     };
     if stage != "ended" && dates.get("ended").is_some() {
-        check.fault(
-            Path::of("dates").key("ended"),
+        check.report_at(
+            Path::from_key("dates").key("ended"),
             slug::ONLY_WHEN,
             [
                 ("when", "stage".to_owned()),
@@ -179,16 +179,16 @@ fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
         );
         return;
     }
-    let given: Vec<_> = STAGE
+    let stage_dates: Vec<_> = STAGE
         .values()
         .filter_map(|stage| Some((stage, dates.text(stage)?)))
         .collect();
-    for pair in given.windows(2) {
+    for pair in stage_dates.windows(2) {
         if let [(before, early), (after, late)] = pair
             && early > late
         {
-            check.fault(
-                Path::of("dates").key(after),
+            check.report_at(
+                Path::from_key("dates").key(after),
                 slug::DATES_OUT_OF_ORDER,
                 [
                     ("before", (*before).to_owned()),
@@ -202,8 +202,8 @@ fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
         .zip(dates.text("operation"))
         .is_some_and(|(confirmed, operation)| confirmed < operation)
     {
-        check.fault(
-            Path::of("confirmed_on"),
+        check.report_at(
+            Path::from_key("confirmed_on"),
             slug::DATES_OUT_OF_ORDER,
             [
                 ("before", "operation".to_owned()),
@@ -215,14 +215,14 @@ fn dates_are_in_order(check: &mut Check<'_>, stage: &str) {
 
 /// An ended adoption must state its operating model if it had reached the `agreed` stage or a later
 /// one.
-fn ended_after_agreement(check: &mut Check<'_>, stage: &str) {
+fn check_ended_operating_model(check: &mut Check<'_>, stage: &str) {
     let agreed = check
         .body()
         .map("dates")
-        .is_some_and(|dates| AGREED_ON.iter().any(|stage| dates.get(stage).is_some()));
+        .is_some_and(|dates| AGREED_STAGES.iter().any(|stage| dates.get(stage).is_some()));
     if stage == "ended" && agreed && check.body().get("operating_model").is_none() {
-        check.fault(
-            Path::of("operating_model"),
+        check.report_at(
+            Path::from_key("operating_model"),
             slug::MISSING_WHEN,
             [("when", "stage".to_owned()), ("value", "ended".to_owned())],
         );

@@ -2,7 +2,9 @@
 
 use super::check::Check;
 use super::envelope::COSTS_8;
-use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, mirror, slug};
+use super::{
+    Facet, Field, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, mirror, slug,
+};
 use crate::lifecycle;
 use crate::manifest::{ASSET_BYTES_MAX, FILES_MAX};
 use crate::vocabulary::{
@@ -13,8 +15,8 @@ pub(super) const ASSET: Schema = Schema {
     name: "asset",
     de: Label::new("Baustein", "Bausteine"),
     en: Label::new("asset", "Assets"),
-    life: Some(&lifecycle::ASSET),
-    description: Need::Required,
+    lifecycle: Some(&lifecycle::ASSET),
+    description: Presence::Required,
     adoptable: true,
     solution: true,
     listing: Listing::Start,
@@ -48,8 +50,8 @@ pub(super) const ASSET: Schema = Schema {
             "copyright",
         ),
         Field::optional("version", Shape::Version, "Version", "version")
-            .needed(Need::required_when("state", &["piloted", "operation"])),
-        Field::optional("released", Shape::FactDate, "erschienen am", "released on"),
+            .with_presence(Presence::required_when("state", &["piloted", "operation"])),
+        Field::optional("released", Shape::PastDate, "erschienen am", "released on"),
         Field::required(
             "operating_models",
             Shape::list(&Shape::Term(&OPERATING_MODEL), 6),
@@ -62,14 +64,14 @@ pub(super) const ASSET: Schema = Schema {
             "Personenbezug",
             "personal data",
         ),
-        Field::required("maintenance", MAINTAINED, "Wartung", "maintenance"),
+        Field::required("maintenance", MAINTENANCE_TABLE, "Wartung", "maintenance"),
         Field::required(
             "software",
             SOFTWARE,
             "Angaben aus publiccode.yml",
             "software details, as in publiccode.yml",
         )
-        .needed(Need::exactly_when("type", &["software"])),
+        .with_presence(Presence::exactly_when("type", &["software"])),
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "files",
@@ -83,7 +85,7 @@ pub(super) const ASSET: Schema = Schema {
             "Verzeichnis der Dateien",
             "file manifest",
         )
-        .by_publish(),
+        .set_on_publish(),
         Field::optional(
             "features",
             Shape::list(&Shape::LangLine { min: 1, max: 100 }, 20),
@@ -144,14 +146,14 @@ pub(super) const ASSET: Schema = Schema {
             "Nachfolger",
             "successor",
         )
-        .needed(Need::only_when("state", &["discontinued"])),
+        .with_presence(Presence::only_when("state", &["discontinued"])),
         mirror::FIELD,
     ],
     rules,
     ..Schema::DEFAULT
 };
 
-const MAINTAINED: Shape = Shape::Table(&[
+const MAINTENANCE_TABLE: Shape = Shape::Table(&[
     Field::required(
         "type",
         Shape::Term(&MAINTENANCE),
@@ -159,7 +161,7 @@ const MAINTAINED: Shape = Shape::Table(&[
         "maintainer",
     ),
     Field::optional("until", Shape::Date, "bis", "until")
-        .needed(Need::required_when("type", &["contract"])),
+        .with_presence(Presence::required_when("type", &["contract"])),
     Field::optional("by", Shape::Org, "Einrichtung", "organisation"),
 ]);
 
@@ -246,10 +248,10 @@ fn rules(check: &mut Check<'_>) {
         && !has(check, "files")
         && !has(check, "repository")
     {
-        check.fault(Path::of("state"), slug::NO_SOURCE, []);
+        check.report_at(Path::from_key("state"), slug::NO_SOURCE, []);
     }
     if has(check, "files") != has(check, "manifest") {
-        check.fault(Path::of("files"), slug::MANIFEST_MISMATCH, []);
+        check.report_at(Path::from_key("files"), slug::MANIFEST_MISMATCH, []);
     }
     let roles: Vec<_> = check
         .body()
@@ -257,11 +259,11 @@ fn rules(check: &mut Check<'_>) {
         .iter()
         .filter_map(|file| file.as_map()?.text("role"))
         .collect();
-    let own_licence = check
+    let custom_licence = check
         .body()
         .text("licence")
         .is_some_and(|licence| licence.contains("LicenseRef-"));
-    if own_licence && !roles.contains(&"licence") {
-        check.fault(Path::of("licence"), slug::NO_LICENCE_FILE, []);
+    if custom_licence && !roles.contains(&"licence") {
+        check.report_at(Path::from_key("licence"), slug::NO_LICENCE_FILE, []);
     }
 }

@@ -8,45 +8,47 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_identity::Ags;
 
-use super::fault::PathStep;
-use super::{Condition, Fault, Field, Known, Need, Path, Schema, envelope, mirror, slug};
+use super::issue::PathStep;
+use super::{
+    Condition, Field, Issue, Path, Presence, Schema, ValidationContext, envelope, mirror, slug,
+};
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
 
 /// Returns all rule violations in an entry. The caller must have validated `v` and `kind`.
-pub(crate) fn check(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fault> {
-    let none = TreeMap::default();
-    let body = root.map("body").unwrap_or(&none);
+pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Vec<Issue> {
+    let empty = TreeMap::default();
+    let body = root.map("body").unwrap_or(&empty);
     let modified = root.text("modified").and_then(scalar::date);
     let mut check = Check {
         schema,
         root,
         body,
-        known,
-        today: modified,
+        context,
+        modified: modified,
         path: Path::default(),
-        faults: Vec::new(),
+        issues: Vec::new(),
     };
     let envelope = envelope(schema);
     check.table(root, &envelope, &["body"]);
     check.table(body, schema.body, &[]);
-    check.whole(schema);
+    check.envelope_rules(schema);
     (schema.rules)(&mut check);
     if mirror::is_mirrored(root) {
-        mirror::adjust(body, &mut check.faults);
+        mirror::adjust(body, &mut check.issues);
     }
     // Drop the warning for a name that already caused an error.
-    let refused = check
-        .faults
+    let rejected = check
+        .issues
         .iter()
-        .filter(|fault| fault.slug() == slug::PERSON_ROLE);
-    let refused: Vec<Path> = refused.map(|fault| fault.path().clone()).collect();
-    check.faults.retain(|fault| {
-        fault.slug() != slug::NAME_IN_TEXT
-            || !refused.iter().any(|path| fault.path().is_within(path))
+        .filter(|issue| issue.slug() == slug::PERSON_ROLE);
+    let rejected: Vec<Path> = rejected.map(|issue| issue.path().clone()).collect();
+    check.issues.retain(|issue| {
+        issue.slug() != slug::NAME_IN_TEXT
+            || !rejected.iter().any(|path| issue.path().is_within(path))
     });
-    check.faults
+    check.issues
 }
 
 /// State of an ongoing check: the entry, the current path and the problems found so far.
@@ -54,10 +56,10 @@ pub(crate) struct Check<'a> {
     schema: &'a Schema,
     root: &'a TreeMap,
     body: &'a TreeMap,
-    known: Known<'a>,
-    today: Option<Date>,
+    context: ValidationContext<'a>,
+    modified: Option<Date>,
     path: Path,
-    faults: Vec<Fault>,
+    issues: Vec<Issue>,
 }
 
 impl<'a> Check<'a> {
@@ -72,36 +74,36 @@ impl<'a> Check<'a> {
 
     /// Returns the publisher of the entry, if known.
     pub(crate) const fn author(&self) -> Option<&'a Writer> {
-        self.known.author
+        self.context.author
     }
 
     /// Whether the entry is checked for a reader, not for its author.
     pub(super) const fn is_reader(&self) -> bool {
-        self.known.is_reader
+        self.context.is_reader
     }
 
     /// Records a problem at `path`.
-    pub(crate) fn fault<const N: usize>(
+    pub(crate) fn report_at<const N: usize>(
         &mut self,
         path: Path,
         slug: &'static str,
         args: [(&'static str, String); N],
     ) {
-        self.faults.push(Fault::new(path, slug, args));
+        self.issues.push(Issue::new(path, slug, args));
     }
 
     /// Records a problem at the current path.
-    pub(super) fn here<const N: usize>(
+    pub(super) fn report<const N: usize>(
         &mut self,
         slug: &'static str,
         args: [(&'static str, String); N],
     ) {
-        self.fault(self.path.clone(), slug, args);
+        self.report_at(self.path.clone(), slug, args);
     }
 
     /// Returns the latest date allowed for a past event: one day after `modified`.
-    pub(super) fn last_day_of_facts(&self) -> Option<Date> {
-        self.today?.checked_add(1.day()).ok()
+    pub(super) fn latest_past_date(&self) -> Option<Date> {
+        self.modified?.checked_add(1.day()).ok()
     }
 
     /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
@@ -111,26 +113,32 @@ impl<'a> Check<'a> {
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
-                .known
+                .context
                 .predecessors
                 .is_none_or(|former| former.contains(&ags.county()))
     }
 
     /// Checks that the reference under `key` includes a part, such as a file of an asset or a
     /// measure of a strategy.
-    pub(super) fn names_a_part(&mut self, key: &'static str) {
+    pub(super) fn require_part(&mut self, key: &'static str) {
         if self
             .body
             .map(key)
             .is_some_and(|reference| reference.get("part").is_none())
         {
-            self.fault(Path::of(key), slug::NO_PART, []);
+            self.report_at(Path::from_key(key), slug::NO_PART, []);
         }
     }
 
     /// Checks that the date under `first` is not after the one under `last`. Both are keys of
     /// `table`, which is at `path`.
-    pub(super) fn dates_in_order(&mut self, table: &TreeMap, path: &Path, first: &str, last: &str) {
+    pub(super) fn require_date_order(
+        &mut self,
+        table: &TreeMap,
+        path: &Path,
+        first: &str,
+        last: &str,
+    ) {
         // ISO dates sort lexicographically.
         if table
             .text(first)
@@ -138,7 +146,7 @@ impl<'a> Check<'a> {
             .is_some_and(|(first, last)| first > last)
         {
             let args = [("before", first.to_owned()), ("after", last.to_owned())];
-            self.fault(path.key(last), slug::DATES_OUT_OF_ORDER, args);
+            self.report_at(path.key(last), slug::DATES_OUT_OF_ORDER, args);
         }
     }
 
@@ -155,7 +163,7 @@ impl<'a> Check<'a> {
     }
 
     /// Calls `run` with the current path extended by `step`.
-    pub(super) fn inside(&mut self, step: &PathStep, run: impl FnOnce(&mut Self)) {
+    pub(super) fn descend(&mut self, step: &PathStep, run: impl FnOnce(&mut Self)) {
         let before = self.path.clone();
         self.path = match step {
             PathStep::Key(key) => before.key(key),
@@ -165,18 +173,18 @@ impl<'a> Check<'a> {
         self.path = before;
     }
 
-    /// Checks a table for unknown keys, missing fields and invalid values. Keys in `more` are
+    /// Checks a table for unknown keys, missing fields and invalid values. Keys in `skip` are
     /// checked elsewhere and skipped.
-    pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], more: &[&str]) {
-        for (key, value) in table.iter().filter(|(key, _)| !more.contains(key)) {
+    pub(super) fn table(&mut self, table: &'a TreeMap, fields: &[Field], skip: &[&str]) {
+        for (key, value) in table.iter().filter(|(key, _)| !skip.contains(key)) {
             let field = fields.iter().find(|field| field.name == key);
-            self.inside(&PathStep::Key(key.to_owned()), |check| match field {
+            self.descend(&PathStep::Key(key.to_owned()), |check| match field {
                 Some(field) => check.value(value, &field.shape),
                 None => check.unknown_key(key, fields),
             });
         }
         for field in fields {
-            self.need(table, field);
+            self.presence(table, field);
         }
     }
 
@@ -191,22 +199,22 @@ impl<'a> Check<'a> {
         };
         match crate::vocabulary::nearest(key, names.iter().copied()) {
             Some(nearest) => {
-                self.here(slug::UNKNOWN_KEY_NEAREST, [("nearest", nearest.to_owned())])
+                self.report(slug::UNKNOWN_KEY_NEAREST, [("nearest", nearest.to_owned())])
             }
-            None => self.here(slug::UNKNOWN_KEY, [("allowed", names.join(", "))]),
+            None => self.report(slug::UNKNOWN_KEY, [("allowed", names.join(", "))]),
         }
     }
 
-    fn need(&mut self, table: &TreeMap, field: &Field) {
-        let there = table.get(field.name).is_some();
+    fn presence(&mut self, table: &TreeMap, field: &Field) {
+        let present = table.get(field.name).is_some();
         let path = self.path.key(field.name);
-        let (required, allowed, condition) = self.judge(table, field.need);
+        let (required, allowed, condition) = self.evaluate_presence(table, field.presence);
         match condition {
-            _ if there && allowed || !there && !required => {}
-            None => self.fault(path, slug::MISSING, []),
-            Some(condition) if there => {
+            _ if present && allowed || !present && !required => {}
+            None => self.report_at(path, slug::MISSING, []),
+            Some(condition) if present => {
                 let allowed = condition.any_of.join(", ");
-                self.fault(
+                self.report_at(
                     path,
                     slug::ONLY_WHEN,
                     [("when", condition.key.to_owned()), ("allowed", allowed)],
@@ -214,10 +222,10 @@ impl<'a> Check<'a> {
             }
             Some(condition) => {
                 let value = self
-                    .look(table, condition.key)
+                    .lookup(table, condition.key)
                     .unwrap_or_default()
                     .to_owned();
-                self.fault(
+                self.report_at(
                     path,
                     slug::MISSING_WHEN,
                     [("when", condition.key.to_owned()), ("value", value)],
@@ -227,21 +235,27 @@ impl<'a> Check<'a> {
     }
 
     /// Evaluates `need`, returning `(required, allowed, condition)`.
-    fn judge(&self, table: &TreeMap, need: Need) -> (bool, bool, Option<Condition>) {
-        let holds = |condition: Condition| {
-            self.look(table, condition.key)
+    fn evaluate_presence(
+        &self,
+        table: &TreeMap,
+        need: Presence,
+    ) -> (bool, bool, Option<Condition>) {
+        let is_met = |condition: Condition| {
+            self.lookup(table, condition.key)
                 .is_some_and(|value| condition.any_of.contains(&value))
         };
         match need {
-            Need::Required => (true, true, None),
-            Need::Optional => (false, true, None),
-            Need::RequiredWhen(condition) => (holds(condition), true, Some(condition)),
-            Need::OnlyWhen(condition) => (false, holds(condition), Some(condition)),
-            Need::ExactlyWhen(condition) => (holds(condition), holds(condition), Some(condition)),
+            Presence::Required => (true, true, None),
+            Presence::Optional => (false, true, None),
+            Presence::RequiredWhen(condition) => (is_met(condition), true, Some(condition)),
+            Presence::OnlyWhen(condition) => (false, is_met(condition), Some(condition)),
+            Presence::ExactlyWhen(condition) => {
+                (is_met(condition), is_met(condition), Some(condition))
+            }
         }
     }
 
-    fn look<'t>(&'t self, table: &'t TreeMap, key: &str) -> Option<&'t str> {
+    fn lookup<'t>(&'t self, table: &'t TreeMap, key: &str) -> Option<&'t str> {
         table
             .text(key)
             .or_else(|| self.body.text(key))
@@ -249,26 +263,27 @@ impl<'a> Check<'a> {
     }
 
     /// Checks the cross-field rules of the envelope.
-    fn whole(&mut self, schema: &Schema) {
+    fn envelope_rules(&mut self, schema: &Schema) {
         let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
         if issued
             .zip(modified)
             .is_some_and(|(issued, modified)| issued > modified)
         {
-            self.fault(Path::of("issued"), slug::ISSUED_AFTER_MODIFIED, []);
+            self.report_at(Path::from_key("issued"), slug::ISSUED_AFTER_MODIFIED, []);
         }
-        let own = self.root.text("slug").unwrap_or_default();
-        if schema.singleton && own != schema.name {
-            self.fault(
-                Path::of("slug"),
+        let own_slug = self.root.text("slug").unwrap_or_default();
+        if schema.singleton && own_slug != schema.name {
+            self.report_at(
+                Path::from_key("slug"),
                 slug::SLUG_FIXED,
                 [("expected", schema.name.to_owned())],
             );
-        } else if !schema.singleton && super::named(own).is_some_and(|other| other.singleton) {
-            self.fault(
-                Path::of("slug"),
+        } else if !schema.singleton && super::by_name(own_slug).is_some_and(|other| other.singleton)
+        {
+            self.report_at(
+                Path::from_key("slug"),
                 slug::SLUG_RESERVED,
-                [("expected", own.to_owned())],
+                [("expected", own_slug.to_owned())],
             );
         }
         if let Some(author) = self
@@ -276,8 +291,8 @@ impl<'a> Check<'a> {
             .filter(|author| !schema.writers.contains(&author.class()))
         {
             let class = author.class_name().to_owned();
-            self.fault(
-                Path::of("kind"),
+            self.report_at(
+                Path::from_key("kind"),
                 slug::KIND_NOT_FOR_CLASS,
                 [("actual", class)],
             );
@@ -292,7 +307,7 @@ impl<'a> Check<'a> {
         mut each: impl FnMut(&mut Self, &'a Tree),
     ) {
         if items.len() > max {
-            self.here(
+            self.report(
                 slug::LIST_TOO_LONG,
                 [
                     ("limit", max.to_string()),
@@ -301,10 +316,10 @@ impl<'a> Check<'a> {
             );
             return;
         }
-        for (place, item) in items.iter().enumerate() {
-            self.inside(&PathStep::Index(place), |check| {
-                if let Some(first) = items[..place].iter().position(|other| other == item) {
-                    check.here(slug::LIST_DUPLICATE, [("first", (first + 1).to_string())]);
+        for (index, item) in items.iter().enumerate() {
+            self.descend(&PathStep::Index(index), |check| {
+                if let Some(first) = items[..index].iter().position(|other| other == item) {
+                    check.report(slug::LIST_DUPLICATE, [("first", (first + 1).to_string())]);
                 }
                 each(check, item);
             });

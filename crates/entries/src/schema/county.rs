@@ -3,7 +3,7 @@
 use kreisnetz_identity::{Ags, Class};
 
 use super::check::Check;
-use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, slug};
+use super::{Facet, Field, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, slug};
 use crate::county::{self, CountyType};
 use crate::tree::TreeMap;
 use crate::vocabulary::{LEVEL, PROGRAMME_ROLE, RURAL_SCHEME, RURAL_TYPE};
@@ -14,8 +14,8 @@ pub(super) const COUNTY: Schema = Schema {
     name: "county",
     de: Label::new("Kreisprofil", "Kreise"),
     en: Label::new("county profile", "Counties"),
-    topics: Need::Optional,
-    contact: Need::Required,
+    topics: Presence::Optional,
+    contact: Presence::Required,
     singleton: true,
     continuable: false,
     listing: Listing::Search,
@@ -28,8 +28,8 @@ pub(super) const COUNTY: Schema = Schema {
     overview: &["population", "area_km2", "rural_type", "programmes"],
     body: &[
         Field::required("level", Shape::Term(&LEVEL), "Ebene", "level"),
-        Field::required("ags", Shape::Ags, "amtlicher Schlüssel", "official key").needed(
-            Need::exactly_when("level", &["county", "city", "municipality"]),
+        Field::required("ags", Shape::Ags, "amtlicher Schlüssel", "official key").with_presence(
+            Presence::exactly_when("level", &["county", "city", "municipality"]),
         ),
         Field::required("short_name", Shape::Slug, "Kurzname", "short name"),
         Field::required(
@@ -38,16 +38,16 @@ pub(super) const COUNTY: Schema = Schema {
             "NUTS 3, mit Jahr der Fassung",
             "NUTS 3, with the year of the revision",
         )
-        .needed(Need::exactly_when("level", COUNTY_OR_CITY)),
+        .with_presence(Presence::exactly_when("level", COUNTY_OR_CITY)),
         Field::required(
             "population",
             POPULATION,
             "Einwohner, mit Stichtag und Quelle",
             "inhabitants, with date and source",
         )
-        .needed(Need::exactly_when("level", COUNTY_OR_CITY)),
+        .with_presence(Presence::exactly_when("level", COUNTY_OR_CITY)),
         Field::required("area_km2", Shape::Decimal, "Fläche in km²", "area in km²")
-            .needed(Need::exactly_when("level", COUNTY_OR_CITY)),
+            .with_presence(Presence::exactly_when("level", COUNTY_OR_CITY)),
         Field::optional(
             "position",
             POSITION,
@@ -80,7 +80,7 @@ pub(super) const COUNTY: Schema = Schema {
         ),
         Field::optional(
             "confirmed_on",
-            Shape::FactDate,
+            Shape::PastDate,
             "Einträge bestätigt am; setzt kreisnetz publish --confirm",
             "entries confirmed on; set by kreisnetz publish --confirm",
         ),
@@ -144,15 +144,15 @@ const POPULATION_CLASSES: &[&str] = &[
 ];
 
 fn population_class(body: &TreeMap) -> Vec<String> {
-    let Some(people) = body.map("population").and_then(|it| it.uint("value")) else {
+    let Some(population) = body.map("population").and_then(|it| it.uint("value")) else {
         return Vec::new();
     };
-    let class = [50_000, 100_000, 200_000, 500_000].partition_point(|start| *start <= people);
+    let class = [50_000, 100_000, 200_000, 500_000].partition_point(|start| *start <= population);
     vec![POPULATION_CLASSES[class].to_owned()]
 }
 
 fn rules(check: &mut Check<'_>) {
-    level_and_key(check);
+    check_level_and_ags(check);
     author(check);
     rural_type(check);
     if let Some(area) = check
@@ -160,8 +160,8 @@ fn rules(check: &mut Check<'_>) {
         .text("area_km2")
         .filter(|area| area.starts_with('-') || *area == "0")
     {
-        check.fault(
-            Path::of("area_km2"),
+        check.report_at(
+            Path::from_key("area_km2"),
             slug::NOT_POSITIVE,
             [("actual", area.to_owned())],
         );
@@ -169,14 +169,14 @@ fn rules(check: &mut Check<'_>) {
 }
 
 /// Checks that level, AGS length and short name agree with each other and with the official list.
-fn level_and_key(check: &mut Check<'_>) {
+fn check_level_and_ags(check: &mut Check<'_>) {
     let (Some(level), Some(ags)) = (check.body().text("level"), own_ags(check)) else {
         return;
     };
     if ags.is_municipality() != (level == "municipality") {
         let digits = if level == "municipality" { "8" } else { "5" };
-        check.fault(
-            Path::of("ags"),
+        check.report_at(
+            Path::from_key("ags"),
             slug::AGS_LENGTH,
             [("expected", digits.to_owned())],
         );
@@ -194,8 +194,8 @@ fn level_and_key(check: &mut Check<'_>) {
         "county"
     };
     if level != expected {
-        check.fault(
-            Path::of("level"),
+        check.report_at(
+            Path::from_key("level"),
             slug::LEVEL_MISMATCH,
             [("expected", expected.to_owned())],
         );
@@ -205,8 +205,8 @@ fn level_and_key(check: &mut Check<'_>) {
         .text("short_name")
         .is_some_and(|name| name != county.slug())
     {
-        check.fault(
-            Path::of("short_name"),
+        check.report_at(
+            Path::from_key("short_name"),
             slug::SHORT_NAME,
             [("expected", county.slug().to_owned())],
         );
@@ -226,8 +226,8 @@ fn author(check: &mut Check<'_>) {
         .text("level")
         .is_some_and(|level| LEVEL.term(level).is_some() && !levels.contains(&level))
     {
-        check.fault(
-            Path::of("level"),
+        check.report_at(
+            Path::from_key("level"),
             slug::LEVEL_MISMATCH,
             [("expected", levels.join(", "))],
         );
@@ -236,8 +236,8 @@ fn author(check: &mut Check<'_>) {
     if let (Some(claimed), Some(ags)) = (claimed, own_ags(check))
         && claimed != ags
     {
-        check.fault(
-            Path::of("ags"),
+        check.report_at(
+            Path::from_key("ags"),
             slug::AGS_MISMATCH,
             [("expected", claimed.to_string())],
         );
@@ -264,8 +264,8 @@ fn rural_type(check: &mut Check<'_>) {
             .values()
             .filter(|code| is_bbsr(code) == (scheme == "bbsr"))
             .collect();
-        check.fault(
-            Path::of("rural_type").key("code"),
+        check.report_at(
+            Path::from_key("rural_type").key("code"),
             slug::RURAL_SCHEME,
             [("allowed", allowed.join(", "))],
         );

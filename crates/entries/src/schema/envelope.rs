@@ -3,7 +3,7 @@
 //! In an encoded entry they are at the top level, and kind-specific fields are under `body`. In a
 //! draft, all fields are at the top level.
 
-use super::{Field, GivenBy, Kind, Schema, Shape, Targets};
+use super::{Field, Kind, Schema, SetBy, Shape, Targets};
 use crate::vocabulary::{COST_BASIS, COST_CONFIDENCE, REL, TOPIC};
 
 /// Current version of the entry format.
@@ -78,7 +78,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "Fassung des Formats",
             "format version",
         )
-        .by_publish(),
+        .set_on_publish(),
         Field::required("kind", Shape::Slug, "Art des Eintrags", "kind of entry"),
         Field::required(
             "slug",
@@ -86,7 +86,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "Kurzname, aus dem Dateinamen",
             "slug, from the file name",
         )
-        .by_publish(),
+        .set_on_publish(),
         Field::required(
             "title",
             Shape::LangLine { min: 1, max: 100 },
@@ -99,7 +99,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "Kurzbeschreibung, in einem Satz",
             "summary, in one sentence",
         )
-        .needed(schema.summary),
+        .with_presence(schema.summary),
         Field::optional(
             "description",
             Shape::LangText {
@@ -109,19 +109,19 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "Beschreibung",
             "description",
         )
-        .needed(schema.description),
+        .with_presence(schema.description),
         Field::optional(
             "topics",
             Shape::list(&Shape::Term(&TOPIC), 3),
             "Handlungsfelder",
             "topics",
         )
-        .needed(schema.topics),
+        .with_presence(schema.topics),
     ];
-    if !schema.titled {
+    if !schema.has_title {
         fields.retain(|field| field.name != "title");
     }
-    if let Some(life) = schema.life.filter(|life| life.key == "state") {
+    if let Some(life) = schema.lifecycle.filter(|life| life.key == "state") {
         fields.push(Field::required(
             "state",
             Shape::State(life),
@@ -139,7 +139,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
     }
     fields.extend([
         Field::optional("contact", Shape::Table(CONTACT), "Kontakt", "contact")
-            .needed(schema.contact),
+            .with_presence(schema.contact),
         Field::optional(
             "keywords",
             Shape::list(&Shape::Line { max: 40 }, 12),
@@ -164,8 +164,9 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "zuerst veröffentlicht",
             "first published",
         )
-        .by_publish(),
-        Field::required("modified", Shape::Date, "zuletzt geändert", "last changed").by_publish(),
+        .set_on_publish(),
+        Field::required("modified", Shape::Date, "zuletzt geändert", "last changed")
+            .set_on_publish(),
     ]);
     fields
 }
@@ -174,6 +175,6 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
 pub(crate) fn draft_fields(schema: &Schema) -> Vec<Field> {
     let mut fields = envelope(schema);
     fields.extend(schema.body);
-    fields.retain(|field| field.given_by == GivenBy::Author);
+    fields.retain(|field| field.set_by == SetBy::Author);
     fields
 }

@@ -4,8 +4,8 @@
 //! so that findings cannot be presented without their caveats.
 
 use super::check::Check;
-use super::measured::{METRIC, PERIOD, metrics_have_numbers, period_is_in_order};
-use super::{Facet, Field, Kind, Label, Need, Schema, Shape, Targets};
+use super::metrics::{METRIC, PERIOD, check_metrics, check_period};
+use super::{Facet, Field, Kind, Label, Presence, Schema, Shape, Targets};
 use crate::lifecycle;
 use crate::vocabulary::{CRITERION, EVALUATION_TYPE, METHOD};
 
@@ -15,8 +15,8 @@ pub(super) const EVALUATION: Schema = Schema {
     name: "evaluation",
     de: Label::new("Evaluation", "Evaluationen"),
     en: Label::new("evaluation", "Evaluations"),
-    life: Some(&lifecycle::EVALUATION),
-    goes_stale: false,
+    lifecycle: Some(&lifecycle::EVALUATION),
+    can_go_stale: false,
     documents: Some("report"),
     facets: &[
         Facet::field("type", "type"),
@@ -63,14 +63,14 @@ pub(super) const EVALUATION: Schema = Schema {
             "Bewertung je Kriterium, 1 schwach bis 5 stark",
             "scores, 1 weak to 5 strong",
         )
-        .needed(Need::required_when("state", &["final"])),
+        .with_presence(Presence::required_when("state", &["final"])),
         Field::optional(
             "report",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Bericht: Baustein#Datei",
             "report: asset#file",
         )
-        .needed(Need::required_when("state", &["final"])),
+        .with_presence(Presence::required_when("state", &["final"])),
         Field::optional(
             "methods",
             Shape::list(&Shape::Term(&METHOD), 6),
@@ -95,7 +95,7 @@ pub(super) const EVALUATION: Schema = Schema {
 };
 
 fn rules(check: &mut Check<'_>) {
-    check.names_a_part("report");
-    period_is_in_order(check);
-    metrics_have_numbers(check, "indicators");
+    check.require_part("report");
+    check_period(check);
+    check_metrics(check, "indicators");
 }

@@ -5,7 +5,7 @@ use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 
 /// Number of Länder. Their codes start at 1.
-const LAENDER: u8 = 16;
+const LAND_COUNT: u8 = 16;
 
 /// A search facet of one kind. Kinds that use the same name share the facet.
 #[derive(Clone, Copy, Debug)]
@@ -81,7 +81,7 @@ impl Facet {
             (Source::IfOpen, _) => FacetValues::Codes(&["yes"]),
             (Source::Computed(codes, _), _) if !codes.is_empty() => FacetValues::Codes(codes),
             (_, Some(Shape::Term(terms) | Shape::ScoreOf(terms))) => FacetValues::Terms(terms),
-            (_, Some(Shape::State(life))) => FacetValues::Terms(life.labels()),
+            (_, Some(Shape::State(lifecycle))) => FacetValues::Terms(lifecycle.labels()),
             (_, Some(Shape::Land)) => FacetValues::Laender,
             _ => FacetValues::Open,
         }
@@ -103,7 +103,7 @@ impl Facet {
         match self.shape(schema) {
             // An entry that lists no Land applies in all of them.
             Some(Shape::Land) if found.is_empty() => {
-                (1..=LAENDER).map(|land| format!("{land:02}")).collect()
+                (1..=LAND_COUNT).map(|land| format!("{land:02}")).collect()
             }
             Some(Shape::ScoreOf(terms)) => terms
                 .values()

@@ -3,7 +3,7 @@
 //! Publishers cannot rate their own entries. They can only reply to feedback or evaluations.
 
 use super::check::Check;
-use super::{Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, slug};
+use super::{Facet, Field, Kind, Label, Path, Presence, Schema, Shape, Targets, slug};
 use crate::tree::TreeMap;
 use crate::vocabulary::{AUDIENCE, CRITERION};
 
@@ -16,8 +16,8 @@ pub(super) const FEEDBACK: Schema = Schema {
     name: "feedback",
     de: Label::new("Rückmeldung", "Rückmeldungen"),
     en: Label::new("feedback", "Feedback"),
-    topics: Need::Optional,
-    goes_stale: false,
+    topics: Presence::Optional,
+    can_go_stale: false,
     facets: &[
         Facet::field("audience", "audience"),
         Facet::field("criterion", "ratings"),
@@ -87,20 +87,20 @@ fn rules(check: &mut Check<'_>) {
     if check.body().get("reply_to").is_some() {
         for key in AGGREGATE_FIELDS {
             if check.body().get(key).is_some() {
-                check.fault(Path::of(key), slug::NOT_IN_REPLY, []);
+                check.report_at(Path::from_key(key), slug::NOT_IN_REPLY, []);
             }
         }
         if check.body().get("text").is_none() {
-            check.fault(Path::of("text"), slug::MISSING, []);
+            check.report_at(Path::from_key("text"), slug::MISSING, []);
         }
     } else {
         for key in AGGREGATE_FIELDS {
             if check.body().get(key).is_none() {
-                check.fault(Path::of(key), slug::MISSING, []);
+                check.report_at(Path::from_key(key), slug::MISSING, []);
             }
         }
     }
     if check.is_author("about.publisher") {
-        check.fault(Path::of("about"), slug::OWN_FEEDBACK, []);
+        check.report_at(Path::from_key("about"), slug::OWN_FEEDBACK, []);
     }
 }

@@ -2,7 +2,7 @@
 //! required.
 
 use super::Kind;
-use crate::lifecycle::Life;
+use crate::lifecycle::Lifecycle;
 use crate::vocabulary::Vocabulary;
 
 /// A field of an entry or of a nested table.
@@ -12,9 +12,9 @@ pub struct Field {
     /// Type of the value.
     pub shape: Shape,
     /// Whether the field is required.
-    pub need: Need,
+    pub presence: Presence,
     /// Source of the value.
-    pub given_by: GivenBy,
+    pub set_by: SetBy,
     /// German label, optionally followed by a comma, semicolon or colon and a hint for authors.
     pub de: &'static str,
     /// English label, in the same format as `de`.
@@ -23,7 +23,7 @@ pub struct Field {
 
 /// Whether a field is required, optional or conditional.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Need {
+pub enum Presence {
     Required,
     Optional,
     /// Required if the condition is true, otherwise optional.
@@ -46,7 +46,7 @@ pub struct Condition {
 
 /// The source of a field's value.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum GivenBy {
+pub enum SetBy {
     /// Written by the author in the draft.
     Author,
     /// Set automatically on publication. Drafts must not contain the field.
@@ -94,12 +94,12 @@ pub enum Shape {
     /// A calendar date (`date`).
     Date,
     /// The date of a past event, no later than one day after the entry was written.
-    FactDate,
+    PastDate,
     Bool,
     /// A term from a vocabulary.
     Term(&'static Vocabulary),
     /// A lifecycle state.
-    State(&'static Life),
+    State(&'static Lifecycle),
     /// A reference to an entry (`ref(k)`).
     Ref(Targets),
     /// Like `Ref`, but also accepts a URL.
@@ -140,7 +140,7 @@ pub enum Shape {
     /// A list without duplicates (`[T;max]`).
     List {
         /// Type of the items.
-        of: &'static Shape,
+        element: &'static Shape,
         /// Maximum number of items.
         max: usize,
     },
@@ -153,8 +153,8 @@ pub enum Shape {
 }
 
 impl Shape {
-    pub(crate) const fn list(of: &'static Self, max: usize) -> Self {
-        Self::List { of, max }
+    pub(crate) const fn list(element: &'static Self, max: usize) -> Self {
+        Self::List { element, max }
     }
 }
 
@@ -189,8 +189,8 @@ impl Field {
         Self {
             name,
             shape,
-            need: Need::Required,
-            given_by: GivenBy::Author,
+            presence: Presence::Required,
+            set_by: SetBy::Author,
             de,
             en,
         }
@@ -203,7 +203,7 @@ impl Field {
         en: &'static str,
     ) -> Self {
         Self {
-            need: Need::Optional,
+            presence: Presence::Optional,
             ..Self::required(name, shape, de, en)
         }
     }
@@ -221,14 +221,14 @@ impl Field {
     }
 
     /// Overrides when the field is required.
-    pub(crate) const fn needed(self, need: Need) -> Self {
-        Self { need, ..self }
+    pub(crate) const fn with_presence(self, presence: Presence) -> Self {
+        Self { presence, ..self }
     }
 
     /// Marks the field as set automatically on publication.
-    pub(crate) const fn by_publish(self) -> Self {
+    pub(crate) const fn set_on_publish(self) -> Self {
         Self {
-            given_by: GivenBy::Publish,
+            set_by: SetBy::Publish,
             ..self
         }
     }
@@ -238,7 +238,7 @@ fn label(text: &'static str) -> &'static str {
     text.split([',', ';', ':']).next().unwrap_or(text)
 }
 
-impl Need {
+impl Presence {
     /// Requires the field if `key` has one of the given values.
     pub(crate) const fn required_when(key: &'static str, any_of: &'static [&'static str]) -> Self {
         Self::RequiredWhen(Condition { key, any_of })

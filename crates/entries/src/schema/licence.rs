@@ -36,7 +36,7 @@ impl Family {
 
 /// Error parsing an SPDX expression.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("no SPDX licence expression")]
+#[error("invalid SPDX licence expression")]
 pub struct LicenceError {
     /// The most similar licence id, if any is close.
     pub nearest: Option<&'static str>,
@@ -95,11 +95,11 @@ fn nearest(text: &str) -> Option<&'static str> {
             .filter(|licence| licence.flags & spdx::flags::IS_DEPRECATED == 0)
             .map(|licence| licence.name)
     };
-    let begins = |name: &&str| {
+    let has_prefix = |name: &&str| {
         wanted.len() > 2 && name.to_ascii_lowercase().starts_with(&format!("{wanted}-"))
     };
     names()
-        .filter(begins)
+        .filter(has_prefix)
         .max()
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
@@ -107,7 +107,7 @@ fn nearest(text: &str) -> Option<&'static str> {
 /// Returns whether the expression contains a custom licence, whose text must be shipped with the
 /// asset.
 #[must_use]
-pub fn has_own_licence(expression: &str) -> bool {
+pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
@@ -122,10 +122,10 @@ pub fn family(expression: &str) -> Family {
     };
     let mut families: Vec<Family> = expression
         .requirements()
-        .map(|part| of_one(&part.req))
+        .map(|part| family_of(&part.req))
         .collect();
     families.sort_by_key(|family| strictness(*family));
-    let open = |limit: u8| expression.evaluate(|req| strictness(of_one(req)) <= limit);
+    let open = |limit: u8| expression.evaluate(|req| strictness(family_of(req)) <= limit);
     families
         .into_iter()
         .find(|family| open(strictness(*family)))
@@ -148,7 +148,7 @@ const fn strictness(family: Family) -> u8 {
     }
 }
 
-fn of_one(req: &spdx::LicenseReq) -> Family {
+fn family_of(req: &spdx::LicenseReq) -> Family {
     let Some(id) = req.license.id() else {
         return Family::NotOpen;
     };
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn canonicalises_case_and_spacing() {
-        for (given, canonical_form) in [
+        for (input, canonical_form) in [
             ("eupl-1.2", "EUPL-1.2"),
             ("mit or  apache-2.0", "MIT OR Apache-2.0"),
             ("(MIT AND(gpl-3.0-only))", "(MIT AND (GPL-3.0-only))"),
@@ -186,11 +186,11 @@ mod tests {
             ("LicenseRef-Kreis", "LicenseRef-Kreis"),
             ("dl-de-by-2.0", "DL-DE-BY-2.0"),
         ] {
-            assert_eq!(canonical(given).as_deref(), Ok(canonical_form));
+            assert_eq!(canonical(input).as_deref(), Ok(canonical_form));
             assert_eq!(
                 canonical(canonical_form).as_deref(),
                 Ok(canonical_form),
-                "canonical stays"
+                "canonicalisation is idempotent"
             );
         }
     }

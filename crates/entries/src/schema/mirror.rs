@@ -4,7 +4,7 @@
 //! because its publisher knows only that description. Size limits and the rules on personal data
 //! still apply.
 
-use super::{Fault, Field, Path, Shape, slug};
+use super::{Field, Issue, Path, Shape, slug};
 use crate::tree::TreeMap;
 
 /// Name of the field.
@@ -23,7 +23,7 @@ pub(super) const FIELD: Field = Field::optional(
             "Quelle",
             "source",
         ),
-        Field::required("as_of", Shape::FactDate, "Stand", "as of"),
+        Field::required("as_of", Shape::PastDate, "Stand", "as of"),
         Field::optional(
             "delisted",
             Shape::Bool,
@@ -54,15 +54,19 @@ pub(crate) fn is_mirrored(root: &TreeMap) -> bool {
 }
 
 /// Adjusts the result of the regular check to the rules for mirrored assets.
-pub(super) fn adjust(body: &TreeMap, faults: &mut Vec<Fault>) {
-    let is_optional = |path: &Path| OPTIONAL.iter().any(|key| path.is_within(&Path::of(key)));
-    faults.retain(|fault| match fault.slug() {
+pub(super) fn adjust(body: &TreeMap, issues: &mut Vec<Issue>) {
+    let is_optional = |path: &Path| {
+        OPTIONAL
+            .iter()
+            .any(|key| path.is_within(&Path::from_key(key)))
+    };
+    issues.retain(|issue| match issue.slug() {
         slug::NO_GERMAN | slug::NO_LICENCE_FILE => false,
-        slug::MISSING | slug::MISSING_WHEN | slug::TEXT_TOO_SHORT => !is_optional(fault.path()),
+        slug::MISSING | slug::MISSING_WHEN | slug::TEXT_TOO_SHORT => !is_optional(issue.path()),
         _ => true,
     });
     // The repository is needed to match the mirror with the maintainer's own entry.
     if body.get("repository").is_none() {
-        faults.push(Fault::new(Path::of("repository"), slug::MISSING, []));
+        issues.push(Issue::new(Path::from_key("repository"), slug::MISSING, []));
     }
 }

@@ -1,7 +1,7 @@
 //! `node`: addresses and storage pledges of the publisher's nodes.
 
 use super::check::Check;
-use super::{Field, Label, Listing, Need, Origin, Path, Schema, Shape, slug};
+use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, slug};
 
 /// Maximum number of addresses per node.
 pub(crate) const ADDRESSES_MAX: usize = 8;
@@ -10,12 +10,12 @@ pub(super) const NODE: Schema = Schema {
     name: "node",
     de: Label::new("Knoten", "Knoten"),
     en: Label::new("node", "Nodes"),
-    summary: Need::Optional,
-    topics: Need::Optional,
+    summary: Presence::Optional,
+    topics: Presence::Optional,
     origin: Origin::Node,
     singleton: true,
     continuable: false,
-    goes_stale: false,
+    can_go_stale: false,
     listing: Listing::Hidden,
     overview: &["nodes", "export_url"],
     body: &[
@@ -25,13 +25,13 @@ pub(super) const NODE: Schema = Schema {
             "öffentliche Adresse der Exporte",
             "public URL of the exports",
         ),
-        Field::required("nodes", Shape::list(&ONE, 4), "Knoten", "nodes"),
+        Field::required("nodes", Shape::list(&PEER, 4), "Knoten", "nodes"),
     ],
     rules,
     ..Schema::DEFAULT
 };
 
-const ONE: Shape = Shape::Table(&[
+const PEER: Shape = Shape::Table(&[
     Field::required(
         "peer_id",
         Shape::PeerId,
@@ -50,7 +50,7 @@ const ONE: Shape = Shape::Table(&[
         "Nachweis des Knotens, dass er zu diesem Herausgeber gehört",
         "proof that the node belongs to this publisher",
     )
-    .by_publish(),
+    .set_on_publish(),
     Field::optional(
         "storage_gib",
         Shape::Uint {
@@ -69,10 +69,10 @@ fn rules(check: &mut Check<'_>) {
         .iter()
         .map(|node| node.as_map().and_then(|node| node.text("peer_id")))
         .collect();
-    for (place, id) in ids.iter().enumerate() {
-        if let Some(id) = id.filter(|id| ids[..place].contains(&Some(id))) {
-            check.fault(
-                Path::of("nodes").index(place).key("peer_id"),
+    for (index, id) in ids.iter().enumerate() {
+        if let Some(id) = id.filter(|id| ids[..index].contains(&Some(id))) {
+            check.report_at(
+                Path::from_key("nodes").index(index).key("peer_id"),
                 slug::PEER_TWICE,
                 [("actual", id.to_owned())],
             );

@@ -1,8 +1,8 @@
 //! `participation`: a public consultation with its results and outcome.
 
 use super::check::Check;
-use super::measured::{PERIOD, period_is_in_order};
-use super::{Expiry, Facet, Field, Kind, Label, Need, Schema, Shape, Targets, WITH_AGS};
+use super::metrics::{PERIOD, check_period};
+use super::{Expiry, Facet, Field, Kind, Label, Presence, Schema, Shape, Targets, WITH_AGS};
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, METHOD};
 
@@ -17,7 +17,7 @@ pub(super) const PARTICIPATION: Schema = Schema {
     de: Label::new("Beteiligung", "Beteiligungen"),
     en: Label::new("participation", "Participation"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::PARTICIPATION),
+    lifecycle: Some(&lifecycle::PARTICIPATION),
     expiry: Some(Expiry {
         path: "period.until",
         only_if_open: true,
@@ -58,21 +58,21 @@ pub(super) const PARTICIPATION: Schema = Schema {
             "Teilnehmende; weniger als 5 als 5",
             "participants; enter 5 if fewer",
         )
-        .needed(Need::required_when("state", CLOSED)),
+        .with_presence(Presence::required_when("state", CLOSED)),
         Field::optional(
             "results",
             Shape::LangText { min: 1, max: 4000 },
             "Ergebnisse",
             "results",
         )
-        .needed(Need::required_when("state", CLOSED)),
+        .with_presence(Presence::required_when("state", CLOSED)),
         Field::optional(
             "outcome",
             Shape::LangText { min: 1, max: 4000 },
             "Umsetzung, oder Gründe dagegen",
             "outcome, or reasons for not acting",
         )
-        .needed(Need::required_when("state", &["answered"])),
+        .with_presence(Presence::required_when("state", &["answered"])),
         Field::optional(
             "audience",
             Shape::list(&Shape::Term(&AUDIENCE), 8),
@@ -97,6 +97,6 @@ pub(super) const PARTICIPATION: Schema = Schema {
 };
 
 fn rules(check: &mut Check<'_>) {
-    check.names_a_part("report");
-    period_is_in_order(check);
+    check.require_part("report");
+    check_period(check);
 }

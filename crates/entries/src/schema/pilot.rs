@@ -4,8 +4,8 @@
 
 use super::check::Check;
 use super::envelope::COSTS_8;
-use super::measured::{METRIC, PERIOD, metrics_have_numbers, period_is_in_order};
-use super::{Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, slug};
+use super::metrics::{METRIC, PERIOD, check_metrics, check_period};
+use super::{Facet, Field, Kind, Label, Path, Presence, Schema, Shape, Targets, slug};
 use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{METHOD, RECOMMENDATION};
@@ -14,8 +14,8 @@ pub(super) const PILOT: Schema = Schema {
     name: "pilot",
     de: Label::new("Erprobung", "Erprobungen"),
     en: Label::new("pilot", "Pilots"),
-    life: Some(&lifecycle::PILOT),
-    goes_stale: false,
+    lifecycle: Some(&lifecycle::PILOT),
+    can_go_stale: false,
     facets: &[
         Facet::field("recommendation", "recommendation"),
         Facet::field("method", "methods"),
@@ -50,14 +50,14 @@ pub(super) const PILOT: Schema = Schema {
             "Ergebnisse",
             "findings",
         )
-        .needed(Need::required_when("state", &["completed", "aborted"])),
+        .with_presence(Presence::required_when("state", &["completed", "aborted"])),
         Field::optional(
             "recommendation",
             Shape::Term(&RECOMMENDATION),
             "Empfehlung",
             "recommendation",
         )
-        .needed(Need::required_when("state", &["completed"])),
+        .with_presence(Presence::required_when("state", &["completed"])),
         Field::optional(
             "measure",
             Shape::Ref(Targets::Only(&[Kind::Strategy])),
@@ -90,14 +90,14 @@ pub(super) const PILOT: Schema = Schema {
 };
 
 fn rules(check: &mut Check<'_>) {
-    check.names_a_part("measure");
-    check.names_a_part("report");
-    period_is_in_order(check);
-    metrics_have_numbers(check, "metrics");
-    every_metric_was_measured(check);
+    check.require_part("measure");
+    check.require_part("report");
+    check_period(check);
+    check_metrics(check, "metrics");
+    check_actual_values(check);
 }
 
-fn every_metric_was_measured(check: &mut Check<'_>) {
+fn check_actual_values(check: &mut Check<'_>) {
     if check.root().text("state") != Some("completed") {
         return;
     }
@@ -109,17 +109,17 @@ fn every_metric_was_measured(check: &mut Check<'_>) {
     let items = check.body().items("metrics").iter().enumerate();
     let missing: Vec<usize> = items
         .filter(|(_, item)| item.as_map().is_some_and(is_unmeasured))
-        .map(|(place, _)| place)
+        .map(|(index, _)| index)
         .collect();
-    for place in missing {
-        let words = [
+    for index in missing {
+        let args = [
             ("when", "state".to_owned()),
             ("value", "completed".to_owned()),
         ];
-        check.fault(
-            Path::of("metrics").index(place).key("actual"),
+        check.report_at(
+            Path::from_key("metrics").index(index).key("actual"),
             slug::MISSING_WHEN,
-            words,
+            args,
         );
     }
 }

@@ -6,9 +6,9 @@
 use kreisnetz_identity::Class;
 
 use super::check::Check;
-use super::measured::{PERIOD, period_is_in_order};
+use super::metrics::{PERIOD, check_period};
 use super::value::ORGANISATION;
-use super::{Expiry, Facet, Field, Label, Need, Path, Schema, Shape, slug};
+use super::{Expiry, Facet, Field, Label, Path, Presence, Schema, Shape, slug};
 use crate::lifecycle;
 use crate::vocabulary::{AUTHORITY, DUTY, FUNDER_LEVEL, TARGET};
 
@@ -16,7 +16,7 @@ pub(super) const PROGRAMME: Schema = Schema {
     name: "programme",
     de: Label::new("Förderprogramm", "Förderprogramme"),
     en: Label::new("programme", "Funding programmes"),
-    life: Some(&lifecycle::PROGRAMME),
+    lifecycle: Some(&lifecycle::PROGRAMME),
     third_party: true,
     expiry: Some(Expiry {
         path: "call.closes",
@@ -62,7 +62,7 @@ pub(super) const PROGRAMME: Schema = Schema {
         Field::required("duties", DUTIES, "Pflichten", "duties"),
         Field::required("source", Shape::Url, "Quelle", "source"),
         Field::optional("call", CALL, "Aufruf", "call")
-            .needed(Need::required_when("state", &["open"])),
+            .with_presence(Presence::required_when("state", &["open"])),
         Field::optional("period", PERIOD, "Laufzeit", "period"),
         Field::optional(
             "rural_only",
@@ -165,26 +165,26 @@ const CALL: Shape = Shape::Table(&[
 ]);
 
 fn rules(check: &mut Check<'_>) {
-    period_is_in_order(check);
+    check_period(check);
     if let Some(funder) = check.body().map("funder") {
         if funder.get("ref").is_some() == funder.get("name").is_some() {
-            check.fault(
-                Path::of("funder"),
+            check.report_at(
+                Path::from_key("funder"),
                 slug::ONE_OF,
                 [("allowed", "ref, name".to_owned())],
             );
         }
         if let Some(Err(found)) = funder.text("name").map(crate::person::check_role) {
-            check.person_at(Path::of("funder").key("name"), found);
+            check.report_person_at(Path::from_key("funder").key("name"), found);
         }
     }
     let is_partner = check
         .author()
         .is_none_or(|author| author.class() == Class::Partner);
     if check.body().text("authority") == Some("funder") && !is_partner {
-        check.fault(Path::of("authority"), slug::FUNDER_NOT_PARTNER, []);
+        check.report_at(Path::from_key("authority"), slug::FUNDER_NOT_PARTNER, []);
     }
     if let Some(call) = check.body().map("call") {
-        check.dates_in_order(call, &Path::of("call"), "opens", "closes");
+        check.require_date_order(call, &Path::from_key("call"), "opens", "closes");
     }
 }

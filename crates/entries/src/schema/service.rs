@@ -2,7 +2,7 @@
 
 use super::check::Check;
 use super::envelope::COSTS_6;
-use super::{Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, WITH_AGS};
+use super::{Facet, Field, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, WITH_AGS};
 use crate::lifecycle;
 use crate::vocabulary::{ACCESSIBILITY, AUDIENCE, CHANNEL, OPERATING_MODEL};
 
@@ -11,8 +11,8 @@ pub(super) const SERVICE: Schema = Schema {
     de: Label::new("Dienst", "Dienste"),
     en: Label::new("service", "Services"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::SERVICE),
-    description: Need::Required,
+    lifecycle: Some(&lifecycle::SERVICE),
+    description: Presence::Required,
     adoptable: true,
     solution: true,
     listing: Listing::Start,
@@ -25,10 +25,10 @@ pub(super) const SERVICE: Schema = Schema {
     ],
     overview: &["audience", "channels", "uses"],
     body: &[
-        Field::optional("since", Shape::FactDate, "öffentlich seit", "public since")
-            .needed(Need::required_when("state", &["operation"])),
+        Field::optional("since", Shape::PastDate, "öffentlich seit", "public since")
+            .with_presence(Presence::required_when("state", &["operation"])),
         Field::optional("until", Shape::Date, "öffentlich bis", "public until")
-            .needed(Need::required_when("state", &["discontinued"])),
+            .with_presence(Presence::required_when("state", &["discontinued"])),
         Field::required(
             "audience",
             Shape::list(&Shape::Term(&AUDIENCE), 8),
@@ -101,5 +101,5 @@ const CHANNEL_TABLE: Shape = Shape::Table(&[
 ]);
 
 fn rules(check: &mut Check<'_>) {
-    check.dates_in_order(check.body(), &Path::default(), "since", "until");
+    check.require_date_order(check.body(), &Path::default(), "since", "until");
 }

@@ -34,41 +34,41 @@ macro_rules! problems {
 problems! {
     // The draft file.
     TOML_SYNTAX = "toml_syntax" ["detail"] "The file is not TOML.";
-    TOML_QUOTES = "toml_quotes" [] "The quotes of a word processor.";
+    TOML_QUOTES = "toml_quotes" [] "Typographic quotes.";
     TOML_UNQUOTED = "toml_unquoted" ["actual"] "A word, German date or amount without quotes.";
-    TOML_BACKSLASH = "toml_backslash" [] "A backslash that begins no escape.";
+    TOML_BACKSLASH = "toml_backslash" [] "A backslash that is not part of a valid escape.";
     DRAFT_TOO_LARGE = "draft_too_large" ["limit", "actual"] "The file is larger than a draft may be, in bytes.";
-    NOT_UTF8 = "not_utf8" [] "The file is no UTF-8 here.";
-    FILE_NAME = "file_name" ["actual"] "The file's name is no slug.";
+    NOT_UTF8 = "not_utf8" [] "Invalid UTF-8.";
+    FILE_NAME = "file_name" ["actual"] "The file name is not a valid slug.";
     SET_BY_PUBLISH = "set_by_publish" [] "The key is set when the entry is published.";
     SET_BY_FILE_NAME = "set_by_file_name" [] "The key is taken from the file's name.";
 
     // Unknown, missing and mistyped fields.
     UNKNOWN_KEY = "unknown_key" ["allowed"] "No such key here.";
-    UNKNOWN_KEY_NEAREST = "unknown_key_nearest" ["nearest"] "No such key here, but one that is written almost so.";
+    UNKNOWN_KEY_NEAREST = "unknown_key_nearest" ["nearest"] "Unknown key, with a suggestion.";
     MISSING = "missing" [] "A required field is missing.";
     MISSING_WHEN = "missing_when" ["when", "value"] "A field is missing that another field's value requires.";
-    ONLY_WHEN = "only_when" ["when", "allowed"] "A field that belongs to other values of another field.";
+    ONLY_WHEN = "only_when" ["when", "allowed"] "A field that is not allowed with another field's value.";
     EMPTY = "empty" [] "An empty text, list or table.";
-    WRONG_TYPE = "wrong_type" ["expected", "actual"] "Another type than the field has.";
-    ONE_OF = "one_of" ["allowed"] "Exactly one of some keys is needed.";
+    WRONG_TYPE = "wrong_type" ["expected", "actual"] "The value has the wrong type.";
+    ONE_OF = "one_of" ["allowed"] "Exactly one of the keys is required.";
 
     // Text.
     TEXT_TOO_SHORT = "text_too_short" ["limit", "actual"] "Fewer characters than needed.";
     TEXT_TOO_LONG = "text_too_long" ["limit", "actual"] "More characters than allowed.";
-    TEXT_TOO_MANY_BYTES = "text_too_many_bytes" ["limit", "actual"] "More bytes than four a character.";
-    TEXT_LINE_BREAK = "text_line_break" [] "A line break in a text of one line.";
+    TEXT_TOO_MANY_BYTES = "text_too_many_bytes" ["limit", "actual"] "Exceeds the budget of four bytes per character.";
+    TEXT_LINE_BREAK = "text_line_break" [] "A line break in single-line text.";
     TEXT_NOT_TRIMMED = "text_not_trimmed" [] "White space at the beginning or end.";
     TEXT_NOT_NORMALISED = "text_not_normalised" [] "Not in Unicode form NFC.";
     TEXT_CHARACTER = "text_character" ["character"] "A character that no text may have.";
     TEXT_HTML = "text_html" [] "HTML in a text.";
     TEXT_IMAGE = "text_image" [] "An image in a text.";
-    NO_GERMAN = "no_german" [] "A publisher with an AGS gives every text in German.";
+    NO_GERMAN = "no_german" [] "German text is required of publishers with an AGS.";
     UNKNOWN_LANGUAGE = "unknown_language" ["allowed"] "A language the format does not have.";
 
     // Personal data.
     PERSON_MAILBOX = "person_mailbox" ["actual"] "A mailbox that looks like a person's.";
-    PERSON_DOMAIN = "person_domain" ["actual"] "A mailbox at a provider of private ones.";
+    PERSON_DOMAIN = "person_domain" ["actual"] "An address at a consumer email provider.";
     PERSON_ROLE = "person_role" ["actual"] "A role that names a person.";
     #[Warning]
     PHONE_IN_TEXT = "phone_in_text" ["actual"] "A telephone number inside a text.";
@@ -77,108 +77,108 @@ problems! {
 
     // Numbers, dates, lists.
     NUMBER_RANGE = "number_range" ["least", "limit", "actual"] "A number out of its range.";
-    BAD_DECIMAL = "bad_decimal" ["actual"] "Not a decimal of 12 and 4 places.";
+    BAD_DECIMAL = "bad_decimal" ["actual"] "Not a decimal with up to 12 integer and 4 fractional digits.";
     BAD_EURO = "bad_euro" ["actual"] "Not an amount of euros with two places.";
     NOT_POSITIVE = "not_positive" ["actual"] "A measure that is not above 0.";
     BAD_DATE = "bad_date" ["actual"] "Not a date of 1990 to 2099.";
-    DATE_IN_FUTURE = "date_in_future" ["limit", "actual"] "A fact that is said to happen later.";
+    DATE_IN_FUTURE = "date_in_future" ["limit", "actual"] "A past event is dated in the future.";
     DATES_OUT_OF_ORDER = "dates_out_of_order" ["before", "after"] "Two dates in the wrong order.";
     LIST_TOO_LONG = "list_too_long" ["limit", "actual"] "More items than allowed.";
-    LIST_DUPLICATE = "list_duplicate" ["first"] "An item that is there twice.";
+    LIST_DUPLICATE = "list_duplicate" ["first"] "A duplicate item.";
 
     // Closed vocabularies.
     UNKNOWN_VALUE = "unknown_value" ["allowed", "actual"] "A value the vocabulary does not have.";
-    UNKNOWN_VALUE_NEAREST = "unknown_value_nearest" ["nearest", "actual"] "A value that is written almost like one of the vocabulary.";
+    UNKNOWN_VALUE_NEAREST = "unknown_value_nearest" ["nearest", "actual"] "Unknown value, with a suggestion.";
     UNKNOWN_VALUE_LABEL = "unknown_value_label" ["nearest", "actual"] "A label in place of its value.";
 
     // Value formats.
-    BAD_SLUG = "bad_slug" ["actual"] "No slug.";
-    BAD_VERSION = "bad_version" ["actual"] "No version.";
-    BAD_URL = "bad_url" ["actual"] "No plain http(s) address.";
-    BAD_EMAIL = "bad_email" ["actual"] "No mail address.";
-    BAD_PHONE = "bad_phone" ["actual"] "No international telephone number.";
-    BAD_AGS = "bad_ags" ["actual"] "No AGS.";
-    UNKNOWN_AGS = "unknown_ags" ["actual"] "An AGS of no county.";
-    BAD_LAND = "bad_land" ["actual"] "No two digits of a Land.";
-    BAD_DIGEST = "bad_digest" ["actual"] "Not 64 digits of an id.";
-    BAD_NUTS3 = "bad_nuts3" ["actual"] "No German NUTS 3 code.";
-    BAD_LEIKA = "bad_leika" ["actual"] "No LeiKa key.";
+    BAD_SLUG = "bad_slug" ["actual"] "Invalid slug.";
+    BAD_VERSION = "bad_version" ["actual"] "Invalid version.";
+    BAD_URL = "bad_url" ["actual"] "Invalid HTTP or HTTPS URL.";
+    BAD_EMAIL = "bad_email" ["actual"] "Invalid email address.";
+    BAD_PHONE = "bad_phone" ["actual"] "Invalid international phone number.";
+    BAD_AGS = "bad_ags" ["actual"] "Invalid AGS.";
+    UNKNOWN_AGS = "unknown_ags" ["actual"] "The AGS matches no known county.";
+    BAD_LAND = "bad_land" ["actual"] "Invalid Land code.";
+    BAD_DIGEST = "bad_digest" ["actual"] "Not an id of 64 hex digits.";
+    BAD_NUTS3 = "bad_nuts3" ["actual"] "Invalid German NUTS 3 code.";
+    BAD_LEIKA = "bad_leika" ["actual"] "Invalid LeiKa key.";
     #[Warning]
     LEIKA_NOT_99 = "leika_not_99" ["actual"] "A LeiKa key that does not begin with 99.";
-    BAD_OZG = "bad_ozg" ["actual"] "No OZG key.";
-    BAD_SPDX = "bad_spdx" ["actual"] "No SPDX expression.";
-    BAD_SPDX_NEAREST = "bad_spdx_nearest" ["nearest", "actual"] "No SPDX expression, but one is written almost so.";
+    BAD_OZG = "bad_ozg" ["actual"] "Invalid OZG key.";
+    BAD_SPDX = "bad_spdx" ["actual"] "Invalid SPDX expression.";
+    BAD_SPDX_NEAREST = "bad_spdx_nearest" ["nearest", "actual"] "Invalid SPDX expression, with a suggestion.";
     SPDX_CASE = "spdx_case" ["nearest", "actual"] "An SPDX expression not in its canonical case.";
-    BAD_PATH = "bad_path" ["actual"] "No safe relative path.";
-    BAD_PEER_ID = "bad_peer_id" ["actual"] "No id of a peer.";
+    BAD_PATH = "bad_path" ["actual"] "Not a safe relative path.";
+    BAD_PEER_ID = "bad_peer_id" ["actual"] "Invalid peer id.";
     PEER_TWICE = "peer_twice" ["actual"] "Two nodes with one id.";
     #[Warning]
-    KEPT_ADDRESSES = "kept_addresses" [] "Addresses of the node that publishes, which the program fills in itself.";
-    BAD_ADDRESS = "bad_address" ["actual"] "No literal address, nor that of a web server.";
+    KEPT_ADDRESSES = "kept_addresses" [] "The local node's addresses override those in the draft.";
+    BAD_ADDRESS = "bad_address" ["actual"] "Neither an IP multiaddress nor that of a web server.";
 
     // References.
-    BAD_REF = "bad_ref" ["actual"] "No reference.";
+    BAD_REF = "bad_ref" ["actual"] "Invalid reference.";
     REF_NEAREST = "ref_nearest" ["nearest", "actual"] "No entry has this reference, but one has a similar one.";
     REF_NOT_FOUND = "ref_not_found" ["actual"] "No entry is known by this reference.";
     REF_PUBLISHER = "ref_publisher" ["actual"] "No publisher is known by this name.";
-    REF_AMBIGUOUS = "ref_ambiguous" ["allowed", "actual"] "Several publishers are called so.";
+    REF_AMBIGUOUS = "ref_ambiguous" ["allowed", "actual"] "Ambiguous publisher name.";
     REF_VERSION = "ref_version" ["actual"] "The entry has no such version.";
     REF_WITHDRAWN = "ref_withdrawn" ["actual"] "The entry was withdrawn.";
     REF_KIND = "ref_kind" ["allowed", "actual"] "An entry of another kind.";
     REF_PART = "ref_part" ["actual"] "The entry has no such part.";
-    REF_CIRCLE = "ref_circle" ["slugs"] "New drafts that refer to each other in a circle.";
+    REF_CIRCLE = "ref_circle" ["slugs"] "A reference cycle among new drafts.";
     #[Note]
     REF_UNCHECKED = "ref_unchecked" ["actual"] "The reference could not be looked up here.";
 
     // Kind, slug and lifecycle.
     UNKNOWN_KIND = "unknown_kind" ["allowed", "actual"] "No such kind.";
-    UNKNOWN_KIND_NEAREST = "unknown_kind_nearest" ["nearest", "actual"] "No such kind, but one is written almost so.";
+    UNKNOWN_KIND_NEAREST = "unknown_kind_nearest" ["nearest", "actual"] "Unknown kind, with a suggestion.";
     KIND_CHANGED = "kind_changed" ["before"] "The slug was published as another kind.";
     KIND_NOT_FOR_CLASS = "kind_not_for_class" ["actual"] "A kind that this class of publisher may not write.";
-    SLUG_FIXED = "slug_fixed" ["expected"] "A kind of which a catalog has one, under another slug.";
+    SLUG_FIXED = "slug_fixed" ["expected"] "A singleton kind has the wrong slug.";
     SLUG_RESERVED = "slug_reserved" ["expected"] "A slug that belongs to another kind.";
-    BAD_TRANSITION = "bad_transition" ["before", "actual", "allowed"] "A state that does not follow the one before.";
+    BAD_TRANSITION = "bad_transition" ["before", "actual", "allowed"] "Invalid state transition.";
     ENTRY_TOO_LARGE = "entry_too_large" ["limit", "actual", "largest"] "More bytes than an entry may have.";
     ISSUED_AFTER_MODIFIED = "issued_after_modified" [] "First published after its last change.";
 
     // Kind-specific rules.
-    LEVEL_MISMATCH = "level_mismatch" ["expected"] "Another level than the publisher has.";
-    AGS_MISMATCH = "ags_mismatch" ["expected"] "Another AGS than the publisher has.";
+    LEVEL_MISMATCH = "level_mismatch" ["expected"] "The level does not match the publisher's.";
+    AGS_MISMATCH = "ags_mismatch" ["expected"] "The AGS does not match the publisher's.";
     AGS_LENGTH = "ags_length" ["expected"] "An AGS with the wrong number of digits for the level.";
-    SHORT_NAME = "short_name" ["expected"] "Another short name than follows from the official list.";
+    SHORT_NAME = "short_name" ["expected"] "The short name does not match the official list.";
     RURAL_SCHEME = "rural_scheme" ["allowed"] "A type of another scheme.";
-    NO_SOURCE = "no_source" [] "An asset in operation has a file or a repository.";
-    NO_LICENCE_FILE = "no_licence_file" [] "A licence of one's own has a file with its text.";
-    IMAGE_TOO_LARGE = "image_too_large" ["path", "limit", "actual"] "A picture of more bytes than allowed.";
+    NO_SOURCE = "no_source" [] "An asset in operation needs a file or a repository.";
+    NO_LICENCE_FILE = "no_licence_file" [] "A custom licence needs a licence file.";
+    IMAGE_TOO_LARGE = "image_too_large" ["path", "limit", "actual"] "An image exceeds the size limit.";
     FILE_MISSING = "file_missing" ["path"] "No such file or folder.";
     FILE_UNREADABLE = "file_unreadable" ["path", "detail"] "A file that cannot be read.";
     FILE_PERSON = "file_person" ["path"] "A publiccode.yml that names a person.";
     FILE_SECRET = "file_secret" ["path"] "A file that looks like a password, a key or an access token.";
-    FILE_TWICE = "file_twice" ["path"] "Two files that a file system may take for one.";
-    FILE_TOO_LARGE = "file_too_large" ["path", "limit", "actual"] "A file of more bytes than allowed.";
-    FILES_TOO_LARGE = "files_too_large" ["limit", "actual"] "Files of more bytes than allowed, together.";
+    FILE_TWICE = "file_twice" ["path"] "Two paths collide.";
+    FILE_TOO_LARGE = "file_too_large" ["path", "limit", "actual"] "A file exceeds the size limit.";
+    FILES_TOO_LARGE = "files_too_large" ["limit", "actual"] "The files exceed the total size limit.";
     FILES_TOO_MANY = "files_too_many" ["limit", "actual"] "More files than allowed.";
     #[Warning]
-    FILES_HIDDEN = "files_hidden" ["path", "first", "count"] "Hidden files in a folder do not come along.";
+    FILES_HIDDEN = "files_hidden" ["path", "first", "count"] "Hidden files in a folder are skipped.";
     #[Warning]
     FILES_UNNAMED = "files_unnamed" ["folder", "first", "count"] "Files beside a draft that `files` does not name.";
-    MANIFEST_TOO_LARGE = "manifest_too_large" ["limit", "actual"] "A list of files of more bytes than allowed.";
+    MANIFEST_TOO_LARGE = "manifest_too_large" ["limit", "actual"] "The manifest exceeds the size limit.";
     MANIFEST_MISMATCH = "manifest_mismatch" [] "Files without a manifest, or the other way round.";
     #[Note]
-    FILES_UNCHECKED = "files_unchecked" ["path"] "The files could not be looked at here.";
+    FILES_UNCHECKED = "files_unchecked" ["path"] "The files were not checked.";
     NO_NUMBER = "no_number" ["allowed"] "A metric without any number.";
     NOT_IN_REPLY = "not_in_reply" [] "A field that a reply does not have.";
-    OWN_FEEDBACK = "own_feedback" [] "Feedback on one's own entry that is no reply.";
+    OWN_FEEDBACK = "own_feedback" [] "Feedback on the author's own entry.";
     OWN_ENTRY = "own_entry" [] "An adoption of one's own entry.";
     NO_PART = "no_part" [] "A reference that does not name the file of an asset, or the measure of a strategy.";
     UNKNOWN_GOAL = "unknown_goal" ["allowed", "actual"] "A goal that the strategy does not have.";
     ID_TWICE = "id_twice" ["actual"] "Two goals or measures with one id.";
-    MEASURE_GONE = "measure_gone" ["actual"] "A measure of the version before is missing.";
+    MEASURE_GONE = "measure_gone" ["actual"] "A measure of the previous version was removed.";
     NO_DATE_AHEAD = "no_date_ahead" ["limit", "actual"] "An open training all of whose dates have passed.";
-    DATE_TOO_FAR = "date_too_far" ["limit", "actual"] "A day that lies further ahead than allowed.";
-    DATE_PASSED = "date_passed" ["limit", "actual"] "A last day that has passed.";
+    DATE_TOO_FAR = "date_too_far" ["limit", "actual"] "A date too far in the future.";
+    DATE_PASSED = "date_passed" ["limit", "actual"] "An expiry date in the past.";
     OWN_ACTOR = "own_actor" [] "An actor that is the publisher itself.";
-    FUNDER_NOT_PARTNER = "funder_not_partner" [] "A programme that is said to be the funder's own word, and is not.";
+    FUNDER_NOT_PARTNER = "funder_not_partner" [] "Only a partner can publish a programme as its funder.";
     NO_STAGE_DATE = "no_stage_date" ["expected"] "The current stage has no date.";
 }
 

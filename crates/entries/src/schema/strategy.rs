@@ -5,10 +5,10 @@
 use std::collections::BTreeSet;
 
 use super::check::Check;
-use super::measured::{
-    METRIC, PERIOD, metrics_have_numbers_in, period_is_in_order, period_of_is_in_order,
+use super::metrics::{METRIC, PERIOD, check_metrics_in, check_period, check_period_in};
+use super::{
+    Facet, Field, Issue, Kind, Label, Path, Presence, Schema, Shape, Targets, WITH_AGS, slug,
 };
-use super::{Facet, Fault, Field, Kind, Label, Need, Path, Schema, Shape, Targets, WITH_AGS, slug};
 use crate::lifecycle;
 use crate::tree::TreeMap;
 use crate::vocabulary::{MEASURE_STATE, TOPIC};
@@ -21,7 +21,7 @@ pub(super) const STRATEGY: Schema = Schema {
     de: Label::new("Digitalisierungsstrategie", "Strategien"),
     en: Label::new("digital strategy", "Strategies"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::STRATEGY),
+    lifecycle: Some(&lifecycle::STRATEGY),
     adoptable: true,
     shown_elsewhere: &["measures"],
     documents: Some("document"),
@@ -33,14 +33,14 @@ pub(super) const STRATEGY: Schema = Schema {
     body: &[
         Field::required("period", PERIOD, "Laufzeit", "period"),
         Field::optional("approval", APPROVAL, "Beschluss", "approval")
-            .needed(Need::required_when("state", APPROVED)),
+            .with_presence(Presence::required_when("state", APPROVED)),
         Field::optional(
             "document",
             Shape::Ref(Targets::Only(&[Kind::Asset])),
             "Dokument: Baustein#Datei",
             "document: asset#file",
         )
-        .needed(Need::required_when("state", APPROVED)),
+        .with_presence(Presence::required_when("state", APPROVED)),
         Field::required("goals", Shape::list(&GOAL, 20), "Ziele", "goals"),
         Field::required(
             "measures",
@@ -68,7 +68,7 @@ pub(super) const STRATEGY: Schema = Schema {
         ),
     ],
     rules,
-    change_rules: measures_are_kept,
+    change_rules: check_removed_measures,
     ..Schema::DEFAULT
 };
 
@@ -79,7 +79,7 @@ const APPROVAL: Shape = Shape::Table(&[
         "Gremium, etwa Kreistag",
         "approving body",
     ),
-    Field::required("date", Shape::FactDate, "Datum", "date"),
+    Field::required("date", Shape::PastDate, "Datum", "date"),
 ]);
 
 const GOAL: Shape = Shape::Table(&[
@@ -135,14 +135,14 @@ const MEASURE: Shape = Shape::Table(&[
 ]);
 
 fn rules(check: &mut Check<'_>) {
-    period_is_in_order(check);
-    check.names_a_part("document");
+    check_period(check);
+    check.require_part("document");
     let goals = ids(check.body(), "goals");
     for list in ["goals", "measures"] {
-        every_id_is_there_once(check, list);
+        check_unique_ids(check, list);
     }
-    for (place, measure) in maps(check.body(), "measures").into_iter().enumerate() {
-        let here = Path::of("measures").index(place);
+    for (index, measure) in maps(check.body(), "measures").into_iter().enumerate() {
+        let path = Path::from_key("measures").index(index);
         for (nth, goal) in measure
             .texts("goals")
             .enumerate()
@@ -155,25 +155,25 @@ fn rules(check: &mut Check<'_>) {
                     goals.iter().copied().collect::<Vec<_>>().join(", "),
                 ),
             ];
-            check.fault(here.key("goals").index(nth), slug::UNKNOWN_GOAL, args);
+            check.report_at(path.key("goals").index(nth), slug::UNKNOWN_GOAL, args);
         }
-        period_of_is_in_order(check, measure, &here);
-        metrics_have_numbers_in(check, measure, &here, "kpi");
+        check_period_in(check, measure, &path);
+        check_metrics_in(check, measure, &path, "kpi");
     }
 }
 
 /// Checks that ids are unique. Goals and measures share one namespace, because references address
 /// both as `#id`.
-fn every_id_is_there_once(check: &mut Check<'_>, list: &'static str) {
+fn check_unique_ids(check: &mut Check<'_>, list: &'static str) {
     let mut seen: BTreeSet<&str> = if list == "measures" {
         ids(check.body(), "goals")
     } else {
         BTreeSet::new()
     };
-    for (place, item) in maps(check.body(), list).into_iter().enumerate() {
+    for (index, item) in maps(check.body(), list).into_iter().enumerate() {
         if let Some(id) = item.text("id").filter(|id| !seen.insert(id)) {
-            check.fault(
-                Path::of(list).index(place).key("id"),
+            check.report_at(
+                Path::from_key(list).index(index).key("id"),
                 slug::ID_TWICE,
                 [("actual", id.to_owned())],
             );
@@ -183,24 +183,24 @@ fn every_id_is_there_once(check: &mut Check<'_>, list: &'static str) {
 
 /// Reports each measure of the previous version that is now missing. Other entries may refer to it
 /// by id.
-fn measures_are_kept(body: &TreeMap, before: &TreeMap) -> Vec<Fault> {
+fn check_removed_measures(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     ids(before, "measures")
         .difference(&ids(body, "measures"))
-        .map(|gone| {
-            Fault::new(
-                Path::of("measures"),
+        .map(|removed| {
+            Issue::new(
+                Path::from_key("measures"),
                 slug::MEASURE_GONE,
-                [("actual", (*gone).to_owned())],
+                [("actual", (*removed).to_owned())],
             )
         })
         .collect()
 }
 
 fn maps<'a>(body: &'a TreeMap, list: &str) -> Vec<&'a TreeMap> {
-    let none = const { &TreeMap::EMPTY };
+    let empty = const { &TreeMap::EMPTY };
     body.items(list)
         .iter()
-        .map(|item| item.as_map().unwrap_or(none))
+        .map(|item| item.as_map().unwrap_or(empty))
         .collect()
 }
 

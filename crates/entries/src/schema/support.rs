@@ -7,7 +7,7 @@ use jiff::ToSpan as _;
 
 use super::check::Check;
 use super::{
-    Expiry, Facet, Field, Kind, Label, Need, Path, Schema, Shape, Targets, WITH_AGS, slug,
+    Expiry, Facet, Field, Kind, Label, Path, Presence, Schema, Shape, Targets, WITH_AGS, slug,
 };
 use crate::tree::TreeMap;
 use crate::vocabulary::{SUPPORT_COST, SUPPORT_FORM};
@@ -35,7 +35,7 @@ pub(super) const OFFER: Schema = Schema {
     name: "support-offer",
     de: Label::new("Begleitangebot", "Hilfsangebote"),
     en: Label::new("support offer", "Support offers"),
-    life: Some(&lifecycle::SUPPORT_OFFER),
+    lifecycle: Some(&lifecycle::SUPPORT_OFFER),
     expiry: Some(Expiry {
         path: "valid_until",
         only_if_open: false,
@@ -75,7 +75,7 @@ pub(super) const OFFER: Schema = Schema {
             "Länder; defaults to all",
         ),
     ],
-    rules: |check| ends_within_a_year(check, "valid_until", &["open", "paused"]),
+    rules: |check| check_expiry_date(check, "valid_until", &["open", "paused"]),
     ..Schema::DEFAULT
 };
 
@@ -84,7 +84,7 @@ pub(super) const REQUEST: Schema = Schema {
     de: Label::new("Hilfegesuch", "Hilfegesuche"),
     en: Label::new("support request", "Support requests"),
     writers: WITH_AGS,
-    life: Some(&lifecycle::SUPPORT_REQUEST),
+    lifecycle: Some(&lifecycle::SUPPORT_REQUEST),
     expiry: Some(Expiry {
         path: "deadline",
         only_if_open: false,
@@ -115,9 +115,9 @@ pub(super) const REQUEST: Schema = Schema {
             "angenommenes Angebot",
             "accepted offer",
         )
-        .needed(Need::required_when("state", MATCHED)),
+        .with_presence(Presence::required_when("state", MATCHED)),
     ],
-    rules: |check| ends_within_a_year(check, "deadline", &["open"]),
+    rules: |check| check_expiry_date(check, "deadline", &["open"]),
     ..Schema::DEFAULT
 };
 
@@ -132,7 +132,7 @@ fn deadline_month(body: &TreeMap) -> Vec<String> {
 
 /// Checks that the date under `key` is no more than a year after `modified`. If the entry's state
 /// is listed in `active`, the date also must not precede `modified`.
-fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
+fn check_expiry_date(check: &mut Check<'_>, key: &'static str, active: &[&str]) {
     let Some((end, today)) = check
         .body()
         .text(key)
@@ -149,14 +149,14 @@ fn ends_within_a_year(check: &mut Check<'_>, key: &'static str, active: &[&str])
         .text("state")
         .is_some_and(|state| active.contains(&state));
     if end > last {
-        check.fault(
-            Path::of(key),
+        check.report_at(
+            Path::from_key(key),
             slug::DATE_TOO_FAR,
             [("limit", last.to_string()), ("actual", end.to_string())],
         );
     } else if is_active && end < today {
-        check.fault(
-            Path::of(key),
+        check.report_at(
+            Path::from_key(key),
             slug::DATE_PASSED,
             [("limit", today.to_string()), ("actual", end.to_string())],
         );

@@ -6,14 +6,15 @@
 
 use super::value::{ORGANISATION, REF_KEYS};
 use super::{
-    Fault, Field, Known, Level, Need, Path, PathStep, Schema, Shape, asset, check, envelope, slug,
+    Field, Issue, Level, Path, PathStep, Presence, Schema, Shape, ValidationContext, asset, check,
+    envelope, slug,
 };
 use crate::tree::{Tree, TreeMap};
 
 /// The fields that can be read in an entry of any kind and version.
 pub(crate) const ANY_KIND: Schema = Schema {
-    summary: Need::Optional,
-    topics: Need::Optional,
+    summary: Presence::Optional,
+    topics: Presence::Optional,
     body: &[Field::optional(
         "manifest",
         asset::MANIFEST,
@@ -41,10 +42,10 @@ const AUTHORS_ONLY: &[&str] = &[
     slug::NO_DATE_AHEAD,
 ];
 
-fn errors(schema: &Schema, root: &TreeMap, known: Known<'_>) -> Vec<Fault> {
-    let mut faults = check(schema, root, known);
-    faults.retain(|fault| fault.level() == Level::Error && !AUTHORS_ONLY.contains(&fault.slug()));
-    faults
+fn errors(schema: &Schema, root: &TreeMap, context: ValidationContext<'_>) -> Vec<Issue> {
+    let mut issues = check(schema, root, context);
+    issues.retain(|issue| issue.level() == Level::Error && !AUTHORS_ONLY.contains(&issue.slug()));
+    issues
 }
 
 /// Returns whether this version understands every field listed in `crit`: the field must be known
@@ -53,12 +54,15 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     let Some(crit) = root.get("crit") else {
         return true;
     };
-    let (envelope, faults) = (envelope(schema), errors(schema, root, Known::default()));
+    let (envelope, issues) = (
+        envelope(schema),
+        errors(schema, root, ValidationContext::default()),
+    );
     let is_understood = |name: &str| {
         let mut fields = envelope.iter().chain(schema.body);
-        let path = Path::of(name);
+        let path = Path::from_key(name);
         fields.any(|field| field.name == name)
-            && !faults.iter().any(|fault| fault.path().is_within(&path))
+            && !issues.iter().any(|issue| issue.path().is_within(&path))
     };
     matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
 }
@@ -68,30 +72,30 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
 pub(crate) fn prune(
     schema: &Schema,
     root: &mut TreeMap,
-    known: Known<'_>,
-) -> Result<Vec<Fault>, Vec<Fault>> {
+    context: ValidationContext<'_>,
+) -> Result<Vec<Issue>, Vec<Issue>> {
     let envelope = envelope(schema);
-    let known = Known {
+    let context = ValidationContext {
         is_reader: true,
-        ..known
+        ..context
     };
     let mut causes = None;
     loop {
         // In later rounds this drops the values that have become empty.
         let body = root.remove("body");
-        keep_known(root, &envelope);
+        retain_known(root, &envelope);
         if let Some(Tree::Map(mut body)) = body {
-            keep_known(&mut body, schema.body);
+            retain_known(&mut body, schema.body);
             root.insert("body", Tree::Map(body));
         }
-        let faults = errors(schema, root, known);
-        let mut paths: Vec<Path> = faults.iter().filter_map(culprit).collect();
+        let issues = errors(schema, root, context);
+        let mut paths: Vec<Path> = issues.iter().filter_map(path_to_remove).collect();
         // Remove in reverse order to keep list indices valid.
         paths.sort_unstable_by(|a, b| b.cmp(a));
         paths.dedup();
         let removed = paths.iter().filter(|path| remove(root, path)).count();
-        let is_valid = faults.is_empty();
-        let first = causes.take().unwrap_or(faults);
+        let is_valid = issues.is_empty();
+        let first = causes.take().unwrap_or(issues);
         if removed == 0 {
             return if is_valid { Ok(first) } else { Err(first) };
         }
@@ -99,32 +103,32 @@ pub(crate) fn prune(
     }
 }
 
-/// Returns the path of the value to remove because of `fault`.
-fn culprit(fault: &Fault) -> Option<Path> {
-    if fault.slug() == slug::MISSING {
-        fault.path().parent()
+/// Returns the path of the value to remove because of `issue`.
+fn path_to_remove(issue: &Issue) -> Option<Path> {
+    if issue.slug() == slug::MISSING {
+        issue.path().parent()
     } else {
-        Some(fault.path().clone())
+        Some(issue.path().clone())
     }
 }
 
-fn keep_known(table: &mut TreeMap, fields: &[Field]) {
+fn retain_known(table: &mut TreeMap, fields: &[Field]) {
     table.retain(|key, value| {
         let field = fields.iter().find(|field| field.name == key);
-        field.is_some_and(|field| keep_known_in(value, &field.shape))
+        field.is_some_and(|field| retain_known_in(value, &field.shape))
     });
 }
 
 /// Removes unknown fields from `value` recursively. Returns `false` if it becomes empty.
-fn keep_known_in(value: &mut Tree, shape: &Shape) -> bool {
+fn retain_known_in(value: &mut Tree, shape: &Shape) -> bool {
     match (shape, &mut *value) {
-        (Shape::Table(fields), Tree::Map(table)) => keep_known(table, fields),
-        (Shape::Org, Tree::Map(table)) => keep_known(table, ORGANISATION),
+        (Shape::Table(fields), Tree::Map(table)) => retain_known(table, fields),
+        (Shape::Org, Tree::Map(table)) => retain_known(table, ORGANISATION),
         (Shape::Ref(_) | Shape::RefOrUrl(_), Tree::Map(table)) => {
             table.retain(|key, _| REF_KEYS.contains(&key));
         }
-        (Shape::List { of, max }, Tree::List(items)) => {
-            items.retain_mut(|item| keep_known_in(item, of));
+        (Shape::List { element, max }, Tree::List(items)) => {
+            items.retain_mut(|item| retain_known_in(item, element));
             items.truncate(*max);
         }
         _ => {}

@@ -2,7 +2,9 @@
 
 use super::check::Check;
 use super::envelope::COSTS_4;
-use super::{Expiry, Facet, Field, Kind, Label, Listing, Need, Path, Schema, Shape, Targets, slug};
+use super::{
+    Expiry, Facet, Field, Kind, Label, Listing, Path, Presence, Schema, Shape, Targets, slug,
+};
 use crate::lifecycle;
 use crate::vocabulary::{AUDIENCE, COMPETENCE, COURSE_FORMAT, COURSE_LEVEL};
 
@@ -10,7 +12,7 @@ pub(super) const TRAINING: Schema = Schema {
     name: "training",
     de: Label::new("Lernangebot", "Lernangebote"),
     en: Label::new("training", "Training"),
-    life: Some(&lifecycle::TRAINING),
+    lifecycle: Some(&lifecycle::TRAINING),
     adoptable: true,
     expiry: Some(Expiry {
         path: "dates.on",
@@ -38,7 +40,7 @@ pub(super) const TRAINING: Schema = Schema {
         ),
         Field::required("course", COURSE, "Kurs", "course"),
         Field::optional("dates", Shape::list(&DATE, 24), "Termine", "dates")
-            .needed(Need::required_when("state", &["open"])),
+            .with_presence(Presence::required_when("state", &["open"])),
         Field::optional(
             "participants",
             Shape::Uint {
@@ -48,7 +50,7 @@ pub(super) const TRAINING: Schema = Schema {
             "Teilnehmende bisher",
             "participants so far",
         )
-        .needed(Need::required_when("state", &["held"])),
+        .with_presence(Presence::required_when("state", &["held"])),
         Field::optional(
             "prerequisites",
             Shape::LangLine { min: 1, max: 200 },
@@ -120,8 +122,8 @@ fn rules(check: &mut Check<'_>) {
         .zip(check.root().text("modified"))
         .filter(|(last, today)| last < today)
     {
-        check.fault(
-            Path::of("dates"),
+        check.report_at(
+            Path::from_key("dates"),
             slug::NO_DATE_AHEAD,
             [("limit", today.to_owned()), ("actual", last.to_owned())],
         );

@@ -1,13 +1,13 @@
 //! Checks a single value against the shape of its field.
 
 use super::check::Check;
-use super::fault::PathStep;
+use super::issue::PathStep;
 use super::{Field, Kind, Path, Shape, Targets, licence, slug};
 use crate::language::{LANGUAGES, MIRRORED_LANGUAGES, is_token};
-use crate::lifecycle::Life;
-use crate::person::{self, PersonFound};
+use crate::lifecycle::Lifecycle;
+use crate::person::{self, PersonalDataError};
 use crate::scalar;
-use crate::text::{self, Form, TextError};
+use crate::text::{self, TextError, TextFormat};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::{Term, Vocabulary};
 
@@ -43,39 +43,41 @@ impl<'a> Check<'a> {
             (Shape::Digest, Tree::Bytes(bytes)) if bytes.len() == 32 => {}
             (Shape::Signature, Tree::Bytes(bytes)) if bytes.len() == 64 => {}
             (Shape::LangLine { min, max }, Tree::Map(map)) => {
-                self.languages(map, *min, *max, Form::Line, false)
+                self.languages(map, *min, *max, TextFormat::Line, false)
             }
             (Shape::LangText { min, max }, Tree::Map(map)) => {
-                self.languages(map, *min, *max, Form::Markdown, false)
+                self.languages(map, *min, *max, TextFormat::Markdown, false)
             }
-            (Shape::Role { max }, Tree::Map(map)) => self.languages(map, 1, *max, Form::Line, true),
+            (Shape::Role { max }, Tree::Map(map)) => {
+                self.languages(map, 1, *max, TextFormat::Line, true)
+            }
             (Shape::Ref(_) | Shape::RefOrUrl(_), Tree::Map(map)) => self.reference(map),
             (Shape::Org, Tree::Map(map)) => self.organisation(map),
             (Shape::Table(fields), Tree::Map(map)) => self.table(map, fields, &[]),
             (Shape::DateOf(vocabulary), Tree::Map(map)) => {
-                self.keyed(map, vocabulary, &Shape::FactDate)
+                self.keyed(map, vocabulary, &Shape::PastDate)
             }
             (Shape::ScoreOf(vocabulary), Tree::Map(map)) => self.keyed(map, vocabulary, SCORE),
-            (Shape::List { of, max }, Tree::List(items)) => {
-                self.list(items, *max, |check, item| check.value(item, of))
+            (Shape::List { element, max }, Tree::List(items)) => {
+                self.list(items, *max, |check, item| check.value(item, element))
             }
             (_, Tree::Text(text)) if is_text(shape) => self.text(text, shape),
-            _ => self.here(
+            _ => self.report(
                 slug::WRONG_TYPE,
                 [
                     ("expected", type_name(shape).to_owned()),
-                    ("actual", tree_name(value).to_owned()),
+                    ("actual", tree_type_name(value).to_owned()),
                 ],
             ),
         }
     }
 
-    fn number(&mut self, number: u64, least: u64, limit: u64) {
-        if !(least..=limit).contains(&number) {
-            self.here(
+    fn number(&mut self, number: u64, min: u64, limit: u64) {
+        if !(min..=limit).contains(&number) {
+            self.report(
                 slug::NUMBER_RANGE,
                 [
-                    ("least", least.to_string()),
+                    ("least", min.to_string()),
                     ("limit", limit.to_string()),
                     ("actual", number.to_string()),
                 ],
@@ -85,28 +87,28 @@ impl<'a> Check<'a> {
 
     fn text(&mut self, value: &str, shape: &Shape) {
         match shape {
-            Shape::Line { max } => self.prose(value, 1, *max, Form::Line),
+            Shape::Line { max } => self.prose(value, 1, *max, TextFormat::Line),
             Shape::Term(_) | Shape::State(_) if self.is_reader() && is_token(value) => {}
             Shape::Spdx if self.is_reader() => {
-                self.prose(value, 1, licence::LICENCE_BYTES_MAX, Form::Line)
+                self.prose(value, 1, licence::LICENCE_BYTES_MAX, TextFormat::Line)
             }
             Shape::Term(vocabulary) => self.term(value, vocabulary, vocabulary.values().collect()),
-            Shape::State(life) => self.state(value, life),
+            Shape::State(lifecycle) => self.state(value, lifecycle),
             Shape::Date => {
                 self.date(value);
             }
-            Shape::FactDate => self.fact_date(value),
+            Shape::PastDate => self.past_date(value),
             Shape::Ags => self.ags(value),
             Shape::Spdx => self.licence(value),
             Shape::Email => self.email(value),
             Shape::Leika => self.leika(value),
-            _ => self.form(value, shape),
+            _ => self.syntax(value, shape),
         }
     }
 
     /// Checks string types that need only a syntax check.
-    fn form(&mut self, value: &str, shape: &Shape) {
-        let (ok, bad) = match shape {
+    fn syntax(&mut self, value: &str, shape: &Shape) {
+        let (ok, error_slug) = match shape {
             Shape::Decimal => (
                 scalar::decimal(value).as_deref() == Some(value),
                 slug::BAD_DECIMAL,
@@ -137,38 +139,45 @@ impl<'a> Check<'a> {
             _ => return,
         };
         if !ok {
-            self.here(bad, [("actual", value.to_owned())]);
+            self.report(error_slug, [("actual", value.to_owned())]);
         }
     }
 
-    fn languages(&mut self, map: &'a TreeMap, min: usize, max: usize, form: Form, role: bool) {
+    fn languages(
+        &mut self,
+        map: &'a TreeMap,
+        min: usize,
+        max: usize,
+        form: TextFormat,
+        is_role: bool,
+    ) {
         if self.author().is_some_and(|author| author.ags().is_some()) && map.get("de").is_none() {
-            self.here(slug::NO_GERMAN, []);
+            self.report(slug::NO_GERMAN, []);
         }
-        let further = if super::mirror::is_mirrored(self.root()) {
+        let extra = if super::mirror::is_mirrored(self.root()) {
             MIRRORED_LANGUAGES
         } else {
             &[]
         };
         for (language, value) in map.iter() {
-            self.inside(&PathStep::Key(language.to_owned()), |check| match value {
+            self.descend(&PathStep::Key(language.to_owned()), |check| match value {
                 _ if !(LANGUAGES.contains(&language)
-                    || further.contains(&language)
+                    || extra.contains(&language)
                     || check.is_reader() && is_token(language)) =>
                 {
-                    check.here(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
+                    check.report(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
                 }
                 Tree::Text(value) => {
                     check.prose(value, min, max, form);
-                    if role && let Err(found) = person::check_role(value) {
-                        check.person(found);
+                    if is_role && let Err(error) = person::check_role(value) {
+                        check.report_person(error);
                     }
                 }
-                other => check.here(
+                other => check.report(
                     slug::WRONG_TYPE,
                     [
                         ("expected", "text".to_owned()),
-                        ("actual", tree_name(other).to_owned()),
+                        ("actual", tree_type_name(other).to_owned()),
                     ],
                 ),
             });
@@ -176,20 +185,20 @@ impl<'a> Check<'a> {
     }
 
     /// Checks the characters and length of free text. For authors, also checks for personal data.
-    fn prose(&mut self, value: &str, min: usize, max: usize, form: Form) {
+    fn prose(&mut self, value: &str, min: usize, max: usize, form: TextFormat) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);
             return;
         }
         let bytes = max.saturating_mul(text::BYTES_PER_CLUSTER);
-        let clusters = text::clusters(value);
+        let clusters = text::grapheme_count(value);
         if clusters > max {
-            self.here(
+            self.report(
                 slug::TEXT_TOO_LONG,
                 [("limit", max.to_string()), ("actual", clusters.to_string())],
             );
         } else if value.len() > bytes {
-            self.here(
+            self.report(
                 slug::TEXT_TOO_MANY_BYTES,
                 [
                     ("limit", bytes.to_string()),
@@ -197,7 +206,7 @@ impl<'a> Check<'a> {
                 ],
             );
         } else if clusters < min {
-            self.here(
+            self.report(
                 slug::TEXT_TOO_SHORT,
                 [("limit", min.to_string()), ("actual", clusters.to_string())],
             );
@@ -205,65 +214,69 @@ impl<'a> Check<'a> {
         if self.is_reader() {
             return;
         }
-        for (_, address) in person::mail_addresses(value) {
+        for (_, address) in person::find_emails(value) {
             if let Err(found) = person::check_mailbox(&address) {
-                self.person(found);
+                self.report_person(found);
             }
         }
-        if let Some(number) = person::telephone_numbers(value).into_iter().next() {
-            self.here(slug::PHONE_IN_TEXT, [("actual", value[number].to_owned())]);
+        if let Some(number) = person::find_phone_numbers(value).into_iter().next() {
+            self.report(slug::PHONE_IN_TEXT, [("actual", value[number].to_owned())]);
         }
         if let Some(name) = person::name_in_text(value) {
-            self.here(slug::NAME_IN_TEXT, [("actual", name)]);
+            self.report(slug::NAME_IN_TEXT, [("actual", name)]);
         }
     }
 
     fn text_error(&mut self, error: TextError) {
         match error {
-            TextError::LineBreak => self.here(slug::TEXT_LINE_BREAK, []),
-            TextError::NotTrimmed => self.here(slug::TEXT_NOT_TRIMMED, []),
-            TextError::NotNormalised => self.here(slug::TEXT_NOT_NORMALISED, []),
-            TextError::Character(c) => self.here(
+            TextError::LineBreak => self.report(slug::TEXT_LINE_BREAK, []),
+            TextError::NotTrimmed => self.report(slug::TEXT_NOT_TRIMMED, []),
+            TextError::NotNormalised => self.report(slug::TEXT_NOT_NORMALISED, []),
+            TextError::Character(c) => self.report(
                 slug::TEXT_CHARACTER,
                 [("character", format!("U+{:04X}", c as u32))],
             ),
-            TextError::Html => self.here(slug::TEXT_HTML, []),
-            TextError::Image => self.here(slug::TEXT_IMAGE, []),
+            TextError::Html => self.report(slug::TEXT_HTML, []),
+            TextError::Image => self.report(slug::TEXT_IMAGE, []),
         }
     }
 
-    fn person(&mut self, found: PersonFound) {
-        match found {
-            PersonFound::Mailbox(actual) => self.here(slug::PERSON_MAILBOX, [("actual", actual)]),
-            PersonFound::ConsumerDomain(actual) => {
-                self.here(slug::PERSON_DOMAIN, [("actual", actual)])
+    fn report_person(&mut self, error: PersonalDataError) {
+        match error {
+            PersonalDataError::Mailbox(actual) => {
+                self.report(slug::PERSON_MAILBOX, [("actual", actual)])
             }
-            PersonFound::Address(actual) => self.here(slug::PERSON_ROLE, [("actual", actual)]),
+            PersonalDataError::ConsumerDomain(actual) => {
+                self.report(slug::PERSON_DOMAIN, [("actual", actual)])
+            }
+            PersonalDataError::Honorific(actual) => {
+                self.report(slug::PERSON_ROLE, [("actual", actual)])
+            }
         }
     }
 
     /// Records that the value at `path` identifies a person.
-    pub(super) fn person_at(&mut self, path: Path, found: PersonFound) {
+    pub(super) fn report_person_at(&mut self, path: Path, error: PersonalDataError) {
         let steps = path.steps().to_vec();
         let Some(PathStep::Key(key)) = steps.first() else {
             return;
         };
-        self.inside(&PathStep::Key(key.clone()), |check| match steps.get(1) {
-            Some(step) => check.inside(step, |check| check.person(found)),
-            None => check.person(found),
+        self.descend(&PathStep::Key(key.clone()), |check| match steps.get(1) {
+            Some(step) => check.descend(step, |check| check.report_person(error)),
+            None => check.report_person(error),
         });
     }
 
     fn email(&mut self, value: &str) {
         if !person::is_email(value) {
-            self.here(slug::BAD_EMAIL, [("actual", value.to_owned())]);
-        } else if let Err(found) = person::check_mailbox(value) {
-            self.person(found);
+            self.report(slug::BAD_EMAIL, [("actual", value.to_owned())]);
+        } else if let Err(error) = person::check_mailbox(value) {
+            self.report_person(error);
         }
     }
 
-    fn state(&mut self, value: &str, life: &Life) {
-        self.term(value, life.labels(), life.states().collect());
+    fn state(&mut self, value: &str, lifecycle: &Lifecycle) {
+        self.term(value, lifecycle.labels(), lifecycle.states().collect());
     }
 
     fn term(&mut self, value: &str, labels: &Vocabulary, allowed: Vec<&'static str>) {
@@ -274,16 +287,18 @@ impl<'a> Check<'a> {
         let labelled = labels
             .by_label(value)
             .map(|term| term.value)
-            .filter(|meant| allowed.contains(meant));
+            .filter(|suggestion| allowed.contains(suggestion));
         match labelled
-            .map(|meant| (meant, slug::UNKNOWN_VALUE_LABEL))
+            .map(|suggestion| (suggestion, slug::UNKNOWN_VALUE_LABEL))
             .or_else(|| {
                 let terms = allowed.iter().filter_map(|value| labels.term(value));
                 crate::vocabulary::nearest(value, terms.flat_map(Term::words))
-                    .map(|meant| (meant, slug::UNKNOWN_VALUE_NEAREST))
+                    .map(|suggestion| (suggestion, slug::UNKNOWN_VALUE_NEAREST))
             }) {
-            Some((meant, slug)) => self.here(slug, [("nearest", meant.to_owned()), actual]),
-            None => self.here(
+            Some((suggestion, slug)) => {
+                self.report(slug, [("nearest", suggestion.to_owned()), actual])
+            }
+            None => self.report(
                 slug::UNKNOWN_VALUE,
                 [("allowed", allowed.join(", ")), actual],
             ),
@@ -293,15 +308,15 @@ impl<'a> Check<'a> {
     fn date(&mut self, value: &str) -> Option<jiff::civil::Date> {
         let date = scalar::date(value);
         if date.is_none() {
-            self.here(slug::BAD_DATE, [("actual", value.to_owned())]);
+            self.report(slug::BAD_DATE, [("actual", value.to_owned())]);
         }
         date
     }
 
-    fn fact_date(&mut self, value: &str) {
+    fn past_date(&mut self, value: &str) {
         let Some(date) = self.date(value) else { return };
-        if let Some(last) = self.last_day_of_facts().filter(|last| date > *last) {
-            self.here(
+        if let Some(last) = self.latest_past_date().filter(|last| date > *last) {
+            self.report(
                 slug::DATE_IN_FUTURE,
                 [("limit", last.to_string()), ("actual", value.to_owned())],
             );
@@ -309,19 +324,18 @@ impl<'a> Check<'a> {
     }
 
     /// Checks a table whose keys are terms of `vocabulary`.
-    fn keyed(&mut self, map: &'a TreeMap, vocabulary: &Vocabulary, of: &Shape) {
+    fn keyed(&mut self, map: &'a TreeMap, vocabulary: &Vocabulary, element: &Shape) {
         for (key, value) in map.iter() {
-            self.inside(&PathStep::Key(key.to_owned()), |check| match value {
+            self.descend(&PathStep::Key(key.to_owned()), |check| match value {
                 _ if vocabulary.term(key).is_none() && !(check.is_reader() && is_token(key)) => {
                     let nearest = vocabulary
                         .by_label(key)
                         .map(|term| term.value)
                         .or_else(|| vocabulary.nearest(key));
                     match nearest {
-                        Some(nearest) => {
-                            check.here(slug::UNKNOWN_KEY_NEAREST, [("nearest", nearest.to_owned())])
-                        }
-                        None => check.here(
+                        Some(nearest) => check
+                            .report(slug::UNKNOWN_KEY_NEAREST, [("nearest", nearest.to_owned())]),
+                        None => check.report(
                             slug::UNKNOWN_KEY,
                             [(
                                 "allowed",
@@ -330,16 +344,16 @@ impl<'a> Check<'a> {
                         ),
                     }
                 }
-                value => check.value(value, of),
+                value => check.value(value, element),
             });
         }
     }
 
     fn ags(&mut self, value: &str) {
         match value.parse() {
-            Err(_) => self.here(slug::BAD_AGS, [("actual", value.to_owned())]),
+            Err(_) => self.report(slug::BAD_AGS, [("actual", value.to_owned())]),
             Ok(ags) if !self.is_known_ags(ags) => {
-                self.here(slug::UNKNOWN_AGS, [("actual", value.to_owned())])
+                self.report(slug::UNKNOWN_AGS, [("actual", value.to_owned())])
             }
             Ok(_) => {}
         }
@@ -347,9 +361,9 @@ impl<'a> Check<'a> {
 
     fn leika(&mut self, value: &str) {
         if !scalar::is_digits(value, 14) {
-            self.here(slug::BAD_LEIKA, [("actual", value.to_owned())]);
+            self.report(slug::BAD_LEIKA, [("actual", value.to_owned())]);
         } else if !value.starts_with("99") {
-            self.here(slug::LEIKA_NOT_99, [("actual", value.to_owned())]);
+            self.report(slug::LEIKA_NOT_99, [("actual", value.to_owned())]);
         }
     }
 
@@ -357,14 +371,14 @@ impl<'a> Check<'a> {
         let actual = ("actual", value.to_owned());
         match licence::canonical(value) {
             Ok(canonical) if canonical == value => {}
-            Ok(canonical) => self.here(slug::SPDX_CASE, [("nearest", canonical), actual]),
+            Ok(canonical) => self.report(slug::SPDX_CASE, [("nearest", canonical), actual]),
             Err(licence::LicenceError {
                 nearest: Some(nearest),
-            }) => self.here(
+            }) => self.report(
                 slug::BAD_SPDX_NEAREST,
                 [("nearest", nearest.to_owned()), actual],
             ),
-            Err(_) => self.here(slug::BAD_SPDX, [actual]),
+            Err(_) => self.report(slug::BAD_SPDX, [actual]),
         }
     }
 
@@ -372,12 +386,12 @@ impl<'a> Check<'a> {
     /// may not have it.
     fn reference(&mut self, map: &'a TreeMap) {
         if let Some((key, _)) = map.iter().find(|(key, _)| !REF_KEYS.contains(key)) {
-            self.inside(&PathStep::Key(key.to_owned()), |check| {
-                check.here(slug::UNKNOWN_KEY, [("allowed", REF_KEYS.join(", "))])
+            self.descend(&PathStep::Key(key.to_owned()), |check| {
+                check.report(slug::UNKNOWN_KEY, [("allowed", REF_KEYS.join(", "))])
             });
         }
-        if crate::entry_ref::EntryRef::of(map).is_none() {
-            self.here(
+        if crate::entry_ref::EntryRef::from_map(map).is_none() {
+            self.report(
                 slug::BAD_REF,
                 [("actual", map.text("slug").unwrap_or_default().to_owned())],
             );
@@ -387,10 +401,10 @@ impl<'a> Check<'a> {
     fn organisation(&mut self, map: &'a TreeMap) {
         self.table(map, ORGANISATION, &[]);
         if map.get("ref").is_some() == map.get("name").is_some() {
-            self.here(slug::ONE_OF, [("allowed", "ref, name".to_owned())]);
+            self.report(slug::ONE_OF, [("allowed", "ref, name".to_owned())]);
         }
-        if let Some(Err(found)) = map.text("name").map(person::check_role) {
-            self.person(found);
+        if let Some(Err(error)) = map.text("name").map(person::check_role) {
+            self.report_person(error);
         }
     }
 }
@@ -421,7 +435,7 @@ pub(crate) const fn type_name(shape: &Shape) -> &'static str {
     match shape {
         Shape::Uint { .. } => "integer",
         Shape::Decimal | Shape::Euro => "number",
-        Shape::Date | Shape::FactDate => "date",
+        Shape::Date | Shape::PastDate => "date",
         Shape::Bool => "boolean",
         Shape::Digest | Shape::Signature => "digest",
         Shape::List { .. } => "list",
@@ -430,7 +444,7 @@ pub(crate) const fn type_name(shape: &Shape) -> &'static str {
     }
 }
 
-const fn tree_name(tree: &Tree) -> &'static str {
+const fn tree_type_name(tree: &Tree) -> &'static str {
     match tree {
         Tree::Uint(_) | Tree::Negative(_) => "integer",
         Tree::Bytes(_) => "digest",

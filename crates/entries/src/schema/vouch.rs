@@ -4,22 +4,22 @@
 use kreisnetz_identity::{Ags, Class};
 
 use super::check::Check;
-use super::{Field, Label, Listing, Need, Origin, Path, Schema, Shape, slug};
+use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, slug};
 use crate::vocabulary::{LEVEL, VOUCH_METHOD};
 
 /// Levels that have an AGS.
-const WITH_KEY: &[&str] = &["county", "city", "municipality"];
+const LEVELS_WITH_AGS: &[&str] = &["county", "city", "municipality"];
 
 pub(super) const VOUCH: Schema = Schema {
     name: "vouch",
     de: Label::new("Bürgschaft", "Bürgschaften"),
     en: Label::new("vouch", "Vouches"),
     writers: &[Class::County],
-    summary: Need::Optional,
-    topics: Need::Optional,
+    summary: Presence::Optional,
+    topics: Presence::Optional,
     origin: Origin::Command,
     continuable: false,
-    goes_stale: false,
+    can_go_stale: false,
     listing: Listing::Hidden,
     overview: &["class", "ags", "methods"],
     body: &[
@@ -36,7 +36,7 @@ pub(super) const VOUCH: Schema = Schema {
             "amtlicher Schlüssel, laut eigener Angabe",
             "official key, as claimed",
         )
-        .needed(Need::exactly_when("class", WITH_KEY)),
+        .with_presence(Presence::exactly_when("class", LEVELS_WITH_AGS)),
         Field::required(
             "methods",
             Shape::list(&Shape::Term(&VOUCH_METHOD), 3),
@@ -44,11 +44,11 @@ pub(super) const VOUCH: Schema = Schema {
             "how the check digits were compared",
         ),
     ],
-    rules: key_fits_class,
+    rules: check_ags_length,
     ..Schema::DEFAULT
 };
 
-fn key_fits_class(check: &mut Check<'_>) {
+fn check_ags_length(check: &mut Check<'_>) {
     let Some((class, ags)) = check.body().text("class").zip(
         check
             .body()
@@ -57,10 +57,10 @@ fn key_fits_class(check: &mut Check<'_>) {
     ) else {
         return;
     };
-    if WITH_KEY.contains(&class) && ags.is_municipality() != (class == "municipality") {
+    if LEVELS_WITH_AGS.contains(&class) && ags.is_municipality() != (class == "municipality") {
         let digits = if class == "municipality" { "8" } else { "5" };
-        check.fault(
-            Path::of("ags"),
+        check.report_at(
+            Path::from_key("ags"),
             slug::AGS_LENGTH,
             [("expected", digits.to_owned())],
         );

@@ -1,6 +1,6 @@
 //! Tests each limit at n and n + 1. Text limits are tested in both grapheme clusters and bytes.
 
-use crate::blocks::{
+use crate::examples::{
     ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, OFFER, PARTICIPATION, PILOT, PROGRAMME,
     REQUEST, SERVICE, STRATEGY, TRAINING,
 };
@@ -8,25 +8,30 @@ use crate::support::{add, county, edit};
 
 /// Asserts that a text field accepts `n` grapheme clusters of various widths and rejects `n + 1`.
 #[track_caller]
-fn bounded(draft: (&str, &str, &str), key: &str, n: usize, write: impl Fn(&str) -> String) {
+fn assert_text_limit(
+    draft: (&str, &str, &str),
+    key: &str,
+    n: usize,
+    write: impl Fn(&str) -> String,
+) {
     let (author, slug, toml) = draft;
     let author = county(author);
     let problems = |text: &str| author.problems(slug, &write(text));
-    for sign in ["x", "ä", "a\u{308}", "👪"] {
+    for cluster in ["x", "ä", "a\u{308}", "👪"] {
         assert_eq!(
-            problems(&sign.repeat(n)),
+            problems(&cluster.repeat(n)),
             [],
-            "{key}: {n} of {sign} of {toml}"
+            "{key}: {n} of {cluster} of {toml}"
         );
-        let longer = problems(&sign.repeat(n + 1));
+        let longer = problems(&cluster.repeat(n + 1));
         assert!(
             longer.len() == 1 && longer[0].0 == "text_too_long" && longer[0].1.starts_with(key),
             "{key}: {longer:?}"
         );
     }
     // One oversized cluster keeps the text within the cluster limit but exceeds the byte limit.
-    let heavy = format!("{}{}", "x\u{321}\u{321}\u{321}", "👪".repeat(n - 1));
-    let many = problems(&heavy);
+    let oversized = format!("{}{}", "x\u{321}\u{321}\u{321}", "👪".repeat(n - 1));
+    let many = problems(&oversized);
     assert!(
         many.len() == 1 && many[0].0 == "text_too_many_bytes",
         "{key}: {many:?}"
@@ -57,10 +62,10 @@ fn set(
 #[test]
 fn envelope_text_limits() {
     let draft = ("uelzen", "kuubu", ASSET);
-    bounded(draft, "title", 100, set(ASSET, "title", "", ""));
-    bounded(draft, "summary", 150, set(ASSET, "summary", "", ""));
-    bounded(draft, "keywords", 40, set(ASSET, "keywords", "[", "]"));
-    bounded(
+    assert_text_limit(draft, "title", 100, set(ASSET, "title", "", ""));
+    assert_text_limit(draft, "summary", 150, set(ASSET, "summary", "", ""));
+    assert_text_limit(draft, "keywords", 40, set(ASSET, "keywords", "[", "]"));
+    assert_text_limit(
         draft,
         "links",
         60,
@@ -71,7 +76,7 @@ fn envelope_text_limits() {
             " }]",
         ),
     );
-    bounded(
+    assert_text_limit(
         draft,
         "contact",
         60,
@@ -87,16 +92,16 @@ fn envelope_text_limits() {
 #[test]
 fn body_text_limits() {
     let asset = ("uelzen", "kuubu", ASSET);
-    bounded(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
-    bounded(asset, "features", 100, set(ASSET, "features", "[", "]"));
-    bounded(asset, "standards", 40, set(ASSET, "standards", "[", "]"));
-    bounded(
+    assert_text_limit(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
+    assert_text_limit(asset, "features", 100, set(ASSET, "features", "[", "]"));
+    assert_text_limit(asset, "standards", 40, set(ASSET, "standards", "[", "]"));
+    assert_text_limit(
         asset,
         "requirements",
         2000,
         set(ASSET, "requirements", "", ""),
     );
-    bounded(
+    assert_text_limit(
         asset,
         "files",
         100,
@@ -107,7 +112,7 @@ fn body_text_limits() {
             " }]",
         ),
     );
-    bounded(
+    assert_text_limit(
         asset,
         "maintenance",
         100,
@@ -118,7 +123,7 @@ fn body_text_limits() {
             " } }",
         ),
     );
-    bounded(
+    assert_text_limit(
         asset,
         "costs",
         80,
@@ -131,27 +136,27 @@ fn body_text_limits() {
     );
     let software =
         "{ type = \"addon\", languages = [\"de\"], localisation_ready = true, platforms = [";
-    bounded(
+    assert_text_limit(
         asset,
         "software",
         40,
         set(ASSET, "software", software, "] }"),
     );
     let adoption = ("luechow-dannenberg", "nachnutzung-kuubu", ADOPTION);
-    bounded(adoption, "note", 500, set(ADOPTION, "note", "", ""));
-    bounded(
+    assert_text_limit(adoption, "note", 500, set(ADOPTION, "note", "", ""));
+    assert_text_limit(
         adoption,
         "adaptations",
         2000,
         set(ADOPTION, "adaptations", "", ""),
     );
-    bounded(adoption, "lessons", 2000, set(ADOPTION, "lessons", "", ""));
+    assert_text_limit(adoption, "lessons", 2000, set(ADOPTION, "lessons", "", ""));
     let feedback = ("luechow-dannenberg", "rueckmeldung-kuubu", FEEDBACK);
-    bounded(feedback, "text", 2000, set(FEEDBACK, "text", "", ""));
+    assert_text_limit(feedback, "text", 2000, set(FEEDBACK, "text", "", ""));
     let pilot = ("bernkastel-wittlich", "planbar-fahrbar-erprobung", PILOT);
-    bounded(pilot, "question", 1000, set(PILOT, "question", "", ""));
-    bounded(pilot, "findings", 6000, set(PILOT, "findings", "", ""));
-    bounded(
+    assert_text_limit(pilot, "question", 1000, set(PILOT, "question", "", ""));
+    assert_text_limit(pilot, "findings", 6000, set(PILOT, "findings", "", ""));
+    assert_text_limit(
         pilot,
         "metrics",
         80,
@@ -162,7 +167,7 @@ fn body_text_limits() {
             " }]",
         ),
     );
-    bounded(
+    assert_text_limit(
         pilot,
         "metrics",
         20,
@@ -174,27 +179,27 @@ fn body_text_limits() {
         ),
     );
     let evaluation = ("coesfeld", "kuubu-zwischenbericht", EVALUATION);
-    bounded(
+    assert_text_limit(
         evaluation,
         "lessons",
         300,
         set(EVALUATION, "lessons", "[", "]"),
     );
-    bounded(
+    assert_text_limit(
         evaluation,
         "limitations",
         2000,
         set(EVALUATION, "limitations", "", ""),
     );
     let service = ("bernkastel-wittlich", "landraeume", SERVICE);
-    bounded(
+    assert_text_limit(
         service,
         "channels",
         100,
         set(SERVICE, "channels", "[{ type = \"counter\", note = ", " }]"),
     );
     let population = "{ value = 1, date = 2018-12-31, source = ";
-    bounded(
+    assert_text_limit(
         ("uelzen", "county", COUNTY),
         "population",
         80,
@@ -207,14 +212,14 @@ const WITTLICH: &str = "bernkastel-wittlich";
 #[test]
 fn programme_kinds_text_limits() {
     let strategy = ("uelzen", "strategie", STRATEGY);
-    bounded(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
-    bounded(
+    assert_text_limit(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
+    assert_text_limit(
         strategy,
         "approval",
         60,
         set(STRATEGY, "approval", "{ date = 2024-03-18, body = ", " }"),
     );
-    bounded(
+    assert_text_limit(
         strategy,
         "goals",
         150,
@@ -225,7 +230,7 @@ fn programme_kinds_text_limits() {
             " }]",
         ),
     );
-    bounded(
+    assert_text_limit(
         strategy,
         "measures",
         150,
@@ -237,52 +242,52 @@ fn programme_kinds_text_limits() {
         ),
     );
     let training = ("coesfeld", "digital-fit", TRAINING);
-    bounded(
+    assert_text_limit(
         training,
         "prerequisites",
         200,
         set(TRAINING, "prerequisites", "", ""),
     );
-    bounded(
+    assert_text_limit(
         training,
         "dates",
         80,
         set(TRAINING, "dates", "[{ on = 2027-02-10, place = ", " }]"),
     );
     let survey = (WITTLICH, "buergerbus-umfrage", PARTICIPATION);
-    bounded(
+    assert_text_limit(
         survey,
         "question",
         1000,
         set(PARTICIPATION, "question", "", ""),
     );
-    bounded(
+    assert_text_limit(
         survey,
         "results",
         4000,
         set(PARTICIPATION, "results", "", ""),
     );
-    bounded(
+    assert_text_limit(
         survey,
         "outcome",
         4000,
         set(PARTICIPATION, "outcome", "", ""),
     );
-    bounded(
+    assert_text_limit(
         ("luechow-dannenberg", "suche-planbar-fahrbar", REQUEST),
         "need",
         2000,
         set(REQUEST, "need", "", ""),
     );
     let programme = ("uelzen", "slr-modellregion", PROGRAMME);
-    bounded(programme, "focus", 60, set(PROGRAMME, "focus", "[", "]"));
-    bounded(
+    assert_text_limit(programme, "focus", 60, set(PROGRAMME, "focus", "[", "]"));
+    assert_text_limit(
         programme,
         "funder",
         100,
         set(PROGRAMME, "funder", "{ level = \"federal\", name = ", " }"),
     );
-    bounded(
+    assert_text_limit(
         programme,
         "target",
         150,
@@ -306,7 +311,7 @@ fn description_limit() {
         )
     };
     assert_eq!(author.problems("kuubu", &with(10_000)), []);
-    author.refuses("kuubu", &with(10_001), "text_too_long", "description.de");
+    author.assert_problem("kuubu", &with(10_001), "text_too_long", "description.de");
 }
 
 #[test]
@@ -315,7 +320,7 @@ fn rejects_short_text() {
     for (key, n) in [("summary", 20), ("description", 150)] {
         let with = |n: usize| edit(ASSET, key, Some(&format!("\"{}\"", "ä".repeat(n))));
         assert_eq!(author.problems("kuubu", &with(n)), []);
-        author.refuses(
+        author.assert_problem(
             "kuubu",
             &with(n - 1),
             "text_too_short",
@@ -326,7 +331,7 @@ fn rejects_short_text() {
 
 /// Asserts that a list accepts `n` distinct items and rejects `n + 1`.
 #[track_caller]
-fn listed(
+fn assert_list_limit(
     draft: (&str, &str, &'static str),
     key: &'static str,
     n: usize,
@@ -346,44 +351,44 @@ fn listed(
         }
     };
     assert_eq!(author.problems(slug, &with(n)), []);
-    author.refuses(slug, &with(n + 1), "list_too_long", key);
+    author.assert_problem(slug, &with(n + 1), "list_too_long", key);
 }
 
 #[test]
 fn lists_are_bounded() {
     let asset = ("uelzen", "kuubu", ASSET);
     let text = |n: usize| format!("\"x{n}\"");
-    listed(asset, "keywords", 12, text);
-    listed(asset, "features", 20, text);
-    listed(asset, "standards", 20, text);
-    listed(asset, "leika", 20, |n| format!("\"99{n:012}\""));
-    listed(asset, "files", 64, |n| {
+    assert_list_limit(asset, "keywords", 12, text);
+    assert_list_limit(asset, "features", 20, text);
+    assert_list_limit(asset, "standards", 20, text);
+    assert_list_limit(asset, "leika", 20, |n| format!("\"99{n:012}\""));
+    assert_list_limit(asset, "files", 64, |n| {
         format!("{{ path = \"f{n}\", role = \"main\" }}")
     });
-    listed(asset, "same_as", 16, |n| format!("\"coesfeld/a{n}\""));
-    listed(asset, "based_on", 4, |n| {
+    assert_list_limit(asset, "same_as", 16, |n| format!("\"coesfeld/a{n}\""));
+    assert_list_limit(asset, "based_on", 4, |n| {
         format!("\"https://a.example/{n}\"")
     });
-    listed(asset, "links", 12, |n| {
+    assert_list_limit(asset, "links", 12, |n| {
         format!("{{ rel = \"other\", url = \"https://a.example/{n}\" }}")
     });
-    listed(asset, "costs", 8, |n| {
+    assert_list_limit(asset, "costs", 8, |n| {
         format!(
             "{{ what = \"x\", basis = \"one-off\", eur = {n}, year = 2026, confidence = \"offer\" }}"
         )
     });
     let service = ("bernkastel-wittlich", "landraeume", SERVICE);
-    listed(service, "channels", 8, |n| {
+    assert_list_limit(service, "channels", 8, |n| {
         format!("{{ type = \"online\", url = \"https://a.example/{n}\" }}")
     });
-    listed(service, "uses", 12, |n| format!("\"coesfeld/a{n}\""));
-    listed(service, "area", 64, |n| format!("\"07231{n:03}\""));
-    listed(service, "ozg", 20, |n| format!("\"{n:05}\""));
-    listed(("uelzen", "county", COUNTY), "predecessors", 16, |n| {
+    assert_list_limit(service, "uses", 12, |n| format!("\"coesfeld/a{n}\""));
+    assert_list_limit(service, "area", 64, |n| format!("\"07231{n:03}\""));
+    assert_list_limit(service, "ozg", 20, |n| format!("\"{n:05}\""));
+    assert_list_limit(("uelzen", "county", COUNTY), "predecessors", 16, |n| {
         format!("\"16{n:03}\"")
     });
     let topics: Vec<_> = kreisnetz_entries::vocabulary::TOPIC.values().collect();
-    listed(asset, "topics", 3, |n| format!("\"{}\"", topics[n]));
+    assert_list_limit(asset, "topics", 3, |n| format!("\"{}\"", topics[n]));
 }
 
 #[test]
@@ -396,24 +401,24 @@ fn programme_kinds_list_limits() {
             n + 1
         )
     };
-    listed(strategy, "goals", 20, goal);
-    listed(strategy, "measures", 60, |n| {
+    assert_list_limit(strategy, "goals", 20, goal);
+    assert_list_limit(strategy, "measures", 60, |n| {
         format!(
             "{{ id = \"m{n}\", goals = [\"z1\"], title = \"Maßnahme {n}\", state = \"planned\" }}"
         )
     });
-    listed(strategy, "based_on", 4, entry);
-    listed(strategy, "participation", 8, entry);
+    assert_list_limit(strategy, "based_on", 4, entry);
+    assert_list_limit(strategy, "participation", 8, entry);
     let training = ("coesfeld", "digital-fit", TRAINING);
-    listed(training, "dates", 24, |n| {
+    assert_list_limit(training, "dates", 24, |n| {
         format!("{{ on = 2027-02-{:02} }}", n + 1)
     });
-    listed(training, "fees", 4, |n| {
+    assert_list_limit(training, "fees", 4, |n| {
         format!(
             "{{ what = \"x\", basis = \"one-off\", eur = {n}, year = 2026, confidence = \"offer\" }}"
         )
     });
-    listed(
+    assert_list_limit(
         (WITTLICH, "buergerbus-umfrage", PARTICIPATION),
         "about",
         8,
@@ -421,7 +426,7 @@ fn programme_kinds_list_limits() {
     );
     let land = |n: usize| format!("\"{:02}\"", n + 1);
     let offer = (WITTLICH, "hospitation-landraeume", OFFER);
-    listed(offer, "about", 8, entry);
+    assert_list_limit(offer, "about", 8, entry);
     // There are only 16 Länder, so a 17th is invalid.
     let author = county(WITTLICH);
     let with = |n: usize| {
@@ -435,7 +440,7 @@ fn programme_kinds_list_limits() {
     };
     assert_eq!(author.problems(offer.1, &with(16)), []);
     assert!(!author.problems(offer.1, &with(17)).is_empty());
-    listed(
+    assert_list_limit(
         ("uelzen", "slr-modellregion", PROGRAMME),
         "focus",
         12,
@@ -446,13 +451,13 @@ fn programme_kinds_list_limits() {
 #[test]
 fn rejects_duplicate_items() {
     let author = county("uelzen");
-    author.refuses(
+    author.assert_problem(
         "kuubu",
         &edit(ASSET, "features", Some("[\"Karte\", \"x\", \"Karte\"]")),
         "list_duplicate",
         "features[2]",
     );
-    author.refuses(
+    author.assert_problem(
         "kuubu",
         &edit(ASSET, "features", Some("[\"ä\", \"a\u{308}\"]")),
         "list_duplicate",
@@ -467,13 +472,13 @@ fn number_limits() {
         author.problems("kuubu", &add(ASSET, "effort_days = 5000")),
         []
     );
-    author.refuses(
+    author.assert_problem(
         "kuubu",
         &add(ASSET, "effort_days = 5001"),
         "number_range",
         "effort_days",
     );
-    author.refuses(
+    author.assert_problem(
         "kuubu",
         &add(ASSET, "effort_days = -1"),
         "number_range",
@@ -484,7 +489,7 @@ fn number_limits() {
         wittlich.problems("landraeume", &add(SERVICE, "processing_days = 3650")),
         []
     );
-    wittlich.refuses(
+    wittlich.assert_problem(
         "landraeume",
         &add(SERVICE, "processing_days = 3651"),
         "number_range",
@@ -495,7 +500,7 @@ fn number_limits() {
         coesfeld.problems("node", &format!("{NODE}storage_gib = 65536")),
         []
     );
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         "node",
         &format!("{NODE}storage_gib = 65537"),
         "number_range",
@@ -511,7 +516,7 @@ fn number_limits() {
         )
     };
     assert_eq!(author.problems("county", &population(20_000_000)), []);
-    author.refuses(
+    author.assert_problem(
         "county",
         &population(20_000_001),
         "number_range",
@@ -532,7 +537,7 @@ fn programme_kinds_number_limits() {
         )
     };
     assert_eq!(coesfeld.problems("digital-fit", &course(2000)), []);
-    coesfeld.refuses("digital-fit", &course(2001), "number_range", "course.hours");
+    coesfeld.assert_problem("digital-fit", &course(2001), "number_range", "course.hours");
     let dates = |capacity: u64| {
         edit(
             TRAINING,
@@ -542,7 +547,7 @@ fn programme_kinds_number_limits() {
     };
     assert_eq!(coesfeld.problems("digital-fit", &dates(10_000)), []);
     for capacity in [0, 10_001] {
-        coesfeld.refuses(
+        coesfeld.assert_problem(
             "digital-fit",
             &dates(capacity),
             "number_range",
@@ -550,21 +555,21 @@ fn programme_kinds_number_limits() {
         );
     }
     let wittlich = county(WITTLICH);
-    for (key, most) in [("places", 1000), ("days_each", 365)] {
+    for (key, max) in [("places", 1000), ("days_each", 365)] {
         let with = |value: u64| add(OFFER, &format!("{key} = {value}"));
         assert_eq!(
-            wittlich.problems("hospitation-landraeume", &with(most)),
+            wittlich.problems("hospitation-landraeume", &with(max)),
             [],
             "{key}"
         );
-        wittlich.refuses(
+        wittlich.assert_problem(
             "hospitation-landraeume",
-            &with(most + 1),
+            &with(max + 1),
             "number_range",
             key,
         );
     }
-    let asked = |participants: u64| {
+    let with_participants = |participants: u64| {
         edit(
             PARTICIPATION,
             "participants",
@@ -572,30 +577,26 @@ fn programme_kinds_number_limits() {
         )
     };
     assert_eq!(
-        wittlich.problems("buergerbus-umfrage", &asked(10_000_000)),
+        wittlich.problems("buergerbus-umfrage", &with_participants(10_000_000)),
         []
     );
-    wittlich.refuses(
+    wittlich.assert_problem(
         "buergerbus-umfrage",
-        &asked(10_000_001),
+        &with_participants(10_000_001),
         "number_range",
         "participants",
     );
     let uelzen = county("uelzen");
-    for (key, most) in [
+    for (key, max) in [
         ("max_months", 240),
         ("projects", 100_000),
         ("own_share_percent", 100),
     ] {
         let with = |value: u64| edit(PROGRAMME, "terms", Some(&format!("{{ {key} = {value} }}")));
-        assert_eq!(
-            uelzen.problems("slr-modellregion", &with(most)),
-            [],
-            "{key}"
-        );
-        uelzen.refuses(
+        assert_eq!(uelzen.problems("slr-modellregion", &with(max)), [], "{key}");
+        uelzen.assert_problem(
             "slr-modellregion",
-            &with(most + 1),
+            &with(max + 1),
             "number_range",
             &format!("terms.{key}"),
         );
@@ -628,7 +629,7 @@ fn amounts_are_exact() {
         (Some(7), Some(128_410), Some(1_000_000_000_000))
     );
     for eur in ["0.001", "-1", "10000000000.01", "1e3", "inf"] {
-        author.refuses("kuubu", &cost(eur), "bad_euro", "costs[0].eur");
+        author.assert_problem("kuubu", &cost(eur), "bad_euro", "costs[0].eur");
     }
     let area = |km2: &str| edit(COUNTY, "area_km2", Some(km2));
     assert_eq!(
@@ -640,13 +641,13 @@ fn amounts_are_exact() {
             .area_km2(),
         Some("1462.59")
     );
-    author.refuses("county", &area("1462.59001"), "bad_decimal", "area_km2");
-    author.refuses("county", &area("0.0"), "not_positive", "area_km2");
+    author.assert_problem("county", &area("1462.59001"), "bad_decimal", "area_km2");
+    author.assert_problem("county", &area("0.0"), "not_positive", "area_km2");
 }
 
 /// Asserts that the first of four values is accepted and the others are rejected.
 #[track_caller]
-fn formed(
+fn assert_format(
     draft: (&str, &str, &'static str),
     key: &'static str,
     problem: &str,
@@ -690,15 +691,15 @@ fn validates_value_formats() {
     let service = ("bernkastel-wittlich", "landraeume", SERVICE);
     let county = ("uelzen", "county", COUNTY);
     let quoted = |value: &str| format!("\"{value}\"");
-    let listed = |value: &str| format!("[\"{value}\"]");
-    formed(
+    let as_list = |value: &str| format!("[\"{value}\"]");
+    assert_format(
         asset,
         "version",
         "bad_version",
         ["2.1.0", "2 1", "a/b", "a@b"],
         quoted,
     );
-    formed(
+    assert_format(
         asset,
         "repository",
         "bad_url",
@@ -710,14 +711,14 @@ fn validates_value_formats() {
         ],
         quoted,
     );
-    formed(
+    assert_format(
         asset,
         "licence",
         "bad_spdx",
         ["EUPL-1.2", "kein Vertrag", "MIT OR", "(((("],
         quoted,
     );
-    formed(
+    assert_format(
         asset,
         "leika",
         "bad_leika",
@@ -727,30 +728,30 @@ fn validates_value_formats() {
             "990120030110011",
             "9901200301100a",
         ],
-        listed,
+        as_list,
     );
-    formed(
+    assert_format(
         service,
         "ozg",
         "bad_ozg",
         ["10004", "1000", "100040", "1000a"],
-        listed,
+        as_list,
     );
-    formed(
+    assert_format(
         service,
         "area",
         "bad_ags",
         ["07231008", "0723", "17231", "0723a"],
-        listed,
+        as_list,
     );
-    formed(
+    assert_format(
         service,
         "area",
         "unknown_ags",
         ["07231", "07999", "16056", "01999"],
-        listed,
+        as_list,
     );
-    formed(
+    assert_format(
         service,
         "since",
         "bad_date",
@@ -758,7 +759,7 @@ fn validates_value_formats() {
         quoted,
     );
     let nuts3 = |value: &str| format!("{{ code = \"{value}\", version = 2024 }}");
-    formed(
+    assert_format(
         county,
         "nuts3",
         "bad_nuts3",
@@ -766,7 +767,7 @@ fn validates_value_formats() {
         nuts3,
     );
     let contact = |email: &str| format!("{{ role = \"Team\", email = \"{email}\" }}");
-    formed(
+    assert_format(
         county,
         "contact",
         "bad_email",
@@ -776,14 +777,14 @@ fn validates_value_formats() {
     let phone = |phone: &str| {
         format!("{{ role = \"Team\", email = \"info@a.example\", phone = \"{phone}\" }}")
     };
-    formed(
+    assert_format(
         county,
         "contact",
         "bad_phone",
         ["+49581820", "0581820", "+0581820", "+4958"],
         phone,
     );
-    formed(
+    assert_format(
         county,
         "short_name",
         "bad_slug",
@@ -791,18 +792,18 @@ fn validates_value_formats() {
         quoted,
     );
     let file = |path: &str| format!("[{{ path = \"{path}\", role = \"main\" }}]");
-    formed(
+    assert_format(
         asset,
         "files",
         "bad_path",
         ["a/b.pdf", "../b", "/b", "nul"],
         file,
     );
-    formed(
+    assert_format(
         asset,
         "same_as",
         "bad_ref",
         ["coesfeld/kuubu", "a/b/c", "Kuubu", "kuubu@"],
-        listed,
+        as_list,
     );
 }

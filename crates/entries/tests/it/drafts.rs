@@ -5,11 +5,11 @@ use kreisnetz_entries::draft::{Draft, order};
 use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lifecycle;
-use kreisnetz_entries::schema::{Known, Level, PROBLEM_SLUGS};
+use kreisnetz_entries::schema::{Level, PROBLEM_SLUGS, ValidationContext};
 use kreisnetz_entries::template::Template;
 use proptest::prelude::*;
 
-use crate::blocks::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, SERVICE};
+use crate::examples::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, SERVICE};
 use crate::support::{add, county, edit, municipality, partner};
 
 #[test]
@@ -86,28 +86,28 @@ fn rejects_generated_fields() {
         ("modified", "2026-01-01"),
         ("manifest", "{ files = 1 }"),
     ] {
-        county("uelzen").refuses(
+        county("uelzen").assert_problem(
             "kuubu",
             &add(ASSET, &format!("{key} = {value}")),
             "set_by_publish",
             key,
         );
     }
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "kuubu",
         &add(ASSET, "slug = \"kuubu\""),
         "set_by_file_name",
         "slug",
     );
-    county("uelzen").refuses("kuubu", &add(ASSET, "body = 1"), "unknown_key", "body");
+    county("uelzen").assert_problem("kuubu", &add(ASSET, "body = 1"), "unknown_key", "body");
 }
 
 #[test]
 fn reports_unknown_kind() {
     let uelzen = county("uelzen");
-    uelzen.refuses("a", "kind = \"aset\"", "unknown_kind_nearest", "kind");
-    uelzen.refuses("a", "kind = \"xyz\"", "unknown_kind", "kind");
-    uelzen.refuses("a", "title = \"x\"", "missing", "kind");
+    uelzen.assert_problem("a", "kind = \"aset\"", "unknown_kind_nearest", "kind");
+    uelzen.assert_problem("a", "kind = \"xyz\"", "unknown_kind", "kind");
+    uelzen.assert_problem("a", "title = \"x\"", "missing", "kind");
 }
 
 #[test]
@@ -117,19 +117,19 @@ fn normalises_and_trims_text() {
         .entry()
         .clone();
     assert_eq!(entry.title().unwrap().get("de"), Some("Käse"));
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "kuubu",
         &edit(ASSET, "title", Some("\"a\\u001b[31mb\"")),
         "text_character",
         "title.de",
     );
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "kuubu",
         &edit(ASSET, "title", Some("\"abc\\u202edef\"")),
         "text_character",
         "title.de",
     );
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "kuubu",
         &edit(ASSET, "title", Some("\"abc\\ndef\"")),
         "text_line_break",
@@ -140,9 +140,9 @@ fn normalises_and_trims_text() {
 #[test]
 fn publishers_with_ags_need_german() {
     let english = edit(ASSET, "title", Some("{ en = \"kuubu\" }"));
-    county("uelzen").refuses("kuubu", &english, "no_german", "title");
+    county("uelzen").assert_problem("kuubu", &english, "no_german", "title");
     assert_eq!(partner().problems("kuubu", &english), []);
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "kuubu",
         &edit(ASSET, "title", Some("{ de = \"kuubu\", xx = \"kuubu\" }")),
         "unknown_language",
@@ -153,14 +153,14 @@ fn publishers_with_ags_need_german() {
 #[test]
 fn unchanged_draft_keeps_bytes() {
     let mut uelzen = county("uelzen");
-    let first = uelzen.keep("kuubu", ASSET);
+    let first = uelzen.publish_and_store("kuubu", ASSET);
     assert_eq!(first.issued(), Some(date(2026, 11, 23)));
     uelzen.today = date(2026, 12, 24);
     uelzen.newest_seq = 99;
     let again = uelzen.publish("kuubu", ASSET);
     assert!(
         !again.is_changed(),
-        "another day and a newer version of what it is the same as are no change"
+        "a new date or a newer `same_as` target is not a change"
     );
     assert_eq!(again.entry().bytes(), first.bytes());
     let changed = uelzen.publish("kuubu", &edit(ASSET, "title", Some("\"kuubu 2\"")));
@@ -172,7 +172,7 @@ fn unchanged_draft_keeps_bytes() {
     assert_eq!(
         changed.entry().asset().unwrap().same_as()[0].seq(),
         99,
-        "with a change, references lead to the newest version"
+        "a change updates unpinned references"
     );
     uelzen.file_size = 1001;
     assert!(
@@ -183,7 +183,7 @@ fn unchanged_draft_keeps_bytes() {
 
 #[test]
 fn enforces_state_transitions() {
-    let lives = [
+    let lifecycles = [
         (
             &lifecycle::SERVICE,
             "landraeume",
@@ -192,9 +192,9 @@ fn enforces_state_transitions() {
         ),
         (&lifecycle::ASSET, "kuubu", ASSET, "uelzen"),
     ];
-    for (life, slug, toml, author) in lives {
-        for from in life.states() {
-            for to in life.states() {
+    for (lifecycle, slug, toml, author) in lifecycles {
+        for from in lifecycle.states() {
+            for to in lifecycle.states() {
                 let mut author = county(author);
                 let with = |state: &str| {
                     edit(
@@ -210,12 +210,12 @@ fn enforces_state_transitions() {
                         Some(&format!("\"{state}\"")),
                     )
                 };
-                author.keep(slug, &with(from));
-                let refused = author
+                author.publish_and_store(slug, &with(from));
+                let rejected = author
                     .problems(slug, &with(to))
                     .iter()
                     .any(|(problem, key)| (*problem, key.as_str()) == ("bad_transition", "state"));
-                assert_eq!(refused, !life.permits(from, to), "{from} → {to}");
+                assert_eq!(rejected, !lifecycle.permits(from, to), "{from} → {to}");
             }
         }
     }
@@ -235,27 +235,27 @@ fn adoption_restarts_only_after_ending() {
         Some("{ interest = 2026-11-20 }"),
     );
     let mut luechow = county("luechow-dannenberg");
-    luechow.keep("nachnutzung-kuubu", ADOPTION);
-    luechow.refuses("nachnutzung-kuubu", &interest, "bad_transition", "stage");
-    luechow.keep("nachnutzung-kuubu", &ended);
-    luechow.refuses("nachnutzung-kuubu", ADOPTION, "bad_transition", "stage");
-    luechow.keep("nachnutzung-kuubu", &interest);
+    luechow.publish_and_store("nachnutzung-kuubu", ADOPTION);
+    luechow.assert_problem("nachnutzung-kuubu", &interest, "bad_transition", "stage");
+    luechow.publish_and_store("nachnutzung-kuubu", &ended);
+    luechow.assert_problem("nachnutzung-kuubu", ADOPTION, "bad_transition", "stage");
+    luechow.publish_and_store("nachnutzung-kuubu", &interest);
 }
 
 #[test]
 fn enforces_slug_and_kind_rules() {
     let mut wittlich = county("bernkastel-wittlich");
-    wittlich.keep("landraeume", SERVICE);
-    wittlich.refuses("landraeume", ASSET, "kind_changed", "kind");
-    wittlich.refuses("county", SERVICE, "slug_reserved", "slug");
-    county("uelzen").refuses("uelzen", COUNTY, "slug_fixed", "slug");
-    county("coesfeld").refuses("knoten", NODE, "slug_fixed", "slug");
+    wittlich.publish_and_store("landraeume", SERVICE);
+    wittlich.assert_problem("landraeume", ASSET, "kind_changed", "kind");
+    wittlich.assert_problem("county", SERVICE, "slug_reserved", "slug");
+    county("uelzen").assert_problem("uelzen", COUNTY, "slug_fixed", "slug");
+    county("coesfeld").assert_problem("knoten", NODE, "slug_fixed", "slug");
 }
 
 #[test]
 fn class_restricts_kinds() {
-    partner().refuses("landraeume", SERVICE, "kind_not_for_class", "kind");
-    partner().refuses("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
+    partner().assert_problem("landraeume", SERVICE, "kind_not_for_class", "kind");
+    partner().assert_problem("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
     assert_eq!(partner().problems("kuubu", ASSET), []);
     assert_eq!(municipality().problems("landraeume", SERVICE), []);
 }
@@ -263,19 +263,19 @@ fn class_restricts_kinds() {
 #[test]
 fn county_matches_list_and_inception() {
     let uelzen = county("uelzen");
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &edit(COUNTY, "ags", Some("\"3360\"")),
         "bad_ags",
         "ags",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &edit(COUNTY, "short_name", Some("\"ue\"")),
         "short_name",
         "short_name",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &edit(COUNTY, "level", Some("\"city\"")),
         "level_mismatch",
@@ -286,7 +286,7 @@ fn county_matches_list_and_inception() {
         "short_name",
         Some("\"luechow-dannenberg\""),
     );
-    uelzen.refuses("county", &other, "ags_mismatch", "ags");
+    uelzen.assert_problem("county", &other, "ags_mismatch", "ags");
     let longer = edit(COUNTY, "ags", Some("\"03360025\""));
     assert_eq!(
         uelzen.problems("county", &longer),
@@ -296,7 +296,7 @@ fn county_matches_list_and_inception() {
         ]
     );
     let bbsr = "{ scheme = \"bbsr\", code = \"very-rural-weak\", year = 2016 }";
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &edit(COUNTY, "rural_type", Some(bbsr)),
         "rural_scheme",
@@ -318,7 +318,7 @@ fn county_matches_list_and_inception() {
         "level = \"municipality\"\nags = \"03360025\"\nshort_name = \"bevensen\"",
     );
     assert_eq!(municipality().problems("county", &town), []);
-    municipality().refuses(
+    municipality().assert_problem(
         "county",
         &add(&town, "area_km2 = 12"),
         "only_when",
@@ -332,27 +332,27 @@ fn county_matches_list_and_inception() {
 fn accepts_former_ags() {
     let mut wittlich = county("bernkastel-wittlich");
     let draft = add(SERVICE, "area = [\"16056\"]");
-    wittlich.refuses("landraeume", &draft, "unknown_ags", "area[0]");
+    wittlich.assert_problem("landraeume", &draft, "unknown_ags", "area[0]");
     wittlich.predecessors.insert("16056".parse().unwrap());
     let entry = wittlich.publish("landraeume", &draft).entry().clone();
-    let reader = Known::default().with_author(&wittlich.writer);
+    let reader = ValidationContext::default().with_author(&wittlich.writer);
     assert_eq!(
-        entry.conformance_given(reader),
+        entry.conformance_with(reader),
         Conformance::Conforming,
-        "whoever reads it may not hold the catalog that declares the key"
+        "readers may lack the catalog that declares the AGS"
     );
 }
 
 #[test]
 fn validates_node_addresses_and_ids() {
     let coesfeld = county("coesfeld");
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         "node",
         &edit(NODE, "addresses", Some("[\"/dns4/a.example/tcp/4480\"]")),
         "bad_address",
         "nodes[0].addresses[0]",
     );
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         "node",
         &edit(NODE, "peer_id", Some("\"12D3\"")),
         "bad_peer_id",
@@ -361,15 +361,15 @@ fn validates_node_addresses_and_ids() {
     let second = format!(
         "{NODE}[[nodes]]\npeer_id = \"12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN\"\n"
     );
-    coesfeld.refuses("node", &second, "peer_twice", "nodes[1].peer_id");
+    coesfeld.assert_problem("node", &second, "peer_twice", "nodes[1].peer_id");
 }
 
 #[test]
 fn service_date_rules() {
     let wittlich = county("bernkastel-wittlich");
     let ended = edit(SERVICE, "state", Some("\"discontinued\""));
-    wittlich.refuses("landraeume", &ended, "missing_when", "until");
-    wittlich.refuses(
+    wittlich.assert_problem("landraeume", &ended, "missing_when", "until");
+    wittlich.assert_problem(
         "landraeume",
         &add(SERVICE, "until = 2023-03-22"),
         "dates_out_of_order",
@@ -384,7 +384,7 @@ fn service_date_rules() {
         [],
         "tomorrow"
     );
-    wittlich.refuses(
+    wittlich.assert_problem(
         "landraeume",
         &edit(SERVICE, "since", Some("2026-11-25")),
         "date_in_future",
@@ -396,12 +396,12 @@ fn service_date_rules() {
 fn asset_cross_field_rules() {
     let uelzen = county("uelzen");
     let bare = edit(&edit(ASSET, "files", None), "repository", None);
-    uelzen.refuses("kuubu", &bare, "no_source", "state");
+    uelzen.assert_problem("kuubu", &bare, "no_source", "state");
     assert_eq!(
         uelzen.problems("kuubu", &edit(&bare, "state", Some("\"piloted\""))),
         []
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &edit(ASSET, "type", Some("\"guide\"")),
         "only_when",
@@ -414,19 +414,19 @@ fn asset_cross_field_rules() {
         ),
         []
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &edit(ASSET, "maintenance", Some("{ type = \"contract\" }")),
         "missing_when",
         "maintenance.until",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &add(ASSET, "successor = \"coesfeld/kuubu\""),
         "only_when",
         "successor",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &edit(ASSET, "licence", Some("\"LicenseRef-Kreis\"")),
         "no_licence_file",
@@ -454,11 +454,11 @@ fn asset_cross_field_rules() {
         Some("EUPL-1.2")
     );
     let warned = add(ASSET, "leika = [\"10012003011001\"]");
-    uelzen.refuses("kuubu", &warned, "leika_not_99", "leika[0]");
+    uelzen.assert_problem("kuubu", &warned, "leika_not_99", "leika[0]");
     assert_eq!(
         uelzen.publish("kuubu", &warned).entry().conformance(),
         Conformance::Conforming,
-        "a warning breaks nothing"
+        "warnings do not affect conformance"
     );
 }
 
@@ -472,14 +472,14 @@ fn reports_missing_and_oversized_files() {
             Some(&format!("[{{ path = \"{path}\", role = \"{role}\" }}]")),
         )
     };
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &file("fehlt.pdf", "main"),
         "file_missing",
         "files[0].path",
     );
     let twice = "[{ path = \"a\", role = \"main\" }, { path = \"A\", role = \"main\" }]";
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &edit(ASSET, "files", Some(twice)),
         "file_twice",
@@ -491,7 +491,7 @@ fn reports_missing_and_oversized_files() {
         []
     );
     uelzen.file_size += 1;
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &file("bild.png", "logo"),
         "image_too_large",
@@ -499,40 +499,40 @@ fn reports_missing_and_oversized_files() {
     );
     assert_eq!(uelzen.problems("kuubu", &file("bild.png", "main")), []);
     uelzen.file_size = 4 * 1024 * 1024 * 1024 + 1;
-    uelzen.refuses("kuubu", &file("a.iso", "main"), "file_too_large", "files");
+    uelzen.assert_problem("kuubu", &file("a.iso", "main"), "file_too_large", "files");
 }
 
 #[test]
 fn adoption_cross_field_rules() {
     let luechow = county("luechow-dannenberg");
     let slug = "nachnutzung-kuubu";
-    county("uelzen").refuses(slug, ADOPTION, "own_entry", "about");
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(slug, ADOPTION, "own_entry", "about");
+    county("uelzen").assert_problem(
         slug,
         &edit(ADOPTION, "about", Some("\"kuubu\"")),
         "own_entry",
         "about",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(ADOPTION, "about", Some("\"uelzen/gibt-es-nicht\"")),
         "ref_not_found",
         "about",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(ADOPTION, "dates", Some("{ agreed = 2026-05-20 }")),
         "no_stage_date",
         "dates",
     );
     let unordered = "{ interest = 2026-05-21, agreed = 2026-05-20, operation = 2026-09-01 }";
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(ADOPTION, "dates", Some(unordered)),
         "dates_out_of_order",
         "dates.agreed",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(
             ADOPTION,
@@ -542,19 +542,19 @@ fn adoption_cross_field_rules() {
         "unknown_key_nearest",
         "dates.operaton",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(ADOPTION, "confirmed_on", Some("2026-11-25")),
         "date_in_future",
         "confirmed_on",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(ADOPTION, "confirmed_on", Some("2026-08-31")),
         "dates_out_of_order",
         "confirmed_on",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &add(ADOPTION, "ended_reason = \"cost\""),
         "only_when",
@@ -576,7 +576,7 @@ fn adoption_cross_field_rules() {
         luechow.problems(slug, &staged("alignment", "{ alignment = 2026-04-02 }")),
         []
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &staged("agreed", "{ agreed = 2026-04-02 }"),
         "missing_when",
@@ -595,13 +595,13 @@ fn adoption_cross_field_rules() {
         ),
         []
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &ended("{ agreed = 2026-04-02, ended = 2026-05-01 }"),
         "missing_when",
         "operating_model",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &staged("ended", "{ ended = 2026-05-01 }"),
         "missing_when",
@@ -664,13 +664,13 @@ fn unchecked_lookups_only_block_publishing() {
             (Level::Note, "files_unchecked")
         ]
     );
-    let refused: Vec<_> = draft
+    let rejected: Vec<_> = draft
         .resolve(&uelzen)
         .unwrap_err()
         .into_iter()
         .map(|problem| problem.slug)
         .collect();
-    assert_eq!(refused, ["ref_not_found", "file_missing"]);
+    assert_eq!(rejected, ["ref_not_found", "file_missing"]);
 }
 
 #[test]
@@ -697,7 +697,7 @@ fn skips_hidden_files_and_rejects_secrets() {
     assert_eq!(
         kuubu.manifest().map(|manifest| manifest.files().len()),
         Some(1),
-        "it is no error"
+        "hidden files are only a warning"
     );
     let named = edit(
         ASSET,
@@ -728,8 +728,8 @@ fn orders_drafts_by_reference() {
     ];
     let own = |county: &str| county == "uelzen";
     assert_eq!(order(&drafts, own, |_| false).unwrap(), [2, 1, 0]);
-    let circle = [draft("x", "a"), draft("a", "b"), draft("b", "uelzen/a")];
-    let problems = order(&circle, own, |_| false).unwrap_err();
+    let cycle = [draft("x", "a"), draft("a", "b"), draft("b", "uelzen/a")];
+    let problems = order(&cycle, own, |_| false).unwrap_err();
     assert_eq!(problems.len(), 2);
     assert_eq!(
         (
@@ -740,7 +740,7 @@ fn orders_drafts_by_reference() {
         ("ref_circle", "a, b", "successor")
     );
     assert_eq!(
-        order(&circle, own, |slug| slug.as_str() == "b").unwrap(),
+        order(&cycle, own, |slug| slug.as_str() == "b").unwrap(),
         [1, 0, 2],
         "b is published: a can refer to that version"
     );
@@ -756,7 +756,7 @@ fn empty_template_reports_required_fields() {
         for field in schema
             .body
             .iter()
-            .filter(|field| field.need == kreisnetz_entries::schema::Need::Required)
+            .filter(|field| field.presence == kreisnetz_entries::schema::Presence::Required)
         {
             assert!(
                 problems
@@ -814,20 +814,20 @@ proptest! {
 fn feedback_and_reply_rules() {
     let slug = "rueckmeldung-kuubu";
     let luechow = county("luechow-dannenberg");
-    county("uelzen").refuses(slug, FEEDBACK, "own_feedback", "about");
-    luechow.refuses(
+    county("uelzen").assert_problem(slug, FEEDBACK, "own_feedback", "about");
+    luechow.assert_problem(
         slug,
         &edit(FEEDBACK, "responses", Some("4")),
         "number_range",
         "responses",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(FEEDBACK, "ratings", Some("{ ease = 6 }")),
         "number_range",
         "ratings.ease",
     );
-    luechow.refuses(
+    luechow.assert_problem(
         slug,
         &edit(FEEDBACK, "ratings", Some("{ eas = 3 }")),
         "unknown_key_nearest",
@@ -845,7 +845,7 @@ fn feedback_and_reply_rules() {
     );
     let base = "kind = \"feedback\"\ntitle = \"Stellungnahme\"\nsummary = \"Antwort auf den Zwischenbericht zu kuubu.\"\n";
     let reply = format!("{base}reply_to = \"begleitforschung/kuubu-zwischenbericht\"\n");
-    county("uelzen").refuses(slug, &reply, "missing", "text");
+    county("uelzen").assert_problem(slug, &reply, "missing", "text");
     county("uelzen").publish(
         slug,
         &add(
@@ -864,7 +864,7 @@ fn completed_pilot_needs_measurements() {
         "metrics",
         Some("[{ name = \"Planung\", unit = \"min\", baseline = 12 }]"),
     );
-    wittlich.refuses(slug, &unmeasured, "missing_when", "metrics[0].actual");
+    wittlich.assert_problem(slug, &unmeasured, "missing_when", "metrics[0].actual");
     wittlich.publish(
         slug,
         &edit(
@@ -877,7 +877,7 @@ fn completed_pilot_needs_measurements() {
             None,
         ),
     );
-    wittlich.refuses(
+    wittlich.assert_problem(
         slug,
         &edit(
             PILOT,
@@ -893,14 +893,14 @@ fn completed_pilot_needs_measurements() {
         None,
     );
     wittlich.publish(slug, &aborted);
-    wittlich.refuses(
+    wittlich.assert_problem(
         slug,
         &edit(&aborted, "findings", None),
         "missing_when",
         "findings",
     );
     let backwards = Some("{ from = 2024-03-31, until = 2023-11-01 }");
-    wittlich.refuses(
+    wittlich.assert_problem(
         slug,
         &edit(PILOT, "period", backwards),
         "dates_out_of_order",
@@ -912,7 +912,7 @@ fn completed_pilot_needs_measurements() {
 fn evaluation_required_fields() {
     let slug = "kuubu-zwischenbericht";
     let coesfeld = county("coesfeld");
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         slug,
         &edit(EVALUATION, "limitations", None),
         "missing",
@@ -920,8 +920,8 @@ fn evaluation_required_fields() {
     );
     let last = edit(EVALUATION, "state", Some("\"final\""));
     let scored = add(&last, "scores = { transfer = 4 }");
-    coesfeld.refuses(slug, &scored, "missing_when", "report");
+    coesfeld.assert_problem(slug, &scored, "missing_when", "report");
     let reported = add(&last, "report = \"bericht#bericht.pdf\"");
-    coesfeld.refuses(slug, &reported, "missing_when", "scores");
+    coesfeld.assert_problem(slug, &reported, "missing_when", "scores");
     coesfeld.publish(slug, &add(&scored, "report = \"bericht#bericht.pdf\""));
 }

@@ -3,7 +3,7 @@
 use kreisnetz_entries::entry::{Conformance, Entry};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 
-use crate::blocks::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, SERVICE, VOUCH};
+use crate::examples::{ADOPTION, ASSET, COUNTY, EVALUATION, FEEDBACK, NODE, PILOT, SERVICE, VOUCH};
 use crate::support::{county, partner};
 
 /// Compares `bytes` with the golden file `name`, or overwrites that file if `UPDATE_GOLDEN` is set.
@@ -24,10 +24,7 @@ fn assert_golden(name: &str, bytes: &[u8]) {
     let committed = std::fs::read_to_string(&path)
         .unwrap_or_default()
         .replace('\n', "");
-    assert_eq!(
-        digits, committed,
-        "{name}: the bytes of the format have changed"
-    );
+    assert_eq!(digits, committed, "{name}: encoding changed");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use kreisnetz_entries::json_schema::{FOLDER, directive, document, file_name};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::template::Template;
 
-use crate::blocks::{ADOPTION, ASSET, COUNTY, FEEDBACK, NODE, SERVICE, every_block};
+use crate::examples::{ADOPTION, ASSET, COUNTY, FEEDBACK, NODE, SERVICE, all_examples};
 use crate::support::{add, county, edit};
 
 /// Creates a drafts folder that contains only the schemas.
@@ -146,7 +146,7 @@ mirror = { source = "Developers Italia", as_of = 2026-03-01, delisted = "Nein" }
     drafts.extend(lenient);
 
     let mut drafts: Vec<String> = drafts.iter().map(|draft| with_directive(draft)).collect();
-    drafts.extend(every_block().map(|(_, draft, ..)| filled_template(draft)));
+    drafts.extend(all_examples().map(|(_, draft, ..)| filled_template(draft)));
     // Imported drafts start with another comment.
     drafts.push(format!("# from a file\n{}", with_directive(ASSET)));
     if let Err(output) = taplo(&drafts_folder("valid-drafts"), &drafts) {

@@ -2,7 +2,7 @@
 
 use kreisnetz_entries::person::name_in_text;
 
-use crate::blocks::{ASSET, COUNTY};
+use crate::examples::{ASSET, COUNTY};
 use crate::support::{add, county, edit};
 
 fn contact(role: &str, email: &str) -> String {
@@ -32,28 +32,28 @@ fn role_mailboxes_pass() {
 }
 
 #[test]
-fn persons_are_refused() {
+fn rejects_personal_contacts() {
     let uelzen = county("uelzen");
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &contact("Stabsstelle", "max.muster@kreis.example"),
         "person_mailbox",
         "contact.email",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &contact("Stabsstelle", "kreis@gmx.de"),
         "person_domain",
         "contact.email",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "county",
         &contact("Dr. Muster", "info@kreis.example"),
         "person_role",
         "contact.role.de",
     );
     let by = "{ type = \"internal\", by = { name = \"Herr Muster\" } }";
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &edit(ASSET, "maintenance", Some(by)),
         "person_role",
@@ -69,26 +69,26 @@ fn checks_addresses_in_text() {
         uelzen.problems("kuubu", &text("it-service@kreis.example")),
         []
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &text("Max.Muster@kreis.example"),
         "person_mailbox",
         "requirements.de",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &text("info@web.de"),
         "person_domain",
         "requirements.de",
     );
     let english = "requirements = { de = \"Nichts\", en = \"Ask max.muster (at) kreis.example\" }";
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &add(ASSET, english),
         "person_mailbox",
         "requirements.en",
     );
-    uelzen.refuses(
+    uelzen.assert_problem(
         "kuubu",
         &text("0581 82-2500"),
         "phone_in_text",
@@ -104,7 +104,7 @@ fn checks_addresses_in_text() {
 fn name_in_text_is_a_warning() {
     let uelzen = county("uelzen");
     let text = add(ASSET, "requirements = \"Frau Maria Schulze, Zimmer 212\"");
-    uelzen.refuses("kuubu", &text, "name_in_text", "requirements.de");
+    uelzen.assert_problem("kuubu", &text, "name_in_text", "requirements.de");
     assert!(uelzen.try_publish("kuubu", &text).is_ok());
 }
 

@@ -4,7 +4,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
-use crate::blocks::{
+use crate::examples::{
     ACTOR, ADOPTION, ASSET, EVALUATION, OFFER, PARTICIPATION, PILOT, PROGRAMME, REQUEST, SERVICE,
     STRATEGY, TRAINING,
 };
@@ -58,35 +58,36 @@ fn enforces_transitions_for_all_kinds() {
     let mut pairs = 0;
     for (slug, toml) in kinds {
         let kind = toml.split('"').nth(1).unwrap().parse().unwrap();
-        let life = schema::of(kind).life.unwrap();
-        for from in life.states() {
-            for to in life.states() {
+        let lifecycle = schema::of(kind).lifecycle.unwrap();
+        for from in lifecycle.states() {
+            for to in lifecycle.states() {
                 let mut author = county("luechow-dannenberg");
-                published_as(&mut author, slug, toml, life.key, from);
-                let problems =
-                    author.try_publish(slug, &edit(toml, life.key, Some(&format!("\"{to}\""))));
+                published_as(&mut author, slug, toml, lifecycle.key, from);
+                let problems = author
+                    .try_publish(slug, &edit(toml, lifecycle.key, Some(&format!("\"{to}\""))));
                 let problems = problems.err().unwrap_or_default();
-                let refused = problems
+                let rejection = problems
                     .iter()
                     .find(|problem| problem.slug == "bad_transition");
                 assert_eq!(
-                    refused.is_none(),
-                    life.permits(from, to),
+                    rejection.is_none(),
+                    lifecycle.permits(from, to),
                     "{kind}: {from} to {to}"
                 );
-                if let Some(refused) = refused {
+                if let Some(rejection) = rejection {
                     assert_eq!(
                         (
-                            refused.args["before"].as_str(),
-                            refused.args["actual"].as_str()
+                            rejection.args["before"].as_str(),
+                            rejection.args["actual"].as_str()
                         ),
                         (from, to)
                     );
                     assert!(
-                        life.next(from)
+                        lifecycle
+                            .next(from)
                             .iter()
-                            .all(|next| refused.args["allowed"].contains(next)),
-                        "{refused:?}"
+                            .all(|next| rejection.args["allowed"].contains(next)),
+                        "{rejection:?}"
                     );
                 }
                 pairs += 1;
@@ -102,27 +103,27 @@ fn enforces_transitions_for_all_kinds() {
 #[test]
 fn state_dependent_fields() {
     let coesfeld = county("coesfeld");
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         "digital-fit",
         &edit(TRAINING, "state", Some("\"held\"")),
         "missing_when",
         "participants",
     );
-    coesfeld.refuses(
+    coesfeld.assert_problem(
         "kreissportbund-coesfeld",
         &edit(ACTOR, "state", Some("\"left\"")),
         "missing_when",
         "until",
     );
     let early = add(ACTOR, "until = 2026-01-01");
-    coesfeld.refuses("kreissportbund-coesfeld", &early, "only_when", "until");
-    county("luechow-dannenberg").refuses(
+    coesfeld.assert_problem("kreissportbund-coesfeld", &early, "only_when", "until");
+    county("luechow-dannenberg").assert_problem(
         "suche",
         &edit(REQUEST, "state", Some("\"agreed\"")),
         "missing_when",
         "matched",
     );
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "slr-modellregion",
         &edit(PROGRAMME, "state", Some("\"open\"")),
         "missing_when",
@@ -171,20 +172,25 @@ fn validates_measure_goals_and_ids() {
         ("unknown_goal", "measures[0].goals[0]")
     );
     assert_eq!(problems[0].args["allowed"], "z1");
-    let twice = measures(&format!(
+    let duplicated = measures(&format!(
         "[{}, {}]",
         measure("m1", "z1"),
         measure("m1", "z1").replace("\"x\"", "\"y\"")
     ));
-    author.refuses("digitalstrategie", &twice, "id_twice", "measures[1].id");
-    author.refuses(
+    author.assert_problem(
+        "digitalstrategie",
+        &duplicated,
+        "id_twice",
+        "measures[1].id",
+    );
+    author.assert_problem(
         "digitalstrategie",
         &measures(&format!("[{}]", measure("z1", "z1"))),
         "id_twice",
         "measures[0].id",
     );
-    author.keep("digitalstrategie", STRATEGY);
-    author.refuses(
+    author.publish_and_store("digitalstrategie", STRATEGY);
+    author.assert_problem(
         "digitalstrategie",
         &measures(&format!("[{}]", measure("m2", "z1"))),
         "measure_gone",
@@ -200,21 +206,21 @@ fn validates_measure_goals_and_ids() {
 #[test]
 fn strategy_document_and_date_rules() {
     let author = county("vorpommern-greifswald");
-    let whole = edit(STRATEGY, "document", Some("\"strategie-dokumente\""));
-    author.refuses("digitalstrategie", &whole, "no_part", "document");
+    let without_part = edit(STRATEGY, "document", Some("\"strategie-dokumente\""));
+    author.assert_problem("digitalstrategie", &without_part, "no_part", "document");
     let future = edit(
         STRATEGY,
         "approval",
         Some("{ body = \"Kreistag\", date = 2027-03-18 }"),
     );
-    author.refuses(
+    author.assert_problem(
         "digitalstrategie",
         &future,
         "date_in_future",
         "approval.date",
     );
     let backwards = "[{ id = \"m1\", goals = [\"z1\"], title = \"x\", state = \"done\", period = { from = 2026-02-01, until = 2026-01-01 } }]";
-    author.refuses(
+    author.assert_problem(
         "digitalstrategie",
         &edit(STRATEGY, "measures", Some(backwards)),
         "dates_out_of_order",
@@ -242,31 +248,31 @@ fn programme_terms_are_optional() {
 #[test]
 fn references_require_part() {
     let wittlich = county("bernkastel-wittlich");
-    for (key, whole, part) in [
+    for (key, without_part, part) in [
         ("measure", "digitalstrategie", "m1"),
         ("report", "berichte", "erprobung.pdf"),
     ] {
-        wittlich.refuses(
+        wittlich.assert_problem(
             "erprobung",
-            &add(PILOT, &format!("{key} = \"{whole}\"")),
+            &add(PILOT, &format!("{key} = \"{without_part}\"")),
             "no_part",
             key,
         );
         assert_eq!(
             wittlich.problems(
                 "erprobung",
-                &add(PILOT, &format!("{key} = \"{whole}#{part}\""))
+                &add(PILOT, &format!("{key} = \"{without_part}#{part}\""))
             ),
             []
         );
     }
-    wittlich.refuses(
+    wittlich.assert_problem(
         "umfrage",
         &add(PARTICIPATION, "report = \"berichte\""),
         "no_part",
         "report",
     );
-    wittlich.refuses(
+    wittlich.assert_problem(
         "evaluation",
         &add(EVALUATION, "report = \"berichte\""),
         "no_part",
@@ -277,7 +283,7 @@ fn references_require_part() {
 #[test]
 fn open_training_needs_future_date() {
     let author = county("coesfeld");
-    author.refuses(
+    author.assert_problem(
         "digital-fit",
         &edit(TRAINING, "dates", Some("[{ on = 2026-11-22 }]")),
         "no_date_ahead",
@@ -316,14 +322,14 @@ fn validates_support_dates_and_laender() {
     ] {
         let author = county("luechow-dannenberg");
         assert_eq!(author.problems(slug, &until(toml, key, "2027-11-23")), []);
-        author.refuses(slug, &until(toml, key, "2027-11-24"), "date_too_far", key);
+        author.assert_problem(slug, &until(toml, key, "2027-11-24"), "date_too_far", key);
         assert_eq!(author.problems(slug, &until(toml, key, "2026-11-23")), []);
-        author.refuses(slug, &until(toml, key, "2026-11-22"), "date_passed", key);
+        author.assert_problem(slug, &until(toml, key, "2026-11-22"), "date_passed", key);
         let closed = edit(&until(toml, key, "2026-11-22"), "state", Some("\"closed\""));
         assert_eq!(
             author.problems(slug, &closed),
             [],
-            "what is over may say when it was"
+            "closed entries may have past dates"
         );
     }
     let laender = |text: &str| add(OFFER, &format!("laender = [\"{text}\"]"));
@@ -333,7 +339,7 @@ fn validates_support_dates_and_laender() {
         []
     );
     for wrong in ["00", "17", "7", "Pfalz"] {
-        author.refuses(
+        author.assert_problem(
             "hospitation-landraeume",
             &laender(wrong),
             "bad_land",
@@ -345,7 +351,7 @@ fn validates_support_dates_and_laender() {
 #[test]
 fn requires_five_participants() {
     let author = county("bernkastel-wittlich");
-    author.refuses(
+    author.assert_problem(
         "buergerbus-umfrage",
         &edit(PARTICIPATION, "participants", Some("4")),
         "number_range",
@@ -362,23 +368,23 @@ fn requires_five_participants() {
 
 #[test]
 fn programme_funder_rules() {
-    let own_word = edit(PROGRAMME, "authority", Some("\"funder\""));
-    county("uelzen").refuses(
+    let by_funder = edit(PROGRAMME, "authority", Some("\"funder\""));
+    county("uelzen").assert_problem(
         "slr-modellregion",
-        &own_word,
+        &by_funder,
         "funder_not_partner",
         "authority",
     );
-    let ours = edit(&own_word, "regions", Some("[\"03360\"]"));
+    let ours = edit(&by_funder, "regions", Some("[\"03360\"]"));
     assert_eq!(partner().problems("slr-modellregion", &ours), []);
     let funder = |text: &str| edit(PROGRAMME, "funder", Some(text));
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "slr-modellregion",
         &funder("{ level = \"federal\" }"),
         "one_of",
         "funder",
     );
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "slr-modellregion",
         &funder("{ name = \"Dr. Muster\", level = \"federal\" }"),
         "person_role",
@@ -386,7 +392,7 @@ fn programme_funder_rules() {
     );
     let call = "{ opens = 2027-02-01, closes = 2027-01-01 }";
     let open = set(&edit(PROGRAMME, "state", Some("\"open\"")), "call", call);
-    county("uelzen").refuses(
+    county("uelzen").assert_problem(
         "slr-modellregion",
         &open,
         "dates_out_of_order",
@@ -407,14 +413,14 @@ fn validates_actor_publisher_id() {
         author.problems("kreissportbund-coesfeld", &with(&"ab".repeat(32))),
         []
     );
-    author.refuses(
+    author.assert_problem(
         "kreissportbund-coesfeld",
         &with("abc"),
         "bad_digest",
         "publisher",
     );
     let own = author.writer.id().to_string();
-    author.refuses(
+    author.assert_problem(
         "kreissportbund-coesfeld",
         &with(&own),
         "own_actor",

@@ -2,13 +2,15 @@
 
 use jiff::civil::date;
 use kreisnetz_entries::ENTRY_BYTES_MAX;
-use kreisnetz_entries::entry::{Conformance, Entry, NotWellFormed, Reading, Status, Writer};
-use kreisnetz_entries::schema::Known;
+use kreisnetz_entries::entry::{
+    Conformance, Entry, EntryParseError, SanitisedEntry, Status, Writer,
+};
+use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::Class;
 use proptest::prelude::*;
 
-use crate::blocks::{ADOPTION, ASSET, COUNTY, NODE, SERVICE};
+use crate::examples::{ADOPTION, ASSET, COUNTY, NODE, SERVICE};
 use crate::support::{Author, county, id_of};
 
 fn entries() -> Vec<Entry> {
@@ -34,17 +36,17 @@ fn forged(entry: &Entry, change: impl FnOnce(&mut TreeMap)) -> Entry {
 fn body(root: &mut TreeMap) -> &mut TreeMap {
     match root.get_mut("body") {
         Some(Tree::Map(body)) => body,
-        other => panic!("a body: {other:?}"),
+        other => panic!("expected a body, got {other:?}"),
     }
 }
 
 fn reasons(entry: &Entry) -> Vec<(&'static str, String)> {
     match entry.conformance() {
-        Conformance::Broken(faults) => faults
+        Conformance::Nonconforming(issues) => issues
             .iter()
-            .map(|fault| (fault.slug(), fault.path().to_string()))
+            .map(|issue| (issue.slug(), issue.path().to_string()))
             .collect(),
-        other => panic!("broken, not {other:?}"),
+        other => panic!("expected a nonconforming entry, got {other:?}"),
     }
 }
 
@@ -108,7 +110,7 @@ fn reports_violated_rules() {
     assert_eq!(
         reasons(&bare)[0].0,
         "wrong_type",
-        "in the bytes a text for people has its language"
+        "encoded text must be a language map"
     );
     let zeros = forged(&all[0], |root| {
         drop(body(root).insert("area_km2", Tree::from("1462.590")))
@@ -155,40 +157,40 @@ fn conformance_ignores_current_date() {
     assert_eq!(
         reasons(&claimed),
         [("date_in_future", "confirmed_on".to_owned())],
-        "two days behind its last change"
+        "two days after `modified`"
     );
 }
 
 #[test]
 fn conformance_depends_on_known_author() {
     let all = entries();
-    let broken = |entry: &Entry, writer: &Writer| match entry
-        .conformance_given(Known::default().with_author(writer))
+    let violations = |entry: &Entry, writer: &Writer| match entry
+        .conformance_with(ValidationContext::default().with_author(writer))
     {
-        Conformance::Broken(faults) => faults
+        Conformance::Nonconforming(issues) => issues
             .iter()
-            .map(kreisnetz_entries::schema::Fault::slug)
+            .map(kreisnetz_entries::schema::Issue::slug)
             .collect(),
         _ => Vec::new(),
     };
     let uelzen = county("uelzen").writer;
     assert_eq!(
-        broken(&all[4], &uelzen),
+        violations(&all[4], &uelzen),
         ["own_entry"],
-        "an adoption of one's own entry counts nothing"
+        "self-adoption is invalid"
     );
     assert_eq!(
-        broken(
+        violations(
             &all[4],
             &Writer::new(id_of("institut"), Class::Partner, None)
         ),
         ["kind_not_for_class"]
     );
     assert_eq!(
-        broken(&all[0], &county("coesfeld").writer),
+        violations(&all[0], &county("coesfeld").writer),
         ["ags_mismatch"]
     );
-    assert_eq!(broken(&all[0], &uelzen), Vec::<&str>::new());
+    assert_eq!(violations(&all[0], &uelzen), Vec::<&str>::new());
 }
 
 #[test]
@@ -201,36 +203,42 @@ fn rejects_malformed_entries() {
     };
     assert_eq!(
         tree(&|root| drop(root.remove("v"))),
-        Err(NotWellFormed::Envelope("v"))
+        Err(EntryParseError::Envelope("v"))
     );
     assert_eq!(
         tree(&|root| drop(root.insert("v", Tree::Uint(0)))),
-        Err(NotWellFormed::Envelope("v"))
+        Err(EntryParseError::Envelope("v"))
     );
     assert_eq!(
         tree(&|root| drop(root.insert("slug", Tree::from("Ä")))),
-        Err(NotWellFormed::Envelope("slug"))
+        Err(EntryParseError::Envelope("slug"))
     );
     assert_eq!(
         tree(&|root| drop(root.insert("kind", Tree::Uint(1)))),
-        Err(NotWellFormed::Envelope("kind"))
+        Err(EntryParseError::Envelope("kind"))
     );
     assert_eq!(
         Entry::parse(&Tree::Uint(1).encode()),
-        Err(NotWellFormed::NotAMap)
+        Err(EntryParseError::NotAMap)
     );
-    assert!(matches!(Entry::parse(&[]), Err(NotWellFormed::Encoding(_))));
+    assert!(matches!(
+        Entry::parse(&[]),
+        Err(EntryParseError::Encoding(_))
+    ));
     let filled = |length: usize| tree(&|root| drop(root.insert("x", Tree::Bytes(vec![1; length]))));
-    let room = ENTRY_BYTES_MAX - entry.bytes().len() - 5;
-    assert!(filled(room).is_ok(), "32 KiB exactly");
-    assert!(matches!(filled(room + 1), Err(NotWellFormed::Encoding(_))));
+    let remaining = ENTRY_BYTES_MAX - entry.bytes().len() - 5;
+    assert!(filled(remaining).is_ok(), "32 KiB exactly");
+    assert!(matches!(
+        filled(remaining + 1),
+        Err(EntryParseError::Encoding(_))
+    ));
 }
 
-fn read(entry: Entry) -> Reading {
+fn read(entry: Entry) -> SanitisedEntry {
     entry.read(&county("uelzen").writer)
 }
 
-fn asset_with(change: impl FnOnce(&mut TreeMap)) -> Reading {
+fn asset_with(change: impl FnOnce(&mut TreeMap)) -> SanitisedEntry {
     read(forged(&entries()[3], change))
 }
 
@@ -242,10 +250,10 @@ fn list<const N: usize>(texts: [&str; N]) -> Tree {
     Tree::List(texts.map(Tree::from).into())
 }
 
-fn hidden(reading: &Reading) -> Vec<String> {
+fn hidden(reading: &SanitisedEntry) -> Vec<String> {
     assert!(reading.status.is_readable(), "{:?}", reading.status);
-    let faults = reading.status.faults().iter();
-    faults.map(|fault| fault.path().to_string()).collect()
+    let issues = reading.status.issues().iter();
+    issues.map(|issue| issue.path().to_string()).collect()
 }
 
 #[test]
@@ -334,7 +342,8 @@ fn readers_skip_author_only_rules() {
 
 #[test]
 fn unknown_kind_keeps_the_shared_fields() {
-    let Reading { entry, status } = asset_with(|root| drop(root.insert("kind", "new".into())));
+    let SanitisedEntry { entry, status } =
+        asset_with(|root| drop(root.insert("kind", "new".into())));
     assert!(status.is_readable());
     assert!(entry.title().is_some() && entry.summary().is_some() && entry.manifest().is_some());
     assert_eq!(entry.body().unwrap().len(), 1);
@@ -342,7 +351,7 @@ fn unknown_kind_keeps_the_shared_fields() {
 
 #[test]
 fn crit_and_later_versions_need_upgrade() {
-    for (key, value, is_left_out) in [
+    for (key, value, needs_upgrade) in [
         ("crit", list(["licence", "title"]), false),
         ("crit", list(["licence", "new"]), true),
         ("crit", list(["state"]), true),
@@ -355,10 +364,10 @@ fn crit_and_later_versions_need_upgrade() {
         });
         assert_eq!(
             reading.status == Status::NeedsUpgrade,
-            is_left_out,
+            needs_upgrade,
             "{value:?}"
         );
-        assert_eq!(reading.entry.asset().is_none(), is_left_out);
+        assert_eq!(reading.entry.asset().is_none(), needs_upgrade);
         assert!(reading.entry.manifest().is_some());
     }
 }
@@ -369,9 +378,9 @@ proptest! {
         let mut bytes = entries()[which].bytes().to_vec();
         let at = at.index(bytes.len());
         bytes[at] = with;
-        if let Ok(Reading { entry, status: Status::Readable { .. } }) = Entry::parse(&bytes).map(read) {
+        if let Ok(SanitisedEntry { entry, status: Status::Readable { .. } }) = Entry::parse(&bytes).map(read) {
             let again = read(entry.clone());
-            prop_assert_eq!(again, Reading { entry, status: Status::Readable { hidden: Vec::new() } });
+            prop_assert_eq!(again, SanitisedEntry { entry, status: Status::Readable { hidden: Vec::new() } });
         }
     }
 

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::{self, Condition, Field, GivenBy, Need, Shape};
+use kreisnetz_entries::schema::{self, Condition, Field, Presence, SetBy, Shape};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
 /// Environment variable that makes the test rewrite the page.
@@ -63,17 +63,17 @@ fn page() -> String {
             }
         )
         .unwrap();
-        if let Some(life) = schema.life {
-            let steps = life
+        if let Some(lifecycle) = schema.lifecycle {
+            let steps = lifecycle
                 .states()
-                .map(|state| match life.next(state).as_slice() {
+                .map(|state| match lifecycle.next(state).as_slice() {
                     [] => format!("`{state}`"),
                     next => format!("`{state}` → {}", next.join(", ")),
                 });
             write!(
                 page,
                 " `{}`: {}.",
-                life.key,
+                lifecycle.key,
                 steps.collect::<Vec<_>>().join("; ")
             )
             .unwrap();
@@ -88,13 +88,13 @@ fn page() -> String {
     page
 }
 
-fn rows(page: &mut String, within: &str, fields: &[Field]) {
+fn rows(page: &mut String, prefix: &str, fields: &[Field]) {
     for field in fields {
-        let name = format!("{within}{}", field.name);
-        let needed = if field.given_by == GivenBy::Publish {
+        let name = format!("{prefix}{}", field.name);
+        let needed = if field.set_by == SetBy::Publish {
             "*publish*".to_owned()
         } else {
-            need(&field.need)
+            presence(&field.presence)
         };
         writeln!(
             page,
@@ -106,7 +106,7 @@ fn rows(page: &mut String, within: &str, fields: &[Field]) {
         match field.shape {
             Shape::Table(inner) => rows(page, &format!("{name}."), inner),
             Shape::List {
-                of: Shape::Table(inner),
+                element: Shape::Table(inner),
                 ..
             } => rows(page, &format!("{name}[]."), inner),
             _ => {}
@@ -114,15 +114,17 @@ fn rows(page: &mut String, within: &str, fields: &[Field]) {
     }
 }
 
-fn need(need: &Need) -> String {
+fn presence(presence: &Presence) -> String {
     let when =
         |condition: &Condition| format!("`{}` is {}", condition.key, condition.any_of.join(" or "));
-    match need {
-        Need::Required => "yes".to_owned(),
-        Need::Optional => "no".to_owned(),
-        Need::RequiredWhen(condition) => format!("if {}", when(condition)),
-        Need::OnlyWhen(condition) => format!("no; allowed only if {}", when(condition)),
-        Need::ExactlyWhen(condition) => format!("if {}; otherwise not allowed", when(condition)),
+    match presence {
+        Presence::Required => "yes".to_owned(),
+        Presence::Optional => "no".to_owned(),
+        Presence::RequiredWhen(condition) => format!("if {}", when(condition)),
+        Presence::OnlyWhen(condition) => format!("no; allowed only if {}", when(condition)),
+        Presence::ExactlyWhen(condition) => {
+            format!("if {}; otherwise not allowed", when(condition))
+        }
     }
 }
 
@@ -148,10 +150,10 @@ fn shape(shape: &Shape) -> String {
         Shape::Decimal => "decimal".to_owned(),
         Shape::Euro => "euros, up to two decimal places".to_owned(),
         Shape::Date => "date".to_owned(),
-        Shape::FactDate => "date, not in the future".to_owned(),
+        Shape::PastDate => "date, not in the future".to_owned(),
         Shape::Bool => "true or false".to_owned(),
         Shape::Term(vocabulary) => terms(vocabulary),
-        Shape::State(life) => life.states().collect::<Vec<_>>().join(", "),
+        Shape::State(lifecycle) => lifecycle.states().collect::<Vec<_>>().join(", "),
         Shape::Ref(of) => kinds(&of.names()),
         Shape::RefOrUrl(of) => format!("{} or URL", kinds(&of.names())),
         Shape::Org => "actor or county entry, or `{ name }`".to_owned(),
@@ -173,10 +175,10 @@ fn shape(shape: &Shape) -> String {
         Shape::Digest => "SHA-256, 32 bytes".to_owned(),
         Shape::Signature => "Ed25519 signature, 64 bytes".to_owned(),
         Shape::List {
-            of: Shape::Table(_),
+            element: Shape::Table(_),
             max,
         } => format!("list of up to {max} tables"),
-        Shape::List { of, max } => format!("list of up to {max}: {}", self::shape(of)),
+        Shape::List { element: of, max } => format!("list of up to {max}: {}", self::shape(of)),
         Shape::Table(_) => "table".to_owned(),
         Shape::DateOf(vocabulary) => format!("table of dates: {}", terms(vocabulary)),
         Shape::ScoreOf(vocabulary) => format!("table of scores, 1 to 5: {}", terms(vocabulary)),

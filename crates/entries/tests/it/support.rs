@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::{Date, date};
-use kreisnetz_entries::draft::{Context, Draft, FilesError, Found, Problem, RefError, Resolved};
+use kreisnetz_entries::draft::{
+    Context, Draft, FileListing, FilesError, Problem, RefError, Resolved,
+};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_entries::{Slug, ThisNode};
+use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
 
 /// Publication date of all examples.
@@ -27,7 +29,7 @@ pub(crate) struct Author {
     /// Whether references and files can be looked up.
     pub(crate) connected: bool,
     /// The local node, if any.
-    pub(crate) node: Option<ThisNode>,
+    pub(crate) node: Option<LocalNode>,
 }
 
 pub(crate) fn id_of(name: &str) -> PublisherId {
@@ -103,7 +105,7 @@ impl Context for Author {
         )
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
         if !self.connected {
             return Err(FilesError::Unchecked);
         }
@@ -116,19 +118,19 @@ impl Context for Author {
         } else {
             path.as_str()
         };
-        let left_out = if folder {
+        let skipped = if folder {
             vec!["quellen/.env".to_owned(), "quellen/.git".to_owned()]
         } else {
             Vec::new()
         };
-        Ok(Found {
+        Ok(FileListing {
             files: vec![ManifestFile::new(
                 name.parse().unwrap(),
                 self.file_size,
                 [7; 32],
                 [8; 32],
             )],
-            left_out,
+            skipped,
         })
     }
 
@@ -136,7 +138,7 @@ impl Context for Author {
         &self.predecessors
     }
 
-    fn this_node(&self) -> Option<&ThisNode> {
+    fn local_node(&self) -> Option<&LocalNode> {
         self.node.as_ref()
     }
 }
@@ -155,7 +157,7 @@ impl Author {
     }
 
     /// Publishes a draft and stores it as the previous version for later calls.
-    pub(crate) fn keep(&mut self, slug: &str, toml: &str) -> Entry {
+    pub(crate) fn publish_and_store(&mut self, slug: &str, toml: &str) -> Entry {
         let entry = self.publish(slug, toml).entry().clone();
         self.published.insert(slug.to_owned(), entry.clone());
         entry
@@ -175,7 +177,7 @@ impl Author {
 
     /// Asserts that a draft has exactly this one problem.
     #[track_caller]
-    pub(crate) fn refuses(&self, slug: &str, toml: &str, problem: &str, key: &str) {
+    pub(crate) fn assert_problem(&self, slug: &str, toml: &str, problem: &str, key: &str) {
         assert_eq!(
             self.problems(slug, toml),
             [(problem_name(problem), key.to_owned())]
@@ -197,7 +199,7 @@ pub(crate) fn edit(toml: &str, key: &str, value: Option<&str>) -> String {
     let start = format!("{key} = ");
     assert!(
         toml.lines().any(|line| line.starts_with(&start)),
-        "{key} is set in the draft"
+        "draft does not set {key}"
     );
     let lines = toml
         .lines()

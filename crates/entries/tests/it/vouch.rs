@@ -5,7 +5,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::Class;
 
-use crate::blocks::{SERVICE, VOUCH};
+use crate::examples::{SERVICE, VOUCH};
 use crate::support::{Author, county, edit, municipality, partner};
 
 const SLUG: &str = "vouch-03354";
@@ -26,23 +26,23 @@ fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
 
 #[test]
 fn reads_publisher_class_and_ags() {
-    let read = |toml: &str| Vouch::of(&published(&county("uelzen"), toml));
+    let read = |toml: &str| Vouch::from_entry(&published(&county("uelzen"), toml));
     let id = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
         .parse()
         .unwrap();
-    let of_county = Some(Vouch::new(id, Class::County, "03354".parse().ok()));
-    assert_eq!(read(VOUCH), of_county);
-    assert_eq!(read(&edit(VOUCH, "class", Some("\"city\""))), of_county);
-    let of_partner = edit(&edit(VOUCH, "class", Some("\"partner\"")), "ags", None);
+    let county_vouch = Some(Vouch::new(id, Class::County, "03354".parse().ok()));
+    assert_eq!(read(VOUCH), county_vouch);
+    assert_eq!(read(&edit(VOUCH, "class", Some("\"city\""))), county_vouch);
+    let partner_draft = edit(&edit(VOUCH, "class", Some("\"partner\"")), "ags", None);
     assert_eq!(
-        read(&of_partner),
+        read(&partner_draft),
         Some(Vouch::new(id, Class::Partner, None))
     );
 }
 
 #[test]
 fn ignores_all_other_fields() {
-    let expected = Vouch::of(&published(&county("uelzen"), VOUCH)).unwrap();
+    let expected = Vouch::from_entry(&published(&county("uelzen"), VOUCH)).unwrap();
     for entry in [
         with("v", Tree::Uint(7), false),
         with("crit", Tree::List(vec![Tree::from("scope")]), false),
@@ -50,21 +50,21 @@ fn ignores_all_other_fields() {
         with("methods", Tree::from("video"), true),
         with("expires", Tree::from("2001-01-01"), true),
     ] {
-        assert_eq!(Vouch::of(&entry), Some(expected));
+        assert_eq!(Vouch::from_entry(&entry), Some(expected));
     }
 }
 
 #[test]
 fn checks_only_ags_syntax() {
-    let read = |ags: &str| Vouch::of(&with("ags", Tree::from(ags), true));
+    let read = |ags: &str| Vouch::from_entry(&with("ags", Tree::from(ags), true));
     assert_eq!(read("03999").unwrap().ags(), "03999".parse().ok());
     assert_eq!(read("17000"), None);
 }
 
 #[test]
 fn only_counties_write_vouches() {
-    municipality().refuses(SLUG, VOUCH, "kind_not_for_class", "kind");
-    partner().refuses(SLUG, VOUCH, "kind_not_for_class", "kind");
+    municipality().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
+    partner().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
 }
 
 #[test]
@@ -74,13 +74,16 @@ fn ags_must_fit_class() {
         ("class", "\"municipality\"", "ags_length"),
         ("class", "\"partner\"", "only_when"),
     ] {
-        county("uelzen").refuses(SLUG, &edit(VOUCH, key, Some(value)), problem, "ags");
+        county("uelzen").assert_problem(SLUG, &edit(VOUCH, key, Some(value)), problem, "ags");
     }
 }
 
 #[test]
 fn other_kinds_are_not_vouches() {
     let service = county("bernkastel-wittlich").publish("landraeume", SERVICE);
-    assert_eq!(Vouch::of(service.entry()), None);
-    assert_eq!(Vouch::of(&with("kind", Tree::from("other"), false)), None);
+    assert_eq!(Vouch::from_entry(service.entry()), None);
+    assert_eq!(
+        Vouch::from_entry(&with("kind", Tree::from("other"), false)),
+        None
+    );
 }

@@ -91,7 +91,7 @@ fn main() -> Result<()> {
     let newest = uelzen.publish(entries.into_values().collect());
     let mut twin = founder(0);
     let other = twin.publish(vec![put("mobil", "mobil")]);
-    let conflict = Conflict::of(&first, &other).context("a conflict")?;
+    let conflict = Conflict::between(&first, &other).context("a conflict")?;
     corpus.keep("head", &conflict.encode())?;
     for head in [first.bytes(), newest.bytes()] {
         corpus.keep("head", head)?;
@@ -125,10 +125,10 @@ fn main() -> Result<()> {
         entry: live,
         witnesses: Vec::new(),
     };
-    corpus.keep("proof", &Proof::of(evidence)?.into_bytes())?;
+    corpus.keep("proof", &Proof::build(evidence)?.into_bytes())?;
 
     let mut bundle = Vec::new();
-    let mut writer = Writer::begin(&mut bundle, network())?;
+    let mut writer = Writer::new(&mut bundle, network())?;
     writer.catalog(
         uelzen.identity(),
         &newest,
@@ -296,7 +296,7 @@ fn requests(corpus: &Corpus, head: &Verified<kreisnetz_catalog::Head>) -> Result
 
 fn small_delta(county: &County, head: &Verified<kreisnetz_catalog::Head>) -> Result<SmallDelta> {
     let mut entries = bytes_of(county);
-    SmallDelta::collect(head, Since::Nothing, &county.leaves, usize::MAX, |_| {
+    SmallDelta::collect(head, Since::Start, &county.leaves, usize::MAX, |_| {
         entries.next()
     })
     .context("an entry is missing")
@@ -312,7 +312,7 @@ fn frames(
         Response::Frontier(Vec::new()).encode(),
         Response::End.encode(),
     ];
-    let mut delta = DeltaFrames::opening(head.bytes(), Since::Nothing, &county.leaves);
+    let mut delta = DeltaFrames::opening(head.bytes(), Since::Start, &county.leaves);
     let mut entries = DeltaFrames::entries();
     for entry in bytes_of(county) {
         delta.extend(entries.push(entry));

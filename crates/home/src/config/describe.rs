@@ -4,10 +4,10 @@ use kreisnetz_api::{ConfigData, ConfigKey};
 use serde_json::{Map, Value, json};
 
 use super::key::{Key, Kind, Section};
-use super::load::Loaded;
+use super::load::LoadedConfig;
 use super::settings::SECTIONS;
 
-impl Loaded {
+impl LoadedConfig {
     /// Returns all settings with their origins, or just `only` if given.
     #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
@@ -51,7 +51,7 @@ fn object(properties: impl Iterator<Item = (&'static str, Value)>) -> Value {
 
 fn property(key: &Key) -> Value {
     let mut property = match key.kind {
-        Kind::Switch => json!({ "type": "boolean" }),
+        Kind::Bool => json!({ "type": "boolean" }),
         Kind::Count(min, max) => json!({ "type": "integer", "minimum": min, "maximum": max }),
         Kind::Duration(..) => json!({ "type": "string", "pattern": "^[0-9]+(ms|s|m|min|h|d)$" }),
         Kind::Choice(allowed) => json!({ "enum": allowed }),

@@ -10,14 +10,14 @@ use toml_edit::{DocumentMut, Item, Table};
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
 use super::layer::{HOME, Layers, SYSTEM, nearest};
-use super::load::{Loaded, finish, load};
+use super::load::{LoadedConfig, finish, load};
 use super::settings::keys;
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
 /// Mode of `/etc/kreisnetz`: world-readable.
 const SYSTEM_FOLDER_MODE: u32 = 0o755;
 
-impl Loaded {
+impl LoadedConfig {
     /// Sets a value in the home's config file, or in the system-wide one if `system` is true.
     ///
     /// Comments are preserved, and the resulting file is validated before it is written.
@@ -36,7 +36,7 @@ impl Loaded {
         let key = find(name)?;
         let path = self.file(system);
         let before = read(&path)?;
-        let after = changed(&before, key, text)?;
+        let after = with_value(&before, key, text)?;
         let mut layers = Layers::default();
         layers.parse(&path, &after, if system { SYSTEM } else { HOME });
         finish(layers, self.sources.clone())?;
@@ -48,14 +48,14 @@ impl Loaded {
             create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
             set_mode(folder, SYSTEM_FOLDER_MODE)?;
         }
-        let root = |failure: Failure| {
-            if system && failure.slug() == ErrorCode::PermissionDenied {
+        let add_hint = |failure: Failure| {
+            if system && failure.code() == ErrorCode::PermissionDenied {
                 failure.hint("system")
             } else {
                 failure
             }
         };
-        write(&path, &after, if system { PLAIN_MODE } else { SECRET_MODE }).map_err(root)?;
+        write(&path, &after, if system { PLAIN_MODE } else { SECRET_MODE }).map_err(add_hint)?;
         load(self.sources.clone())
     }
 
@@ -63,7 +63,7 @@ impl Loaded {
         let folder = if system {
             &self.sources.system
         } else {
-            &self.sources.place.home
+            &self.sources.location.home
         };
         folder.join("config.toml")
     }
@@ -86,7 +86,7 @@ pub fn find(name: &str) -> Result<&'static Key, Failure> {
     })
 }
 
-fn changed(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
+fn with_value(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
     let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
     let mut document: DocumentMut = before.parse().map_err(invalid)?;
     let (section, name) = key.parts();
@@ -98,10 +98,10 @@ fn changed(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
         .as_table_like_mut()
         .ok_or_else(|| Failure::new(ErrorCode::ConfigInvalid).with("key", section))?;
     match table.get_mut(name).and_then(Item::as_value_mut) {
-        Some(there) => {
-            let decor = there.decor().clone();
-            *there = value;
-            *there.decor_mut() = decor;
+        Some(existing) => {
+            let decor = existing.decor().clone();
+            *existing = value;
+            *existing.decor_mut() = decor;
         }
         None => drop(table.insert(name, Item::Value(value))),
     }
@@ -120,8 +120,8 @@ fn read(path: &Path) -> Result<String, Failure> {
 fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()
-        .map_or(mode, |found| found.permissions().mode() & 0o777);
-    replace(path, mode, text.as_bytes()).map_err(|failure| match failure.slug() {
+        .map_or(mode, |metadata| metadata.permissions().mode() & 0o777);
+    replace(path, mode, text.as_bytes()).map_err(|failure| match failure.code() {
         ErrorCode::NotFound => Failure::new(ErrorCode::NotInitialised),
         _ => failure,
     })?;

@@ -75,7 +75,7 @@ pub struct Key {
 /// The values that a setting accepts. Bounds are inclusive.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Kind {
-    Switch,
+    Bool,
     Count(i64, i64),
     Duration(&'static str, &'static str),
     Choice(&'static [&'static str]),
@@ -191,7 +191,7 @@ impl Key {
     pub(super) fn parse(&self, text: &str) -> Value {
         let literal = text.trim().parse::<Value>().ok();
         match self.kind {
-            Kind::Switch | Kind::Count(..) => literal,
+            Kind::Bool | Kind::Count(..) => literal,
             Kind::List(_) => literal
                 .filter(Value::is_array)
                 .or_else(|| Some(vec![text].into())),
@@ -202,7 +202,7 @@ impl Key {
 
     pub(super) fn accepts(&self, value: &Value) -> bool {
         match (self.kind, value) {
-            (Kind::Switch, Value::Boolean(_)) => true,
+            (Kind::Bool, Value::Boolean(_)) => true,
             (Kind::Count(min, max), Value::Integer(count)) => (min..=max).contains(count),
             (Kind::Duration(min, max), Value::String(text)) => {
                 let span = |text: &str| text.parse::<Span>().ok();
@@ -221,7 +221,7 @@ impl Key {
     pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
         let bounds = |min, max| vec![("least", min), ("limit", max)];
         match self.kind {
-            Kind::Switch => ("config_wrong_switch", vec![]),
+            Kind::Bool => ("config_wrong_switch", vec![]),
             Kind::Count(min, max) => (
                 "config_wrong_count",
                 bounds(min.to_string(), max.to_string()),

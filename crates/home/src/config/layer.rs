@@ -13,7 +13,7 @@ use toml_edit::{Document, TableLike};
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
 use super::settings::{SECTIONS, keys};
-use crate::{NotText, io_failure, is_absent, read_text};
+use crate::{DecodeError, io_failure, is_absent, read_text};
 
 /// `KREISNETZ_*` variables that are not settings. They select the home or are used by the build,
 /// the testnet launcher and tests.
@@ -82,7 +82,7 @@ impl Layers {
             Err(error) => {
                 let inner = error
                     .get_ref()
-                    .and_then(|inner| inner.downcast_ref::<NotText>());
+                    .and_then(|inner| inner.downcast_ref::<DecodeError>());
                 let line = inner.ok_or_else(|| unreadable(path, &error))?.line;
                 let problem = problem(&file, "not_utf8", []).at(u32::try_from(line).ok(), None);
                 self.problems.push(problem);
@@ -110,7 +110,7 @@ impl Layers {
                 true => key.name.to_owned(),
                 false => key.parts().0.to_owned(),
             });
-            unknown(file, "config_unknown_key", name, known).at(line, None)
+            unknown_name(file, "config_unknown_key", name, known).at(line, None)
         };
         for (section, item) in document.iter() {
             let is_known = SECTIONS.iter().any(|known| known.name == section);
@@ -136,7 +136,7 @@ impl Layers {
     }
 
     /// Applies environment variables on top of the previous layers.
-    pub(super) fn environment(&mut self, variables: &BTreeMap<String, String>) {
+    pub(super) fn apply_environment(&mut self, variables: &BTreeMap<String, String>) {
         for (name, text) in variables {
             let is_other = OTHER_VARIABLES.contains(&name.as_str())
                 || cfg!(debug_assertions) && TEST_VARIABLES.contains(&name.as_str());
@@ -151,7 +151,7 @@ impl Layers {
                 );
             } else {
                 let known = keys().map(Key::variable);
-                let problem = unknown(name, "config_unknown_variable", name, known);
+                let problem = unknown_name(name, "config_unknown_variable", name, known);
                 self.problems.push(problem);
             }
         }
@@ -164,7 +164,7 @@ impl Layers {
             args.extend([("key", key.name.to_owned()), ("value", value.to_string())]);
             let problem = problem(&origin.file.unwrap_or_default(), slug, args);
             self.problems
-                .push(problem.at(origin.line, None).in_key(key.name));
+                .push(problem.at(origin.line, None).with_key(key.name));
         } else if let Some(entry) = self.entries.iter_mut().find(|e| e.key.name == key.name) {
             *entry = Entry { key, value, origin };
         }
@@ -187,21 +187,26 @@ pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     }
 }
 
-/// Returns the name closest to `wanted` by edit distance, if it is close enough to suggest a typo.
-pub fn nearest(wanted: &str, names: impl Iterator<Item = String>) -> Option<String> {
+/// Returns the name closest to `input` by edit distance, if it is close enough to suggest a typo.
+pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<String> {
     let near = names
-        .map(|name| (strsim::osa_distance(wanted, &name), name))
+        .map(|name| (strsim::osa_distance(input, &name), name))
         .min()?;
-    (near.0 <= 1 + wanted.chars().count() / 4).then_some(near.1)
+    (near.0 <= 1 + input.chars().count() / 4).then_some(near.1)
 }
 
-fn unknown(file: &str, slug: &str, name: &str, known: impl Iterator<Item = String>) -> Problem {
+fn unknown_name(
+    file: &str,
+    slug: &str,
+    name: &str,
+    known: impl Iterator<Item = String>,
+) -> Problem {
     let key = ("key", name.to_owned());
     match nearest(name, known) {
         Some(near) => problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)]),
         None => problem(file, slug, [key]),
     }
-    .in_key(name)
+    .with_key(name)
 }
 
 pub(super) fn problem(

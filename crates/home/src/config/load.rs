@@ -10,14 +10,14 @@ use kreisnetz_api::i18n::Language;
 use toml::{Table, Value};
 
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
-use super::place::{HomeLocation, find_home, first_folder};
+use super::location::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
-use crate::{Home, MACHINE_HOME, is_absent};
+use crate::{Home, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// Runtime directory of the system-wide node, created by systemd for `RuntimeDirectory=kreisnetz`.
-const MACHINE_RUNTIME: &str = "/run/kreisnetz";
+const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
 /// Name of the socket for the node's group in the runtime directory.
 const GROUP_SOCKET: &str = "read.sock";
 
@@ -25,7 +25,7 @@ const GROUP_SOCKET: &str = "read.sock";
 #[derive(Clone, Debug)]
 pub struct Sources {
     /// The home folder, and how it was chosen.
-    pub place: HomeLocation,
+    pub location: HomeLocation,
     /// System-wide config directory, normally `/etc/kreisnetz`.
     pub system: PathBuf,
     pub variables: BTreeMap<String, String>,
@@ -34,7 +34,7 @@ pub struct Sources {
 impl Sources {
     /// Returns the sources for the current process. `home` is the value of `--home`.
     #[must_use]
-    pub fn of_process(home: Option<&Path>) -> Self {
+    pub fn from_process(home: Option<&Path>) -> Self {
         // Variables that are not UTF-8 cannot be settings.
         let variables = std::env::vars_os().filter_map(|(name, value)| {
             Some((name.into_string().ok()?, value.into_string().ok()?))
@@ -42,7 +42,7 @@ impl Sources {
         let variables = variables.collect();
         let system = PathBuf::from("/etc/kreisnetz");
         Self {
-            place: find_home(home, &variables, &system),
+            location: find_home(home, &variables, &system),
             system,
             variables,
         }
@@ -51,7 +51,7 @@ impl Sources {
 
 /// The effective settings, with the origin of each value.
 #[derive(Clone, Debug)]
-pub struct Loaded {
+pub struct LoadedConfig {
     /// Typed values of all settings.
     pub config: Config,
     pub(super) entries: Vec<Entry>,
@@ -61,13 +61,13 @@ pub struct Loaded {
 
 /// Result of a reload.
 #[derive(Clone, Debug)]
-pub struct Reloaded {
+pub struct ReloadOutcome {
     /// The new effective settings.
-    pub loaded: Loaded,
+    pub loaded: LoadedConfig,
     /// Keys whose new value has taken effect.
     pub changed: Vec<&'static str>,
     /// Keys whose new value needs a restart.
-    pub waiting: Vec<&'static str>,
+    pub needs_restart: Vec<&'static str>,
 }
 
 /// Loads all layers. When running as root, the config file in another user's home is skipped.
@@ -76,7 +76,7 @@ pub struct Reloaded {
 ///
 /// `config_unknown_key` or `config_invalid`, listing the problems of all layers;
 /// `permission_denied` if a file cannot be read.
-pub fn load(sources: Sources) -> Result<Loaded, Failure> {
+pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers(&sources)?, sources)
 }
 
@@ -86,9 +86,9 @@ pub fn load(sources: Sources) -> Result<Loaded, Failure> {
 /// # Errors
 ///
 /// Same as [`load`], for environment variables.
-pub fn load_without_files(sources: Sources) -> Result<Loaded, Failure> {
+pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     let mut layers = Layers::default();
-    layers.environment(&sources.variables);
+    layers.apply_environment(&sources.variables);
     finish(layers, sources)
 }
 
@@ -102,7 +102,7 @@ pub fn language(sources: &Sources) -> Option<Language> {
 
 fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
-    if !sources.place.named {
+    if !sources.location.explicit {
         layers.read(&sources.system.join("config.toml"), SYSTEM)?;
         for path in fragments(&sources.system.join("conf.d"))? {
             layers.read(&path, SYSTEM)?;
@@ -113,24 +113,24 @@ fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
 
 fn layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = system_layers(sources)?;
-    let home = Home::new(&sources.place.home);
+    let home = Home::new(&sources.location.home);
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
     if !home.is_used_by_root() {
         match layers.read(&home.config(), HOME) {
             // Members of the node's group may query it without having access to its home.
-            Err(failure) if failure.slug() == ErrorCode::PermissionDenied && !home.is_own() => {}
+            Err(failure) if failure.code() == ErrorCode::PermissionDenied && !home.is_own() => {}
             read => read?,
         }
     }
-    layers.environment(&sources.variables);
+    layers.apply_environment(&sources.variables);
     Ok(layers)
 }
 
 /// Builds the settings, or fails with all problems found in the layers.
-pub(super) fn finish(layers: Layers, sources: Sources) -> Result<Loaded, Failure> {
-    let loaded = Loaded {
-        config: typed(&layers.entries)?,
+pub(super) fn finish(layers: Layers, sources: Sources) -> Result<LoadedConfig, Failure> {
+    let loaded = LoadedConfig {
+        config: deserialize_config(&layers.entries)?,
         entries: layers.entries,
         files: layers.files,
         sources,
@@ -142,14 +142,15 @@ pub(super) fn finish(layers: Layers, sources: Sources) -> Result<Loaded, Failure
 
 impl Default for Config {
     fn default() -> Self {
-        typed(&Layers::default().entries).expect("a test checks the type of every default")
+        deserialize_config(&Layers::default().entries)
+            .expect("a test checks the type of every default")
     }
 }
 
-impl Loaded {
+impl LoadedConfig {
     #[must_use]
     pub fn home(&self) -> &Path {
-        &self.sources.place.home
+        &self.sources.location.home
     }
 
     /// Reads all layers again and applies the changes to reloadable settings.
@@ -157,10 +158,10 @@ impl Loaded {
     /// # Errors
     ///
     /// Same as [`load`] and [`Self::proxy`]. On error, no change is applied.
-    pub fn reload(&self) -> Result<Reloaded, Failure> {
+    pub fn reload(&self) -> Result<ReloadOutcome, Failure> {
         let mut loaded = load(self.sources.clone())?;
         loaded.proxy()?;
-        let (mut changed, mut waiting) = (Vec::new(), Vec::new());
+        let (mut changed, mut needs_restart) = (Vec::new(), Vec::new());
         for (new, old) in loaded.entries.iter_mut().zip(&self.entries) {
             if new.value == old.value {
                 continue;
@@ -168,23 +169,23 @@ impl Loaded {
             if new.key.reload {
                 changed.push(new.key.name);
             } else {
-                waiting.push(new.key.name);
+                needs_restart.push(new.key.name);
                 new.clone_from(old);
             }
         }
-        loaded.config = typed(&loaded.entries)?;
-        Ok(Reloaded {
+        loaded.config = deserialize_config(&loaded.entries)?;
+        Ok(ReloadOutcome {
             loaded,
             changed,
-            waiting,
+            needs_restart,
         })
     }
 
     /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
     /// [`load`].
-    pub fn config_of(&self, folder: &Path) -> Result<Config, Failure> {
+    pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
         let mut sources = self.sources.clone();
-        folder.clone_into(&mut sources.place.home);
+        folder.clone_into(&mut sources.location.home);
         Ok(finish(layers(&sources)?, self.sources.clone())?.config)
     }
 
@@ -193,16 +194,16 @@ impl Loaded {
     pub fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
         let mut layers = system_layers(&self.sources)?;
         layers.parse(&Home::new(self.home()).config(), text, HOME);
-        layers.environment(&self.sources.variables);
+        layers.apply_environment(&self.sources.variables);
         finish(layers, self.sources.clone())
     }
 
     /// Returns the path of the system-wide `charter.cbor`, if it exists and system-wide settings
     /// apply.
     #[must_use]
-    pub fn machine_charter_file(&self) -> Option<PathBuf> {
-        let file = self.sources.system.join(crate::charter_file::NAME);
-        (!self.sources.place.named && file.symlink_metadata().is_ok()).then_some(file)
+    pub fn system_charter_file(&self) -> Option<PathBuf> {
+        let file = self.sources.system.join(crate::charter_file::FILE_NAME);
+        (!self.sources.location.explicit && file.symlink_metadata().is_ok()).then_some(file)
     }
 
     /// Returns the path of the full-access socket.
@@ -241,8 +242,8 @@ impl Loaded {
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");
         let machine =
-            || (self.home() == Path::new(MACHINE_HOME)).then(|| PathBuf::from(MACHINE_RUNTIME));
-        if self.sources.place.named {
+            || (self.home() == Path::new(SYSTEM_HOME)).then(|| PathBuf::from(SYSTEM_RUNTIME_DIR));
+        if self.sources.location.explicit {
             None
         } else {
             Some(given().or_else(machine)?.join(GROUP_SOCKET))
@@ -260,7 +261,7 @@ impl Loaded {
     /// # Errors
     ///
     /// `config_invalid`.
-    pub fn require_separate(&self) -> Result<(), Failure> {
+    pub fn require_distinct_listeners(&self) -> Result<(), Failure> {
         let conflict = |key: &str, value: String| {
             let failure = Failure::new(ErrorCode::ConfigInvalid).detail("value");
             Err(failure.with("key", key).with("value", value))
@@ -297,7 +298,7 @@ impl Loaded {
                     ("actual", path.as_os_str().len().to_string()),
                     ("limit", SOCKET_PATH_BYTES_MAX.to_string()),
                 ];
-                problem(&path.display().to_string(), "config_path_too_long", args).in_key(key)
+                problem(&path.display().to_string(), "config_path_too_long", args).with_key(key)
             })
     }
 }
@@ -347,7 +348,7 @@ fn fragments(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(paths)
 }
 
-fn typed(entries: &[Entry]) -> Result<Config, Failure> {
+fn deserialize_config(entries: &[Entry]) -> Result<Config, Failure> {
     let mut sections = BTreeMap::<&str, Table>::new();
     for Entry { key, value, .. } in entries {
         let (section, name) = key.parts();

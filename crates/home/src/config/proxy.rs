@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_net::proxy::Proxy;
 
-use super::load::Loaded;
+use super::load::LoadedConfig;
 use crate::{Home, io_failure, read_text};
 
 /// Maximum size of the proxy credentials file.
@@ -15,9 +15,9 @@ const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
 const PROXY_VARIABLES: [&str; 4] = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
 
 /// Variables listing the hosts that bypass the proxy.
-const EXCEPTION_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
+const NO_PROXY_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
 
-impl Loaded {
+impl LoadedConfig {
     /// Returns the configured proxy, taken from the environment if `proxy.url` is `env`.
     ///
     /// # Errors
@@ -28,7 +28,7 @@ impl Loaded {
         let settings = &self.config.proxy;
         let (key, url) = match settings.url.as_str() {
             "none" => return Ok(Proxy::none()),
-            "env" => match first(self.variables(), &PROXY_VARIABLES) {
+            "env" => match first_set(self.variables(), &PROXY_VARIABLES) {
                 Some(named) => named,
                 None => return Ok(Proxy::none()),
             },
@@ -37,7 +37,7 @@ impl Loaded {
         let mut except = settings.except.join(",");
         if let ("env", Some((_, more))) = (
             settings.url.as_str(),
-            first(self.variables(), &EXCEPTION_VARIABLES),
+            first_set(self.variables(), &NO_PROXY_VARIABLES),
         ) {
             except = format!("{except},{more}");
         }
@@ -65,7 +65,7 @@ impl Loaded {
 }
 
 /// Returns the name and value of the first non-empty variable.
-fn first<'a>(
+fn first_set<'a>(
     variables: &'a BTreeMap<String, String>,
     names: &[&'static str],
 ) -> Option<(&'static str, &'a str)> {
@@ -80,22 +80,22 @@ fn first<'a>(
 mod tests {
     use std::fs;
 
-    use crate::config::{HomeLocation, Loaded, Sources, load};
+    use crate::config::{HomeLocation, LoadedConfig, Sources, load};
 
     const PROXY: (&str, &str) = ("HTTPS_PROXY", "http://proxy.intern:3128");
-    const OUTSIDE: &str = "kreisnetz.landkreis-uelzen.de";
+    const EXTERNAL_HOST: &str = "kreisnetz.landkreis-uelzen.de";
 
-    fn loaded(text: &str, variables: &[(&str, &str)]) -> (tempfile::TempDir, Loaded) {
+    fn loaded(text: &str, variables: &[(&str, &str)]) -> (tempfile::TempDir, LoadedConfig) {
         let home = tempfile::tempdir().unwrap();
         fs::write(home.path().join("config.toml"), text).unwrap();
         fs::write(home.path().join("proxy.txt"), "uelzen:geheim\n").unwrap();
         fs::write(home.path().join("empty.txt"), "\n").unwrap();
         let place = HomeLocation {
             home: home.path().to_owned(),
-            named: true,
+            explicit: true,
         };
         let sources = Sources {
-            place,
+            location: place,
             system: home.path().join("etc"),
             variables: variables
                 .iter()
@@ -110,7 +110,7 @@ mod tests {
     fn settings_override_proxy_variables() {
         let is_proxied = |text: &str, variables: &[(&str, &str)]| {
             let (_home, loaded) = loaded(text, variables);
-            loaded.proxy().unwrap().is_for(OUTSIDE, 443)
+            loaded.proxy().unwrap().is_for(EXTERNAL_HOST, 443)
         };
         assert!(is_proxied("", &[PROXY]));
         assert!(is_proxied("", &[("all_proxy", PROXY.1)]));
@@ -131,8 +131,11 @@ mod tests {
     fn reads_password_from_file() {
         let with = |file: &str| format!("[proxy]\npassword_file = \"{file}\"");
         assert!(loaded(&with("proxy.txt"), &[PROXY]).1.proxy().is_ok());
-        for wrong in ["empty.txt", "missing.txt"] {
-            assert!(loaded(&with(wrong), &[PROXY]).1.proxy().is_err(), "{wrong}");
+        for invalid in ["empty.txt", "missing.txt"] {
+            assert!(
+                loaded(&with(invalid), &[PROXY]).1.proxy().is_err(),
+                "{invalid}"
+            );
         }
     }
 

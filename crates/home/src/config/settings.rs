@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 use serde::Deserialize;
 
-use super::key::Kind::{Choice, Count, Duration, List, Switch, Text};
+use super::key::Kind::{Bool, Choice, Count, Duration, List, Text};
 use super::key::{
     ADDRESS, ANY, HOST_PORT, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY, OPTIONAL_IP_PORT, PEER,
     PROXY, RANGE, RATE, SHARE, SIZE, Section, settings,
@@ -52,11 +52,11 @@ settings! {
         https_proxies: Vec<String> = [], List(RANGE), Restart;
         /// Update the peer id and the addresses in the entry `node` automatically. If false, they
         /// are taken from its draft.
-        publish_addresses: bool = true, Switch, Restart;
+        publish_addresses: bool = true, Bool, Restart;
         /// Multiaddresses to dial in addition to those in the charter.
         bootstrap: Vec<String> = [], List(PEER), Restart;
         /// Accept inbound connections. A node that does not is still a full member.
-        inbound: bool = true, Switch, Restart;
+        inbound: bool = true, Bool, Restart;
         /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
         private_ranges: Vec<String> = [], List(RANGE), Restart;
         /// Maximum number of inbound connections.
@@ -89,7 +89,7 @@ settings! {
         /// Total storage quota.
         total: Size = "64GiB", Text(SIZE), Restart;
         /// Keep replicas of other publishers' files.
-        steward: bool = true, Switch, Restart;
+        steward: bool = true, Bool, Restart;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE), Restart;
         /// Disk space to keep free, as a percentage or a size.
@@ -108,7 +108,7 @@ settings! {
     /// expose only `/dcat/` and `/api/` to the internet.
     web: Web {
         /// Serve on `listen`.
-        enabled: bool = false, Switch, Restart;
+        enabled: bool = false, Bool, Restart;
         /// Address and port to listen on.
         listen: String = "127.0.0.1:8480", Text(HOST_PORT), Restart;
         /// Unix socket for the county's web server, such as "/run/kreisnetz-web/page.sock".
@@ -128,7 +128,7 @@ settings! {
     /// The listener for monitoring systems.
     metrics: Metrics {
         /// Serve `/metrics` (OpenMetrics), `/health/live` and `/health/ready`.
-        enabled: bool = false, Switch, Restart;
+        enabled: bool = false, Bool, Restart;
         /// Address and port to listen on. Accepts the same host names as the pages.
         listen: String = "127.0.0.1:8481", Text(HOST_PORT), Restart;
         /// File that contains the bearer token. If empty, no token is required.
@@ -174,7 +174,7 @@ settings! {
         /// Coloured output.
         color: String = "auto", Choice(&["auto", "always", "never"]), Restart;
         /// Output for screen readers, as with `ACCESSIBLE=1`.
-        accessible: bool = false, Switch, Restart;
+        accessible: bool = false, Bool, Restart;
     }
 }
 

@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::Language;
 use super::key::Kind;
 use super::settings::{SECTIONS, keys};
 use super::*;
-use crate::MACHINE_HOME;
+use crate::SYSTEM_HOME;
 
 const SAMPLE_HEADER: &str = "\
 # kreisnetz: every setting with its default.
@@ -51,9 +51,9 @@ fn sources(home: &Path, variables: &[(&str, &str)]) -> Sources {
         .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
         .collect();
     Sources {
-        place: HomeLocation {
+        location: HomeLocation {
             home: home.to_path_buf(),
-            named: true,
+            explicit: true,
         },
         system: home.join("etc"),
         variables,
@@ -130,7 +130,7 @@ fn listeners_cannot_share_an_address() {
         let home = home(text);
         let failure = load(sources(home.path(), &[]))
             .unwrap()
-            .require_separate()
+            .require_distinct_listeners()
             .unwrap_err();
         assert!(
             failure.message(Language::English).starts_with(key),
@@ -143,7 +143,7 @@ fn listeners_cannot_share_an_address() {
 fn reports_all_errors_with_lines() {
     let home = home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
     let failure = load(sources(home.path(), &[])).unwrap_err();
-    assert_eq!(failure.slug(), ErrorCode::ConfigInvalid);
+    assert_eq!(failure.code(), ErrorCode::ConfigInvalid);
     let found: Vec<_> = failure
         .problems()
         .iter()
@@ -171,7 +171,7 @@ fn unknown_key_has_own_error_code() {
     let home = home("network.lisen = []\n");
     let failure = load(sources(home.path(), &[])).unwrap_err();
     assert_eq!(
-        (failure.slug(), failure.exit()),
+        (failure.code(), failure.exit_code()),
         (ErrorCode::ConfigUnknownKey, 13)
     );
     assert_eq!(
@@ -204,7 +204,7 @@ fn environment_overrides_file() {
 fn mistyped_variable_gets_suggestion() {
     let home = home("");
     let failure = load(sources(home.path(), &[("KREISNETZ_BACKUP__KEEPS", "7")])).unwrap_err();
-    assert_eq!(failure.slug(), ErrorCode::ConfigUnknownKey);
+    assert_eq!(failure.code(), ErrorCode::ConfigUnknownKey);
     assert!(
         failure.problems()[0]
             .message
@@ -226,7 +226,7 @@ fn named_home_ignores_system_config() {
     .unwrap();
     let mut sources = sources(home.path(), &[]);
     assert_eq!(load(sources.clone()).unwrap().config.backup.keep, 7);
-    sources.place.named = false;
+    sources.location.explicit = false;
     assert_eq!(
         load(sources).unwrap().config.backup.keep,
         6,
@@ -252,7 +252,7 @@ fn unreadable_conf_d_is_an_error() {
         fs::create_dir(home.path().join("etc")).unwrap();
         damage(&home.path().join("etc/conf.d"));
         let mut sources = sources(home.path(), &[]);
-        sources.place.named = false;
+        sources.location.explicit = false;
         let message = load(sources).unwrap_err().message(Language::English);
         assert!(message.contains("conf.d"), "{message}");
     }
@@ -269,24 +269,24 @@ fn rejects_overlong_socket_path() {
 #[test]
 fn group_socket_uses_runtime_directory() {
     let home = home("");
-    let of = |variables: &[(&str, &str)], named| {
+    let socket_for = |variables: &[(&str, &str)], named| {
         let mut sources = sources(home.path(), variables);
-        sources.place.named = named;
+        sources.location.explicit = named;
         load(sources).unwrap().group_socket()
     };
     let given = [("RUNTIME_DIRECTORY", "/run/kreisnetz-uelzen:/run/other")];
     assert_eq!(
-        of(&given, false),
+        socket_for(&given, false),
         Some("/run/kreisnetz-uelzen/read.sock".into())
     );
-    assert_eq!(of(&given, true), None);
-    assert_eq!(of(&[], false), None, "a user's own node");
+    assert_eq!(socket_for(&given, true), None);
+    assert_eq!(socket_for(&[], false), None, "a user's own node");
     let machine = HomeLocation {
-        home: MACHINE_HOME.into(),
-        named: false,
+        home: SYSTEM_HOME.into(),
+        explicit: false,
     };
     let machine = Sources {
-        place: machine,
+        location: machine,
         ..sources(home.path(), &[])
     };
     assert_eq!(
@@ -304,7 +304,7 @@ fn set_validates_and_keeps_comments() {
         loaded
             .set("backup.keep", "0", false, false)
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::ConfigInvalid
     );
     assert_eq!(
@@ -325,7 +325,7 @@ fn set_validates_and_keeps_comments() {
         loaded
             .set("backup.kep", "9", false, false)
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::NotFound
     );
 }
@@ -353,10 +353,10 @@ fn applies_only_reloadable_settings() {
         "[log]\nlevel = \"debug\"\n[network]\nconnections_in = 9\n",
     )
     .unwrap();
-    let Reloaded {
+    let ReloadOutcome {
         loaded,
         changed,
-        waiting,
+        needs_restart: waiting,
     } = running.reload().unwrap();
     assert_eq!(
         (changed, waiting),
@@ -372,7 +372,7 @@ fn applies_only_reloadable_settings() {
     loaded.reload().unwrap_err();
     fs::write(&file, "[log]\nlevel = \"debug\"\n").unwrap();
     let again = loaded.reload().unwrap();
-    assert_eq!((again.changed, again.waiting), (vec![], vec![]));
+    assert_eq!((again.changed, again.needs_restart), (vec![], vec![]));
 }
 
 /// Returns the message id with which `literal` is rejected.

@@ -10,7 +10,7 @@ use thiserror::Error;
 
 /// The text is not a number with a known unit.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
-#[error("a number with its unit is expected")]
+#[error("expected a number with a unit")]
 pub struct UnitError;
 
 /// A duration in jiff's friendly format, such as `30s`, `5min` or `7d`. A day has 24 hours.

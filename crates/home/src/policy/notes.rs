@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Span;
 use jiff::civil::Date;
-use kreisnetz_api::{PendingData, PendingNote, TrustData};
+use kreisnetz_api::{PendingData, PendingItem, TrustData};
 
 /// Number of days by which a request is postponed.
-const LATER_DAYS: i64 = 30;
+const POSTPONE_DAYS: i64 = 30;
 
 /// The notes in a policy file, by publisher id.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
@@ -23,7 +23,7 @@ pub struct Notes {
 
 impl Notes {
     /// Copies the notes about a publisher into `data`.
-    pub fn mark(&self, data: &mut TrustData, today: Date) {
+    pub fn annotate(&self, data: &mut TrustData, today: Date) {
         let id = &data.publisher.id;
         data.compared = self.confirmed.contains(id);
         data.ignored = self.ignored.contains(id);
@@ -36,21 +36,21 @@ impl Notes {
     }
 
     /// Removes postponed and ignored requests from a list, and counts them.
-    pub fn sift(&self, data: &mut PendingData, own: &str, today: Date) {
+    pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
             .retain(|item| item.id == own || !self.is_hidden(item, today));
         data.hidden = (before - data.items.len()) as u64;
     }
 
-    fn is_hidden(&self, item: &PendingNote, today: Date) -> bool {
+    fn is_hidden(&self, item: &PendingItem, today: Date) -> bool {
         self.ignored.contains(&item.id) || self.later.get(&item.id).is_some_and(|day| *day > today)
     }
 }
 
 /// Returns the date until which a request is postponed.
-pub(super) fn later(today: Date) -> Date {
-    today.saturating_add(Span::new().days(LATER_DAYS))
+pub(super) fn postponed_until(today: Date) -> Date {
+    today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }
 
 #[cfg(test)]
@@ -58,7 +58,7 @@ pub(super) fn later(today: Date) -> Date {
 mod tests {
     use super::*;
 
-    fn row(id: &str) -> PendingNote {
+    fn row(id: &str) -> PendingItem {
         serde_json::from_value(serde_json::json!({
             "id": id, "publisher": null, "check_digits": "", "standing": "pending", "since": null, "held_by": null,
             "vouchers": [], "lacks": [], "next": null,
@@ -73,22 +73,22 @@ mod tests {
             later: [("later".to_owned(), "2026-12-24".parse().unwrap())].into(),
             ..Notes::default()
         };
-        let left = |today: &str| {
+        let visible = |today: &str| {
             let mut data = PendingData {
                 items: ["new", "ignored", "later", "own"].map(row).into(),
                 hidden: 0,
             };
-            notes.sift(&mut data, "own", today.parse().unwrap());
+            notes.filter_hidden(&mut data, "own", today.parse().unwrap());
             assert_eq!(data.items.len() as u64 + data.hidden, 4);
             data.items
                 .into_iter()
                 .map(|item| item.id)
                 .collect::<Vec<_>>()
         };
-        assert_eq!(left("2026-11-28"), ["new", "own"]);
-        assert_eq!(left("2026-12-24"), ["new", "later", "own"]);
+        assert_eq!(visible("2026-11-28"), ["new", "own"]);
+        assert_eq!(visible("2026-12-24"), ["new", "later", "own"]);
         assert_eq!(
-            later("2026-11-28".parse().unwrap()).to_string(),
+            postponed_until("2026-11-28".parse().unwrap()).to_string(),
             "2026-12-28"
         );
     }

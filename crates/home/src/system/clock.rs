@@ -3,7 +3,7 @@
 mod comparison;
 
 pub use comparison::ClockComparison;
-pub use comparison::MADE;
+pub use comparison::EARLIEST_PLAUSIBLE;
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -22,7 +22,7 @@ const NOW_VARIABLE: &str = "KREISNETZ_TEST_NOW";
 pub enum Clock {
     System,
     /// A clock frozen at the given time.
-    Standing(Timestamp),
+    Fixed(Timestamp),
     /// The system clock plus an offset, which lets tests skip ahead by months.
     Shifted(SignedDuration),
 }
@@ -34,8 +34,8 @@ impl Clock {
     /// # Errors
     ///
     /// `config_invalid` if the variable is malformed.
-    pub fn of_environment() -> Result<Self, Failure> {
-        let named = if cfg!(debug_assertions) {
+    pub fn from_env() -> Result<Self, Failure> {
+        let value = if cfg!(debug_assertions) {
             std::env::var(NOW_VARIABLE).ok()
         } else {
             None
@@ -44,10 +44,10 @@ impl Clock {
             if text.starts_with(['+', '-']) {
                 Self::shifted(&text)
             } else {
-                Self::standing(&text)
+                Self::fixed(&text)
             }
         };
-        named.map_or(Ok(Self::System), read)
+        value.map_or(Ok(Self::System), read)
     }
 
     /// Returns the system clock shifted by a span in jiff's friendly format. The largest unit is a
@@ -61,7 +61,8 @@ impl Clock {
             .parse::<Span>()
             .ok()
             .and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()).ok());
-        span.map(Self::Shifted).ok_or_else(|| wrong(text))
+        span.map(Self::Shifted)
+            .ok_or_else(|| invalid_override(text))
     }
 
     /// Returns a clock frozen at an RFC 3339 timestamp.
@@ -69,39 +70,41 @@ impl Clock {
     /// # Errors
     ///
     /// `config_invalid` if `text` is malformed or before 1970.
-    pub fn standing(text: &str) -> Result<Self, Failure> {
+    pub fn fixed(text: &str) -> Result<Self, Failure> {
         let seconds = text
             .parse::<Moment>()
             .ok()
             .and_then(|moment| u64::try_from(moment.unix()).ok());
         seconds
-            .map(|seconds| Self::Standing(Timestamp::from_seconds(seconds)))
-            .ok_or_else(|| wrong(text))
+            .map(|seconds| Self::Fixed(Timestamp::from_seconds(seconds)))
+            .ok_or_else(|| invalid_override(text))
     }
 
     /// Returns the current time in whole seconds.
     #[must_use]
     pub fn now(self) -> Timestamp {
-        Timestamp::from_seconds(self.since_1970().as_secs())
+        Timestamp::from_seconds(self.since_epoch().as_secs())
     }
 
     /// Returns the current Unix time in milliseconds.
     #[must_use]
     pub fn unix_ms(self) -> u64 {
-        u64::try_from(self.since_1970().as_millis()).unwrap_or(u64::MAX)
+        u64::try_from(self.since_epoch().as_millis()).unwrap_or(u64::MAX)
     }
 
-    fn since_1970(self) -> Duration {
-        let machine = || {
+    fn since_epoch(self) -> Duration {
+        let system = || {
             SystemTime::now()
                 .duration_since(UNIX_EPOCH)
                 .unwrap_or_default()
         };
         match self {
-            Self::System => machine(),
-            Self::Standing(moment) => Duration::from_secs(moment.as_seconds()),
-            Self::Shifted(by) if by.is_negative() => machine().saturating_sub(by.unsigned_abs()),
-            Self::Shifted(by) => machine().saturating_add(by.unsigned_abs()),
+            Self::System => system(),
+            Self::Fixed(moment) => Duration::from_secs(moment.as_seconds()),
+            Self::Shifted(offset) if offset.is_negative() => {
+                system().saturating_sub(offset.unsigned_abs())
+            }
+            Self::Shifted(offset) => system().saturating_add(offset.unsigned_abs()),
         }
     }
 
@@ -112,7 +115,7 @@ impl Clock {
     }
 }
 
-fn wrong(text: &str) -> Failure {
+fn invalid_override(text: &str) -> Failure {
     Failure::new(ErrorCode::ConfigInvalid)
         .detail("value")
         .with("key", NOW_VARIABLE)
@@ -159,11 +162,11 @@ mod tests {
 
     #[test]
     fn frozen_clock_returns_fixed_time() {
-        let clock = Clock::standing("2026-11-23T23:30:00+01:00").unwrap();
+        let clock = Clock::fixed("2026-11-23T23:30:00+01:00").unwrap();
         assert_eq!(clock.today(), jiff::civil::date(2026, 11, 23));
         assert_eq!(clock.now(), clock.now());
         assert_eq!(
-            Clock::standing("tomorrow").unwrap_err().slug(),
+            Clock::fixed("tomorrow").unwrap_err().code(),
             ErrorCode::ConfigInvalid
         );
     }
@@ -182,7 +185,7 @@ mod tests {
         );
         assert!(Clock::shifted("-180d").unwrap().unix_ms() <= Clock::System.unix_ms() - days);
         assert_eq!(
-            Clock::shifted("a while").unwrap_err().slug(),
+            Clock::shifted("a while").unwrap_err().code(),
             ErrorCode::ConfigInvalid
         );
     }

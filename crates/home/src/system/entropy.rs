@@ -20,12 +20,12 @@ pub enum Entropy {
     System,
     /// A deterministic stream for throwaway networks. Anyone who knows the seed can derive the
     /// keys.
-    Throwaway(Throwaway),
+    Seeded(SeededStream),
 }
 
 /// SHA-256 in counter mode.
 #[derive(Debug)]
-pub struct Throwaway {
+pub struct SeededStream {
     seed: Digest,
     counter: u64,
 }
@@ -33,20 +33,20 @@ pub struct Throwaway {
 impl Entropy {
     /// Returns the system source, unless a test sets a seed.
     ///
-    /// All nodes of a test network share one seed, so `whose` is mixed in to give each its own
+    /// All nodes of a test network share one seed, so `label` is mixed in to give each its own
     /// keys.
     ///
     /// # Errors
     ///
     /// `internal` if the system source is unavailable.
-    pub fn of_environment(whose: &str) -> Result<Self, Failure> {
+    pub fn from_env(label: &str) -> Result<Self, Failure> {
         let seed = if cfg!(debug_assertions) {
             std::env::var_os(SEED_VARIABLE)
         } else {
             None
         };
         match seed {
-            Some(seed) => Ok(Self::of_seed(seed.as_encoded_bytes(), whose)),
+            Some(seed) => Ok(Self::from_seed(seed.as_encoded_bytes(), label)),
             None => Self::system(),
         }
     }
@@ -58,8 +58,8 @@ impl Entropy {
     /// `internal` if it is unavailable.
     pub fn system() -> Result<Self, Failure> {
         let mut probe = [0; 1];
-        let answers = getrandom::fill(&mut probe);
-        answers
+        let result = getrandom::fill(&mut probe);
+        result
             .map(|()| Self::System)
             .map_err(|error| Failure::new(ErrorCode::Internal).with("what", error))
     }
@@ -71,15 +71,15 @@ impl Entropy {
         SecretKey::from_seed(&seed)
     }
 
-    /// Returns a deterministic stream derived from `seed` and `whose`.
+    /// Returns a deterministic stream derived from `seed` and `label`.
     #[must_use]
-    pub fn of_seed(seed: &[u8], whose: &str) -> Self {
-        let seed = Digest::of_parts(&[DOMAIN, Digest::of(seed).as_bytes(), whose.as_bytes()]);
-        Self::Throwaway(Throwaway { seed, counter: 0 })
+    pub fn from_seed(seed: &[u8], label: &str) -> Self {
+        let seed = Digest::of_parts(&[DOMAIN, Digest::of(seed).as_bytes(), label.as_bytes()]);
+        Self::Seeded(SeededStream { seed, counter: 0 })
     }
 }
 
-impl Throwaway {
+impl SeededStream {
     fn fill(&mut self, bytes: &mut [u8]) {
         for chunk in bytes.chunks_mut(32) {
             let block = Digest::of_parts(&[self.seed.as_bytes(), &self.counter.to_be_bytes()]);
@@ -106,10 +106,9 @@ impl TryRng for Entropy {
 
     fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
         match self {
-            Self::System => getrandom::fill(bytes).expect(
-                "the system's source answered before; once seeded it never fails (random(7))",
-            ),
-            Self::Throwaway(stream) => stream.fill(bytes),
+            Self::System => getrandom::fill(bytes)
+                .expect("the system RNG cannot fail once it is seeded (random(7))"),
+            Self::Seeded(stream) => stream.fill(bytes),
         }
         Ok(())
     }
@@ -132,10 +131,10 @@ mod tests {
 
     #[test]
     fn seeded_streams_are_reproducible_and_distinct() {
-        let uelzen = draw(Entropy::of_seed(b"42", "03360"));
-        assert_eq!(uelzen, draw(Entropy::of_seed(b"42", "03360")));
-        assert_ne!(uelzen, draw(Entropy::of_seed(b"42", "03354")));
-        assert_ne!(uelzen, draw(Entropy::of_seed(b"43", "03360")));
+        let uelzen = draw(Entropy::from_seed(b"42", "03360"));
+        assert_eq!(uelzen, draw(Entropy::from_seed(b"42", "03360")));
+        assert_ne!(uelzen, draw(Entropy::from_seed(b"42", "03354")));
+        assert_ne!(uelzen, draw(Entropy::from_seed(b"43", "03360")));
         assert_ne!(uelzen[..32], uelzen[32..]);
     }
 

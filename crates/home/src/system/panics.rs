@@ -7,25 +7,25 @@ use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
 
 thread_local! {
-    /// Whether this thread is inside [`catching`].
+    /// Whether this thread is inside [`catch_silently`].
     static CATCHING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Installs a panic hook that silences panics inside `catching`. Call once at startup.
-pub fn mute_caught() {
-    let usual = panic::take_hook();
+/// Installs a panic hook that silences panics inside `catch_silently`. Call once at startup.
+pub fn install_hook() {
+    let previous = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {
         if !CATCHING.get() {
-            usual(panic);
+            previous(panic);
         }
     }));
 }
 
 /// Runs `work`, returning `None` if it panics. In that case, any state it touched must not be used
 /// again.
-pub fn catching<T>(work: impl FnOnce() -> T) -> Option<T> {
+pub fn catch_silently<T>(work: impl FnOnce() -> T) -> Option<T> {
     let before = CATCHING.replace(true);
-    let done = catch_unwind(AssertUnwindSafe(work));
+    let result = catch_unwind(AssertUnwindSafe(work));
     CATCHING.set(before);
-    done.ok()
+    result.ok()
 }

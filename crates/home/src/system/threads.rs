@@ -3,26 +3,26 @@
 use std::path::Path;
 
 /// Returns the main thread's CPU time in nanoseconds, or `None` if `/proc` is unavailable.
-pub fn main_run_time() -> Option<u64> {
-    run_time_in(Path::new("/proc/self"))
+pub fn main_cpu_time() -> Option<u64> {
+    thread_cpu_time(Path::new("/proc/self"))
 }
 
 /// Returns the total CPU time, in nanoseconds, of threads whose names start with one of `prefixes`.
 /// Returns 0 if `/proc` is unavailable.
-pub fn run_time(prefixes: &[&str]) -> u64 {
-    let is_meant = |name: String| prefixes.iter().any(|prefix| name.starts_with(prefix));
+pub fn cpu_time(prefixes: &[&str]) -> u64 {
+    let is_selected = |name: String| prefixes.iter().any(|prefix| name.starts_with(prefix));
     let Ok(threads) = std::fs::read_dir("/proc/self/task") else {
         return 0;
     };
     threads
         .filter_map(|thread| Some(thread.ok()?.path()))
-        .filter(|thread| read(thread, "comm").is_some_and(is_meant))
-        .filter_map(|thread| run_time_in(&thread))
+        .filter(|thread| read(thread, "comm").is_some_and(is_selected))
+        .filter_map(|thread| thread_cpu_time(&thread))
         .sum()
 }
 
 /// See `Documentation/scheduler/sched-stats.rst` of Linux.
-fn run_time_in(thread: &Path) -> Option<u64> {
+fn thread_cpu_time(thread: &Path) -> Option<u64> {
     read(thread, "schedstat")?.split(' ').next()?.parse().ok()
 }
 

@@ -56,7 +56,7 @@ fn verification_matches_vectors() {
         let bytes = |field: &str| hex::decode(vector[field].as_str().unwrap()).unwrap();
         let key = PublicKey::from_bytes(&bytes("key").try_into().unwrap());
         let signature = Signature::from_bytes(bytes("signature").try_into().unwrap());
-        let holds = key.is_ok_and(|key| key.verify(&bytes("message"), &signature).is_ok());
-        assert_eq!(holds, vector["holds"], "{}", vector["name"]);
+        let is_valid = key.is_ok_and(|key| key.verify(&bytes("message"), &signature).is_ok());
+        assert_eq!(is_valid, vector["holds"], "{}", vector["name"]);
     }
 }

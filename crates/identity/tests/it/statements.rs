@@ -47,7 +47,7 @@ fn threshold_must_be_a_majority() {
     for (roots, threshold) in [(&[1][..], 0), (&[1], 2), (&[1, 2], 1), (&[1, 2, 3], 1)] {
         assert_eq!(
             create(roots, threshold),
-            Err(IdentityError::Bounds("threshold"))
+            Err(IdentityError::InvalidField("threshold"))
         );
     }
 }
@@ -57,7 +57,7 @@ fn root_keys_are_distinct_and_few() {
     for roots in [&[][..], &[1, 1], &[1, 2, 3, 4, 5, 6]] {
         assert_eq!(
             create(roots, roots.len()),
-            Err(IdentityError::Bounds("keys"))
+            Err(IdentityError::InvalidField("keys"))
         );
     }
 }
@@ -67,7 +67,7 @@ fn ags_and_name_are_checked() {
     let create = |class, ags: &str, name| {
         Identity::create(network(), class, ags.parse().ok(), name, &[&key(1)], 1).err()
     };
-    let bounds = |field| Some(IdentityError::Bounds(field));
+    let bounds = |field| Some(IdentityError::InvalidField(field));
     assert_eq!(create(Class::County, "03360025", "Uelzen"), bounds("ags"));
     assert_eq!(
         create(Class::Municipality, "03360", "Uelzen"),
@@ -82,7 +82,7 @@ fn ags_and_name_are_checked() {
 fn rejects_another_network() {
     let other = NetworkId::derive("other", &[0; 16]);
     let verified = Identity::verify(create(&[1], 1).unwrap().bytes(), other);
-    assert_eq!(verified, Err(IdentityError::Network));
+    assert_eq!(verified, Err(IdentityError::WrongNetwork));
 }
 
 #[test]
@@ -119,9 +119,9 @@ fn delegation_is_bound_to_publisher_and_key() {
     };
     assert_eq!(
         new(other.identity(), SIGNING),
-        Some(DelegationError::Publisher)
+        Some(DelegationError::WrongPublisher)
     );
-    assert_eq!(new(signer.identity(), 8), Some(DelegationError::OtherKey));
+    assert_eq!(new(signer.identity(), 8), Some(DelegationError::WrongKey));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::Class;
 
-use super::Catalogue;
+use super::Catalog;
 use super::graph::Graph;
 use super::names::{self, cv, dct, foaf, skos};
 
@@ -10,40 +10,40 @@ use super::names::{self, cv, dct, foaf, skos};
 const LOCAL_AUTHORITY: &str = "http://purl.org/adms/publishertype/LocalAuthority";
 
 /// Adds the publisher to the graph.
-pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
-    let agent = names::agent(catalogue);
-    graph.a(&agent, foaf::AGENT);
-    graph.a(&agent, cv::PUBLIC_ORGANISATION);
-    graph.text(&agent, foaf::NAME, catalogue.name);
-    graph.words(&agent, dct::TITLE, catalogue.name, "de");
-    graph.words(&agent, skos::PREF_LABEL, catalogue.name, "de");
-    let identifier = catalogue
+pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
+    let agent = names::agent(catalog);
+    graph.add_type(&agent, foaf::AGENT);
+    graph.add_type(&agent, cv::PUBLIC_ORGANISATION);
+    graph.text(&agent, foaf::NAME, catalog.name);
+    graph.lang_text(&agent, dct::TITLE, catalog.name, "de");
+    graph.lang_text(&agent, skos::PREF_LABEL, catalog.name, "de");
+    let identifier = catalog
         .ags
-        .map_or_else(|| catalogue.id.to_string(), |ags| ags.to_string());
+        .map_or_else(|| catalog.id.to_string(), |ags| ags.to_string());
     graph.text(&agent, dct::IDENTIFIER, &identifier);
     // A partner may be a university, an association or a company, so its type is unknown.
-    if catalogue.class != Class::Partner {
+    if catalog.class != Class::Partner {
         graph.link(&agent, dct::TYPE, LOCAL_AUTHORITY);
         graph.concept(LOCAL_AUTHORITY, "Local Authority", "en");
     }
-    for place in places(catalogue) {
-        graph.link(&agent, dct::SPATIAL, &place);
-        graph.a(&place, dct::LOCATION);
-        graph.words(&place, skos::PREF_LABEL, catalogue.name, "de");
+    for location in locations(catalog) {
+        graph.link(&agent, dct::SPATIAL, &location);
+        graph.add_type(&location, dct::LOCATION);
+        graph.lang_text(&location, skos::PREF_LABEL, catalog.name, "de");
     }
 }
 
 /// Returns the publisher's location IRIs, from its AGS and NUTS code. Defaults to Germany if it has
 /// neither.
-pub(super) fn places(catalogue: &Catalogue<'_>) -> Vec<String> {
-    let nuts3 = catalogue.county.and_then(|entry| entry.county()?.nuts3());
-    let key = catalogue.ags.map(names::place);
+pub(super) fn locations(catalog: &Catalog<'_>) -> Vec<String> {
+    let nuts3 = catalog.county.and_then(|entry| entry.county()?.nuts3());
+    let key = catalog.ags.map(names::geocoding);
     let nuts3 = nuts3.map(|code| format!("http://data.europa.eu/nuts/code/{code}"));
-    let places: Vec<String> = key.into_iter().chain(nuts3).collect();
-    if places.is_empty() {
+    let locations: Vec<String> = key.into_iter().chain(nuts3).collect();
+    if locations.is_empty() {
         vec![names::authority("country", "DEU")]
     } else {
-        places
+        locations
     }
 }
 
@@ -60,7 +60,7 @@ pub(super) fn language(graph: &mut Graph, tag: &str) -> Option<String> {
         _ => return None,
     };
     let language = names::authority("language", code);
-    graph.a(&language, dct::LINGUISTIC_SYSTEM);
+    graph.add_type(&language, dct::LINGUISTIC_SYSTEM);
     Some(language)
 }
 
@@ -74,9 +74,9 @@ mod tests {
 
     #[test]
     fn partners_have_no_publisher_type() {
-        let of = |class| {
+        let export_as = |class| {
             let (id, name) = (PublisherId::from_bytes([7; 32]), "Wirtschaftsförderung");
-            let catalogue = Catalogue {
+            let catalog = Catalog {
                 id,
                 class,
                 ags: None,
@@ -85,9 +85,9 @@ mod tests {
                 county: None,
                 entries: Vec::new(),
             };
-            String::from_utf8(export(&[catalogue], Profile::De3, Format::Turtle).unwrap()).unwrap()
+            String::from_utf8(export(&[catalog], Profile::De3, Format::Turtle).unwrap()).unwrap()
         };
-        assert!(of(Class::County).contains("publishertype/LocalAuthority"));
-        assert!(!of(Class::Partner).contains("publishertype"));
+        assert!(export_as(Class::County).contains("publishertype/LocalAuthority"));
+        assert!(!export_as(Class::Partner).contains("publishertype"));
     }
 }

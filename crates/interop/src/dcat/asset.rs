@@ -12,7 +12,7 @@ use super::graph::Graph;
 use super::names::{
     self, adms, authority, dcat, dcatap, dcatde, dct, foaf, rdfs, spdx, vcard, xsd,
 };
-use super::{Catalogue, Document, Item, Profile, agent, licence};
+use super::{Catalog, Document, Item, Profile, agent, licence};
 
 /// A `dcat:Distribution`: a file or a source repository.
 struct Distribution {
@@ -35,123 +35,123 @@ impl Distribution {
 /// Adds the catalog and its datasets.
 ///
 /// Entries without distributions are skipped, except for assets in the `Full` profile.
-pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>, profile: Profile) {
-    let iri = names::catalog(catalogue);
-    let is_said = |item: &Item<'_>, found: &[Distribution]| {
+pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
+    let iri = names::catalog(catalog);
+    let is_exported = |item: &Item<'_>, found: &[Distribution]| {
         !found.is_empty() || (profile == Profile::Full && item.entry.asset().is_some())
     };
-    let datasets: Vec<(&Item<'_>, Vec<Distribution>)> = catalogue
+    let datasets: Vec<(&Item<'_>, Vec<Distribution>)> = catalog
         .entries
         .iter()
-        .map(|item| (item, distributions(catalogue, item)))
-        .filter(|(item, found)| is_said(item, found))
+        .map(|item| (item, distributions(catalog, item)))
+        .filter(|(item, found)| is_exported(item, found))
         .collect();
-    graph.a(&iri, dcat::CATALOG);
-    graph.words(
+    graph.add_type(&iri, dcat::CATALOG);
+    graph.lang_text(
         &iri,
         dct::TITLE,
-        &format!("kreisnetz-Katalog {}", catalogue.name),
+        &format!("kreisnetz-Katalog {}", catalog.name),
         "de",
     );
-    let said = "Signierter Katalog der digitalen Dienste und nachnutzbaren Bausteine.";
-    graph.words(&iri, dct::DESCRIPTION, said, "de");
-    graph.link(&iri, dct::PUBLISHER, &names::agent(catalogue));
+    let description = "Signierter Katalog der digitalen Dienste und nachnutzbaren Bausteine.";
+    graph.lang_text(&iri, dct::DESCRIPTION, description, "de");
+    graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
     if let Some(german) = agent::language(graph, "de") {
         graph.link(&iri, dct::LANGUAGE, &german);
     }
-    let free = "http://dcat-ap.de/def/licenses/dl-zero-de/2.0";
-    graph.link(&iri, dct::LICENSE, free);
-    graph.a(free, dct::LICENSE_DOCUMENT);
-    graph.day(
+    let licence_iri = "http://dcat-ap.de/def/licenses/dl-zero-de/2.0";
+    graph.link(&iri, dct::LICENSE, licence_iri);
+    graph.add_type(licence_iri, dct::LICENSE_DOCUMENT);
+    graph.date(
         &iri,
         dct::MODIFIED,
-        catalogue
+        catalog
             .entries
             .iter()
             .filter_map(|item| item.entry.modified())
             .max(),
     );
-    for place in agent::places(catalogue) {
-        graph.link(&iri, dct::SPATIAL, &place);
+    for location in agent::locations(catalog) {
+        graph.link(&iri, dct::SPATIAL, &location);
     }
-    if let Some(base) = catalogue.export_url {
+    if let Some(base) = catalog.export_url {
         graph.link(&iri, foaf::HOMEPAGE, base);
-        graph.a(base, foaf::DOCUMENT);
-        interface(graph, catalogue, &iri, base, &datasets);
+        graph.add_type(base, foaf::DOCUMENT);
+        add_data_service(graph, catalog, &iri, base, &datasets);
     }
     for (item, found) in &datasets {
-        record(graph, catalogue, &iri, item.entry);
-        dataset(graph, catalogue, item.entry, found);
+        add_record(graph, catalog, &iri, item.entry);
+        add_dataset(graph, catalog, item.entry, found);
         if matches!(profile, Profile::Adms | Profile::Full) {
-            status(graph, catalogue, item.entry);
+            add_status(graph, catalog, item.entry);
         }
     }
 }
 
 /// Describes the export endpoint as a `dcat:DataService`.
-fn interface(
+fn add_data_service(
     graph: &mut Graph,
-    catalogue: &Catalogue<'_>,
-    catalog: &str,
+    catalog: &Catalog<'_>,
+    catalog_iri: &str,
     base: &str,
     datasets: &[(&Item<'_>, Vec<Distribution>)],
 ) {
-    let iri = format!("{catalog}#interface");
-    graph.a(&iri, dcat::DATA_SERVICE);
-    graph.words(&iri, dct::TITLE, "kreisnetz-Ausgabe", "de");
+    let iri = format!("{catalog_iri}#interface");
+    graph.add_type(&iri, dcat::DATA_SERVICE);
+    graph.lang_text(&iri, dct::TITLE, "kreisnetz-Ausgabe", "de");
     graph.link(&iri, dcat::ENDPOINT_URL, base);
-    graph.link(&iri, dct::PUBLISHER, &names::agent(catalogue));
+    graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
     for (item, _) in datasets {
         graph.link(
             &iri,
             dcat::SERVES_DATASET,
-            &names::of(catalogue, item.entry.slug().as_str()),
+            &names::entry_in(catalog, item.entry.slug().as_str()),
         );
     }
-    graph.link(catalog, dcat::SERVICE, &iri);
+    graph.link(catalog_iri, dcat::SERVICE, &iri);
 }
 
-fn record(graph: &mut Graph, catalogue: &Catalogue<'_>, catalog: &str, entry: &Entry) {
-    let iri = names::of(catalogue, entry.slug().as_str());
+fn add_record(graph: &mut Graph, catalog: &Catalog<'_>, catalog_iri: &str, entry: &Entry) {
+    let iri = names::entry_in(catalog, entry.slug().as_str());
     let record = format!("{iri}#record");
-    graph.link(catalog, dcat::RECORD, &record);
-    graph.link(catalog, dcat::DATASET_OF, &iri);
-    graph.a(&record, dcat::CATALOG_RECORD);
+    graph.link(catalog_iri, dcat::RECORD, &record);
+    graph.link(catalog_iri, dcat::DATASET_OF, &iri);
+    graph.add_type(&record, dcat::CATALOG_RECORD);
     graph.link(&record, foaf::PRIMARY_TOPIC, &iri);
-    graph.day(&record, dct::ISSUED, entry.issued());
-    graph.day(&record, dct::MODIFIED, entry.modified());
-    if catalogue.export_url.is_some() {
+    graph.date(&record, dct::ISSUED, entry.issued());
+    graph.date(&record, dct::MODIFIED, entry.modified());
+    if catalog.export_url.is_some() {
         graph.link(&record, rdfs::SEE_ALSO, &format!("{iri}.proof"));
     }
 }
 
-fn dataset(
+fn add_dataset(
     graph: &mut Graph,
-    catalogue: &Catalogue<'_>,
+    catalog: &Catalog<'_>,
     entry: &Entry,
     distributions: &[Distribution],
 ) {
-    let iri = names::of(catalogue, entry.slug().as_str());
-    graph.a(&iri, dcat::DATASET);
+    let iri = names::entry_in(catalog, entry.slug().as_str());
+    graph.add_type(&iri, dcat::DATASET);
     // Required by the German SHACL shape for `CatalogRecord`.
-    graph.a(&iri, dcat::RESOURCE);
+    graph.add_type(&iri, dcat::RESOURCE);
     if let Some(title) = entry.title() {
-        graph.all_words(&iri, dct::TITLE, title);
+        graph.lang_map(&iri, dct::TITLE, title);
     }
-    if let Some(words) = entry.description().or(entry.summary()).or(entry.title()) {
-        graph.all_words(&iri, dct::DESCRIPTION, words);
+    if let Some(text) = entry.description().or(entry.summary()).or(entry.title()) {
+        graph.lang_map(&iri, dct::DESCRIPTION, text);
     }
-    graph.link(&iri, dct::PUBLISHER, &names::agent(catalogue));
+    graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
     graph.text(
         &iri,
         dct::IDENTIFIER,
-        &names::identifier(&catalogue.id, entry.slug().as_str()),
+        &names::identifier(&catalog.id, entry.slug().as_str()),
     );
     match entry.mirror() {
-        Some(mirror) => provenance(graph, &iri, mirror.source().unwrap_or_default()),
-        None => contact_and_area(graph, catalogue, &iri, entry),
+        Some(mirror) => add_provenance(graph, &iri, mirror.source().unwrap_or_default()),
+        None => add_contact_and_area(graph, catalog, &iri, entry),
     }
-    keywords(graph, &iri, entry);
+    add_keywords(graph, &iri, entry);
     let themes: BTreeSet<&str> = entry
         .topics()
         .filter_map(topic::mapping)
@@ -160,8 +160,8 @@ fn dataset(
     for theme in themes {
         graph.link(&iri, dcat::THEME, &authority("data-theme", theme));
     }
-    graph.day(&iri, dct::ISSUED, entry.issued());
-    graph.day(&iri, dct::MODIFIED, entry.modified());
+    graph.date(&iri, dct::ISSUED, entry.issued());
+    graph.date(&iri, dct::MODIFIED, entry.modified());
     let tags: BTreeSet<&str> = entry
         .title()
         .into_iter()
@@ -175,7 +175,7 @@ fn dataset(
     for link in entry.links().filter(|link| link.rel() == Some("homepage")) {
         if let Some(url) = link.url() {
             graph.link(&iri, dcat::LANDING_PAGE, url);
-            graph.a(url, foaf::DOCUMENT);
+            graph.add_type(url, foaf::DOCUMENT);
         }
     }
     if let Some(version) = entry.content_version() {
@@ -188,18 +188,18 @@ fn dataset(
     );
     for distribution in distributions {
         graph.link(&iri, dcat::DISTRIBUTION_OF, &distribution.iri);
-        add_distribution(graph, catalogue, entry, distribution);
+        add_distribution(graph, catalog, entry, distribution);
     }
 }
 
-fn contact_and_area(graph: &mut Graph, catalogue: &Catalogue<'_>, iri: &str, entry: &Entry) {
-    if let Some(contact) = entry.contact().or_else(|| catalogue.county?.contact()) {
-        point(graph, iri, &contact);
+fn add_contact_and_area(graph: &mut Graph, catalog: &Catalog<'_>, iri: &str, entry: &Entry) {
+    if let Some(contact) = entry.contact().or_else(|| catalog.county?.contact()) {
+        add_contact_point(graph, iri, &contact);
     }
-    for place in agent::places(catalogue) {
-        graph.link(iri, dct::SPATIAL, &place);
+    for location in agent::locations(catalog) {
+        graph.link(iri, dct::SPATIAL, &location);
     }
-    if let Some(ags) = catalogue.ags {
+    if let Some(ags) = catalog.ags {
         let level = if ags.is_municipality() {
             "municipality"
         } else {
@@ -214,31 +214,31 @@ fn contact_and_area(graph: &mut Graph, catalogue: &Catalogue<'_>, iri: &str, ent
 }
 
 /// Adds a provenance statement for a mirrored entry.
-fn provenance(graph: &mut Graph, iri: &str, source: &str) {
+fn add_provenance(graph: &mut Graph, iri: &str, source: &str) {
     let statement = format!("{iri}#provenance");
     graph.link(iri, dct::PROVENANCE, &statement);
-    graph.a(&statement, dct::PROVENANCE_STATEMENT);
+    graph.add_type(&statement, dct::PROVENANCE_STATEMENT);
     let german = format!("Gespiegelt aus {source}; nicht vom Hersteller signiert.");
-    graph.words(&statement, rdfs::LABEL, &german, "de");
+    graph.lang_text(&statement, rdfs::LABEL, &german, "de");
     let english = format!("Mirrored from {source}; not signed by its maker.");
-    graph.words(&statement, rdfs::LABEL, &english, "en");
+    graph.lang_text(&statement, rdfs::LABEL, &english, "en");
 }
 
-fn keywords(graph: &mut Graph, iri: &str, entry: &Entry) {
+fn add_keywords(graph: &mut Graph, iri: &str, entry: &Entry) {
     for keyword in entry.keywords() {
-        graph.words(iri, dcat::KEYWORD, keyword, "de");
+        graph.lang_text(iri, dcat::KEYWORD, keyword, "de");
     }
     for term in entry.topics().filter_map(|topic| TOPIC.term(topic)) {
-        graph.words(iri, dcat::KEYWORD, term.de, "de");
-        graph.words(iri, dcat::KEYWORD, term.en, "en");
+        graph.lang_text(iri, dcat::KEYWORD, term.de, "de");
+        graph.lang_text(iri, dcat::KEYWORD, term.en, "en");
     }
 }
 
 /// Adds a contact point. Contacts are always offices, never individuals.
-fn point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
+fn add_contact_point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
     let point = format!("{iri}#contact");
     graph.link(iri, dcat::CONTACT_POINT, &point);
-    graph.a(&point, vcard::KIND);
+    graph.add_type(&point, vcard::KIND);
     if let Some((_, role)) = contact.role().and_then(|role| role.best("de")) {
         graph.text(&point, vcard::FN, role);
     }
@@ -252,14 +252,14 @@ fn point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
 
 fn add_distribution(
     graph: &mut Graph,
-    catalogue: &Catalogue<'_>,
+    catalog: &Catalog<'_>,
     entry: &Entry,
     distribution: &Distribution,
 ) {
     let iri = &distribution.iri;
-    graph.a(iri, dcat::DISTRIBUTION);
+    graph.add_type(iri, dcat::DISTRIBUTION);
     if let Some(title) = &distribution.title {
-        graph.words(iri, dct::TITLE, title, "de");
+        graph.lang_text(iri, dct::TITLE, title, "de");
     }
     graph.link(iri, dcat::ACCESS_URL, &distribution.access);
     if let Some(download) = &distribution.download {
@@ -268,13 +268,13 @@ fn add_distribution(
     if let Some(format) = distribution.format {
         let format = authority("file-type", format);
         graph.link(iri, dct::FORMAT, &format);
-        graph.a(&format, dct::MEDIA_TYPE_OR_EXTENT);
+        graph.add_type(&format, dct::MEDIA_TYPE_OR_EXTENT);
     }
     let spdx = distribution.licence.as_deref().unwrap_or("NONE");
-    let (german, by) = licence::german(spdx);
-    graph.link(iri, dct::LICENSE, &german);
-    graph.a(&german, dct::LICENSE_DOCUMENT);
-    if by {
+    let (licence_iri, needs_attribution) = licence::to_dcat_ap_de(spdx);
+    graph.link(iri, dct::LICENSE, &licence_iri);
+    graph.add_type(&licence_iri, dct::LICENSE_DOCUMENT);
+    if needs_attribution {
         graph.text(
             iri,
             dcatde::ATTRIBUTION,
@@ -282,16 +282,16 @@ fn add_distribution(
                 .asset()
                 .and_then(|asset| asset.copyright())
                 .or_else(|| entry.mirror().and(entry.asset()?.repository()))
-                .unwrap_or(catalogue.name),
+                .unwrap_or(catalog.name),
         );
     }
     if distribution.licence.is_some() {
         let rights = format!("{iri}.rights");
         graph.link(iri, dct::RIGHTS, &rights);
-        graph.a(&rights, dct::RIGHTS_STATEMENT);
+        graph.add_type(&rights, dct::RIGHTS_STATEMENT);
         graph.text(&rights, rdfs::LABEL, &format!("SPDX: {spdx}"));
     }
-    if let Some(state) = state_of(entry) {
+    if let Some(state) = status_code(entry) {
         graph.link(iri, adms::STATUS, &authority("distribution-status", state));
     }
     if let Some((size, sha256)) = &distribution.file {
@@ -303,15 +303,15 @@ fn add_distribution(
         );
         let checksum = format!("{iri}.sha256");
         graph.link(iri, spdx::CHECKSUM_OF, &checksum);
-        graph.a(&checksum, spdx::CHECKSUM);
+        graph.add_type(&checksum, spdx::CHECKSUM);
         graph.link(&checksum, spdx::ALGORITHM, spdx::SHA256);
-        graph.a(spdx::SHA256, spdx::ALGORITHM_CLASS);
+        graph.add_type(spdx::SHA256, spdx::ALGORITHM_CLASS);
         graph.typed(&checksum, spdx::VALUE, sha256, xsd::HEX_BINARY);
     }
 }
 
 /// Maps the entry's state to a code from the EU dataset and distribution status tables.
-fn state_of(entry: &Entry) -> Option<&'static str> {
+fn status_code(entry: &Entry) -> Option<&'static str> {
     Some(match entry.state() {
         None if entry.mirror().is_some() => return None,
         Some(state) if STATE.term(state).is_none() => return None,
@@ -321,82 +321,84 @@ fn state_of(entry: &Entry) -> Option<&'static str> {
     })
 }
 
-fn status(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
+fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     if entry.kind() != Some(Kind::Asset) {
         return;
     }
-    let iri = names::of(catalogue, entry.slug().as_str());
-    graph.a(&iri, adms::ASSET);
+    let iri = names::entry_in(catalog, entry.slug().as_str());
+    graph.add_type(&iri, adms::ASSET);
     // ADMS has its own status list, but the German shapes flag it as deprecated.
-    let Some(state) = state_of(entry) else { return };
+    let Some(state) = status_code(entry) else {
+        return;
+    };
     let status = authority("dataset-status", state);
     graph.link(&iri, adms::STATUS, &status);
     graph.concept(&status, state, "en");
 }
 
 /// Whether the entry has a reachable distribution.
-pub(super) fn is_dataset(catalogue: &Catalogue<'_>, item: &Item<'_>) -> bool {
-    !distributions(catalogue, item).is_empty()
+pub(super) fn is_dataset(catalog: &Catalog<'_>, item: &Item<'_>) -> bool {
+    !distributions(catalog, item).is_empty()
 }
 
 /// Counts the entry's files that are unreachable because their publisher has no export URL.
-pub(super) fn unreachable(catalogue: &Catalogue<'_>, item: &Item<'_>) -> usize {
-    named(catalogue, item)
+pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize {
+    all_distributions(catalog, item)
         .iter()
         .filter(|distribution| !distribution.is_reachable())
         .count()
 }
 
 /// Adds a comment to the catalog if files are omitted for lack of a public address.
-pub(super) fn note_omissions(graph: &mut Graph, catalogue: &Catalogue<'_>, files: usize) {
+pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: usize) {
     if files == 0 {
         return;
     }
-    let iri = names::catalog(catalogue);
+    let iri = names::catalog(catalog);
     let german = format!(
         "Unvollständig: Dateien ohne öffentliche Adresse ({files}) fehlen, ebenso Datensätze, die nur \
          aus solchen Dateien bestehen. Ihr Anbieter muss export_url im Eintrag „node“ angeben."
     );
-    graph.words(&iri, rdfs::COMMENT, &german, "de");
+    graph.lang_text(&iri, rdfs::COMMENT, &german, "de");
     let english = format!(
         "Incomplete: files without a public address ({files}) are omitted, and so are datasets that \
          have only such files. Their publisher must set export_url in its node entry."
     );
-    graph.words(&iri, rdfs::COMMENT, &english, "en");
+    graph.lang_text(&iri, rdfs::COMMENT, &english, "en");
 }
 
 /// Returns the entry's reachable distributions.
-fn distributions(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
-    let mut found = named(catalogue, item);
+fn distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
+    let mut found = all_distributions(catalog, item);
     found.retain(Distribution::is_reachable);
     found
 }
 
 /// Returns all distributions, reachable or not: an asset's files and repository, or the asset files
 /// that another kind of entry references.
-fn named(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
+fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
-    let iri = names::of(catalogue, entry.slug().as_str());
+    let iri = names::entry_in(catalog, entry.slug().as_str());
     if let Some(asset) = entry.asset() {
         let licence = asset.licence().map(str::to_owned);
         // Folders are not expanded, because a portal would list every file as a separate
         // distribution.
-        let file = |named: FileView<'_>| {
-            let path = named.path()?;
-            let label = named
+        let file = |all_distributions: FileView<'_>| {
+            let path = all_distributions.path()?;
+            let label = all_distributions
                 .label()
                 .and_then(|label| label.best("de"))
                 .map(|(_, label)| label.to_owned());
-            let file = of_list(item.list.as_ref(), path);
+            let file = size_and_digest(item.manifest.as_ref(), path);
             Some(Distribution {
                 iri: names::file(&iri, path),
                 title: label.or_else(|| Some(path.to_owned())),
                 access: iri.clone(),
-                download: catalogue
+                download: catalog
                     .export_url
                     .filter(|_| file.is_some())
                     .map(|_| names::download(&iri, path)),
-                format: format_of(path),
+                format: file_type(path),
                 licence: licence.clone(),
                 file,
             })
@@ -415,19 +417,19 @@ fn named(catalogue: &Catalogue<'_>, item: &Item<'_>) -> Vec<Distribution> {
     }
     item.documents
         .iter()
-        .filter_map(|document| of_asset(&iri, document))
+        .filter_map(|document| document_distribution(&iri, document))
         .collect()
 }
 
 /// Builds the distribution for a referenced asset file.
-fn of_asset(iri: &str, document: &Document) -> Option<Distribution> {
-    let (slug, part) = (document.to.slug(), document.to.part()?);
+fn document_distribution(iri: &str, document: &Document) -> Option<Distribution> {
+    let (slug, part) = (document.target.slug(), document.target.part()?);
     let asset = names::entry(
-        &document.to.publisher(),
+        &document.target.publisher(),
         document.export_url.as_deref(),
         slug.as_str(),
     );
-    let file = of_list(document.list.as_ref(), part);
+    let file = size_and_digest(document.manifest.as_ref(), part);
     Some(Distribution {
         // Include the slug, since two assets may contain the same path.
         iri: names::file(iri, &format!("{slug}/{part}")),
@@ -438,15 +440,15 @@ fn of_asset(iri: &str, document: &Document) -> Option<Distribution> {
             .filter(|_| file.is_some())
             .map(|_| names::download(&asset, part)),
         access: asset,
-        format: format_of(part),
+        format: file_type(part),
         licence: document.licence.clone(),
         file,
     })
 }
 
 /// Returns a file's size and SHA-256, or `None` if the manifest is missing or `path` is a folder.
-fn of_list(list: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
-    let file = list?
+fn size_and_digest(manifest: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
+    let file = manifest?
         .files()
         .iter()
         .find(|file| file.path().as_str() == path)?;
@@ -454,9 +456,9 @@ fn of_list(list: Option<&Manifest>, path: &str) -> Option<(u64, String)> {
 }
 
 /// Maps the file extension to a code from the EU file type table.
-fn format_of(path: &str) -> Option<&'static str> {
-    let (_, end) = path.rsplit_once('.')?;
-    Some(match end.to_ascii_lowercase().as_str() {
+fn file_type(path: &str) -> Option<&'static str> {
+    let (_, extension) = path.rsplit_once('.')?;
+    Some(match extension.to_ascii_lowercase().as_str() {
         "csv" => "CSV",
         "json" => "JSON",
         "jsonld" => "JSON_LD",

@@ -19,15 +19,15 @@ impl Graph {
     }
 
     /// Adds an `rdf:type` triple.
-    pub(super) fn a(&mut self, subject: &str, class: &str) {
+    pub(super) fn add_type(&mut self, subject: &str, class: &str) {
         self.link(subject, rdf::TYPE, class);
     }
 
     /// Declares a SKOS concept. The SHACL shapes expect referenced concepts to be in the same
     /// graph.
     pub(super) fn concept(&mut self, iri: &str, label: &str, language: &str) {
-        self.a(iri, skos::CONCEPT);
-        self.words(iri, skos::PREF_LABEL, label, language);
+        self.add_type(iri, skos::CONCEPT);
+        self.lang_text(iri, skos::PREF_LABEL, label, language);
     }
 
     /// Adds a triple with an IRI object. Invalid IRIs are skipped, since entries accept URLs that
@@ -44,16 +44,16 @@ impl Graph {
     }
 
     /// Adds a language-tagged literal.
-    pub(super) fn words(&mut self, subject: &str, predicate: &str, text: &str, language: &str) {
+    pub(super) fn lang_text(&mut self, subject: &str, predicate: &str, text: &str, language: &str) {
         if let Ok(literal) = Literal::new_language_tagged_literal(text, language) {
             self.add(subject, predicate, literal.into());
         }
     }
 
     /// Adds one literal per language.
-    pub(super) fn all_words(&mut self, subject: &str, predicate: &str, text: LangMap<'_>) {
-        for (language, words) in text.iter() {
-            self.words(subject, predicate, words, language);
+    pub(super) fn lang_map(&mut self, subject: &str, predicate: &str, text: LangMap<'_>) {
+        for (language, translation) in text.iter() {
+            self.lang_text(subject, predicate, translation, language);
         }
     }
 
@@ -69,9 +69,9 @@ impl Graph {
     }
 
     /// Adds an `xsd:date` literal.
-    pub(super) fn day(&mut self, subject: &str, predicate: &str, day: Option<jiff::civil::Date>) {
-        if let Some(day) = day {
-            self.typed(subject, predicate, &day.to_string(), xsd::DATE);
+    pub(super) fn date(&mut self, subject: &str, predicate: &str, date: Option<jiff::civil::Date>) {
+        if let Some(date) = date {
+            self.typed(subject, predicate, &date.to_string(), xsd::DATE);
         }
     }
 

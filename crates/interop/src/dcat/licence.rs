@@ -4,8 +4,8 @@
 use kreisnetz_entries::schema::licence::{Family, family};
 
 /// Returns the IRI of the closest DCAT-AP.de licence, and whether it requires attribution.
-pub(super) fn german(spdx: &str) -> (String, bool) {
-    let (name, by) = match spdx {
+pub(super) fn to_dcat_ap_de(spdx: &str) -> (String, bool) {
+    let (name, needs_attribution) = match spdx {
         "CC-BY-4.0" => ("cc-by/4.0", true),
         "CC-BY-SA-4.0" => ("cc-by-sa/4.0", true),
         "CC-BY-NC-4.0" => ("cc-by-nc/4.0", true),
@@ -18,15 +18,18 @@ pub(super) fn german(spdx: &str) -> (String, bool) {
         "PDDL-1.0" => ("odcpddl", false),
         "GPL-3.0" | "GPL-3.0+" | "GPL-3.0-only" | "GPL-3.0-or-later" => ("gpl/3.0", false),
         "Apache-2.0" => ("apache", false),
-        one if one.starts_with("BSD-") && !one.contains(' ') => ("bsd", false),
-        one if one.starts_with("MPL-") && !one.contains(' ') => ("mozilla", false),
-        other => of_family(family(other)),
+        id if id.starts_with("BSD-") && !id.contains(' ') => ("bsd", false),
+        id if id.starts_with("MPL-") && !id.contains(' ') => ("mozilla", false),
+        other => from_family(family(other)),
     };
-    (format!("http://dcat-ap.de/def/licenses/{name}"), by)
+    (
+        format!("http://dcat-ap.de/def/licenses/{name}"),
+        needs_attribution,
+    )
 }
 
 /// Fallback for unlisted licences, using the same classification as the search facet.
-const fn of_family(family: Family) -> (&'static str, bool) {
+const fn from_family(family: Family) -> (&'static str, bool) {
     match family {
         Family::Permissive | Family::Copyleft | Family::PublicDomain => ("other-opensource", false),
         Family::OpenData => ("other-open", true),
@@ -36,10 +39,10 @@ const fn of_family(family: Family) -> (&'static str, bool) {
 
 #[cfg(test)]
 mod tests {
-    use super::german;
+    use super::to_dcat_ap_de;
 
     fn name(spdx: &str) -> String {
-        german(spdx)
+        to_dcat_ap_de(spdx)
             .0
             .rsplit("licenses/")
             .next()
@@ -57,15 +60,15 @@ mod tests {
         assert_eq!(
             name("BSD-3-Clause AND LicenseRef-eigene"),
             "other-closed",
-            "one part that is closed closes the whole"
+            "one closed operand makes the expression closed"
         );
         assert_eq!(name("PDDL-1.0"), "odcpddl");
         assert_eq!(
-            german("CC-BY-4.0"),
+            to_dcat_ap_de("CC-BY-4.0"),
             ("http://dcat-ap.de/def/licenses/cc-by/4.0".to_owned(), true)
         );
         assert_eq!(
-            german("CC-BY-NC-4.0"),
+            to_dcat_ap_de("CC-BY-NC-4.0"),
             (
                 "http://dcat-ap.de/def/licenses/cc-by-nc/4.0".to_owned(),
                 true

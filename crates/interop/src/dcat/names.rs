@@ -3,7 +3,7 @@
 use kreisnetz_identity::{Ags, PublisherId};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-use super::Catalogue;
+use super::Catalog;
 
 /// Bytes to encode in a path: all but `/` and the unreserved characters of RFC 3986, section 2.3.
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
@@ -93,12 +93,12 @@ pub fn entry(publisher: &PublisherId, export_url: Option<&str>, slug: &str) -> S
 }
 
 /// Returns the IRI of an entry of this catalogue.
-pub(super) fn of(catalogue: &Catalogue<'_>, slug: &str) -> String {
+pub(super) fn entry_in(catalogue: &Catalog<'_>, slug: &str) -> String {
     entry(&catalogue.id, catalogue.export_url, slug)
 }
 
 /// Returns the IRI of the catalogue itself.
-pub(super) fn catalog(catalogue: &Catalogue<'_>) -> String {
+pub(super) fn catalog(catalogue: &Catalog<'_>) -> String {
     match catalogue.export_url {
         Some(base) => format!("{}/dcat/catalog", base.trim_end_matches('/')),
         None => format!("urn:x-kreisnetz:{}", catalogue.id),
@@ -106,7 +106,7 @@ pub(super) fn catalog(catalogue: &Catalogue<'_>) -> String {
 }
 
 /// Returns the IRI of the publisher.
-pub(super) fn agent(catalogue: &Catalogue<'_>) -> String {
+pub(super) fn agent(catalogue: &Catalog<'_>) -> String {
     format!("{}#publisher", catalog(catalogue))
 }
 
@@ -121,7 +121,7 @@ pub(super) fn download(asset: &str, path: &str) -> String {
 }
 
 /// Returns the DCAT-AP.de political geocoding IRI for an AGS.
-pub(crate) fn place(ags: Ags) -> String {
+pub(crate) fn geocoding(ags: Ags) -> String {
     let table = if ags.is_municipality() {
         "municipalityKey"
     } else {

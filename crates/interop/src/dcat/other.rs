@@ -4,13 +4,13 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
-use super::Catalogue;
+use super::Catalog;
 use super::graph::Graph;
 use super::names::{self, dct, kn};
 
 /// Adds the entries that no standard profile covers.
-pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
-    for item in &catalogue.entries {
+pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
+    for item in &catalog.entries {
         let entry = item.entry;
         if matches!(
             entry.kind(),
@@ -18,30 +18,30 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
         ) {
             continue;
         }
-        let iri = names::of(catalogue, entry.slug().as_str());
-        graph.a(&iri, &format!("urn:x-kreisnetz:term:{}", entry.kind_name()));
+        let iri = names::entry_in(catalog, entry.slug().as_str());
+        graph.add_type(&iri, &format!("urn:x-kreisnetz:term:{}", entry.kind_name()));
         graph.text(
             &iri,
             dct::IDENTIFIER,
-            &names::identifier(&catalogue.id, entry.slug().as_str()),
+            &names::identifier(&catalog.id, entry.slug().as_str()),
         );
-        graph.link(&iri, dct::PUBLISHER, &names::agent(catalogue));
+        graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
         if let Some(title) = entry.title() {
-            graph.all_words(&iri, dct::TITLE, title);
+            graph.lang_map(&iri, dct::TITLE, title);
         }
-        if let Some(words) = entry.description().or(entry.summary()) {
-            graph.all_words(&iri, dct::DESCRIPTION, words);
+        if let Some(text) = entry.description().or(entry.summary()) {
+            graph.lang_map(&iri, dct::DESCRIPTION, text);
         }
         if let Some(state) = entry.state() {
             graph.text(&iri, kn::STATE, state);
         }
-        graph.day(&iri, dct::ISSUED, entry.issued());
-        graph.day(&iri, dct::MODIFIED, entry.modified());
-        for to in entry.body().map(about).unwrap_or_default() {
+        graph.date(&iri, dct::ISSUED, entry.issued());
+        graph.date(&iri, dct::MODIFIED, entry.modified());
+        for target in entry.body().map(about).unwrap_or_default() {
             graph.text(
                 &iri,
                 kn::ABOUT,
-                &names::identifier(&to.publisher(), to.slug().as_str()),
+                &names::identifier(&target.publisher(), target.slug().as_str()),
             );
         }
     }
@@ -49,13 +49,14 @@ pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
 
 /// Returns the references in the `about` field, which may be a single value or a list.
 fn about(body: &TreeMap) -> Vec<EntryRef> {
-    let one = body.map("about").and_then(EntryRef::of);
-    one.into_iter()
+    let single = body.map("about").and_then(EntryRef::from_map);
+    single
+        .into_iter()
         .chain(
             body.items("about")
                 .iter()
                 .filter_map(Tree::as_map)
-                .filter_map(EntryRef::of),
+                .filter_map(EntryRef::from_map),
         )
         .collect()
 }

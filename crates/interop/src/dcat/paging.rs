@@ -2,7 +2,10 @@
 
 use super::graph::Graph;
 use super::names::{hydra, xsd};
-use super::{Catalogue, ExportError, Format, Item, Profile, asset, left_out, one, service, write};
+use super::{
+    Catalog, ExportError, Format, Item, Profile, add_catalog, asset, count_omitted_files, service,
+    write,
+};
 
 /// Maximum number of entries per page.
 pub const PAGE_ENTRIES: usize = 100;
@@ -14,7 +17,7 @@ pub const PAGE_ENTRIES: usize = 100;
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
-    pub catalogue: Catalogue<'a>,
+    pub catalog: Catalog<'a>,
     profile: Profile,
     links: Option<PageLinks>,
     /// Number of files omitted across all pages.
@@ -24,7 +27,7 @@ pub struct Page<'a> {
 /// Pagination cursors. Each is the slug preceding the page, or empty for the first page.
 #[derive(Clone, Debug)]
 struct PageLinks {
-    this: String,
+    current: String,
     previous: Option<String>,
     next: Option<String>,
     last: String,
@@ -38,35 +41,35 @@ impl<'a> Page<'a> {
     /// Page links need an export URL and a profile with a document name. If either is missing, the
     /// first page contains all entries.
     #[must_use]
-    pub fn behind(after: &str, mut catalogue: Catalogue<'a>, profile: Profile) -> Self {
-        let omitted = left_out(std::slice::from_ref(&catalogue), profile);
-        let mut all = std::mem::take(&mut catalogue.entries);
-        all.retain(|item| goes_out(&catalogue, item, profile));
+    pub fn after(after: &str, mut catalog: Catalog<'a>, profile: Profile) -> Self {
+        let omitted = count_omitted_files(std::slice::from_ref(&catalog), profile);
+        let mut all = std::mem::take(&mut catalog.entries);
+        all.retain(|item| is_exported(&catalog, item, profile));
         let total = all.len();
-        let has_address = catalogue.export_url.is_some() && profile.document().is_some();
+        let has_address = catalog.export_url.is_some() && profile.file_stem().is_some();
         let size = if has_address {
             PAGE_ENTRIES
         } else {
             total.max(1)
         };
-        let begin = all.partition_point(|item| slug(item) <= after);
-        let end = total.min(begin + size);
-        let before = |place: usize| {
-            place
+        let start = all.partition_point(|item| slug(item) <= after);
+        let end = total.min(start + size);
+        let cursor_at = |index: usize| {
+            index
                 .checked_sub(1)
                 .map(|last| slug(&all[last]).to_owned())
                 .unwrap_or_default()
         };
         let links = PageLinks {
-            this: after.to_owned(),
-            previous: (begin > 0).then(|| before(begin.saturating_sub(size))),
-            next: (end < total).then(|| before(end)),
-            last: before(total.saturating_sub(1) / size * size),
+            current: after.to_owned(),
+            previous: (start > 0).then(|| cursor_at(start.saturating_sub(size))),
+            next: (end < total).then(|| cursor_at(end)),
+            last: cursor_at(total.saturating_sub(1) / size * size),
             total,
         };
-        catalogue.entries = all.drain(begin..end).collect();
+        catalog.entries = all.drain(start..end).collect();
         Self {
-            catalogue,
+            catalog,
             profile,
             omitted,
             links: Some(links).filter(|_| total > size),
@@ -80,19 +83,19 @@ impl<'a> Page<'a> {
     /// See [`super::export`].
     pub fn write(&self, format: Format) -> Result<Vec<u8>, ExportError> {
         let mut graph = Graph::default();
-        one(&mut graph, &self.catalogue, self.profile);
-        asset::note_omissions(&mut graph, &self.catalogue, self.omitted);
+        add_catalog(&mut graph, &self.catalog, self.profile);
+        asset::note_omissions(&mut graph, &self.catalog, self.omitted);
         if let (Some(links), Some(base), Some(name)) = (
             &self.links,
-            self.catalogue.export_url,
-            self.profile.document(),
+            self.catalog.export_url,
+            self.profile.file_stem(),
         ) {
-            view(
+            add_view(
                 &mut graph,
                 &format!(
                     "{}/dcat/{name}.{}",
                     base.trim_end_matches('/'),
-                    format.ending()
+                    format.extension()
                 ),
                 links,
             );
@@ -105,18 +108,18 @@ fn slug<'i>(item: &'i Item<'_>) -> &'i str {
     item.entry.slug().as_str()
 }
 
-fn goes_out(catalogue: &Catalogue<'_>, item: &Item<'_>, profile: Profile) -> bool {
+fn is_exported(catalog: &Catalog<'_>, item: &Item<'_>, profile: Profile) -> bool {
     match profile {
-        Profile::De3 | Profile::Adms => asset::is_dataset(catalogue, item),
+        Profile::De3 | Profile::Adms => asset::is_dataset(catalog, item),
         Profile::Cpsv => service::is_service(item.entry),
         Profile::Full => true,
     }
 }
 
-fn view(graph: &mut Graph, document: &str, links: &PageLinks) {
-    let address = |after: &str| format!("{document}?after={after}");
-    let view = address(&links.this);
-    graph.a(document, hydra::COLLECTION);
+fn add_view(graph: &mut Graph, document: &str, links: &PageLinks) {
+    let page_url = |after: &str| format!("{document}?after={after}");
+    let view = page_url(&links.current);
+    graph.add_type(document, hydra::COLLECTION);
     graph.typed(
         document,
         hydra::TOTAL_ITEMS,
@@ -124,16 +127,16 @@ fn view(graph: &mut Graph, document: &str, links: &PageLinks) {
         xsd::INTEGER,
     );
     graph.link(document, hydra::VIEW, &view);
-    graph.a(&view, hydra::PARTIAL_COLLECTION_VIEW);
-    graph.link(&view, hydra::FIRST, &address(""));
-    graph.link(&view, hydra::LAST, &address(&links.last));
+    graph.add_type(&view, hydra::PARTIAL_COLLECTION_VIEW);
+    graph.link(&view, hydra::FIRST, &page_url(""));
+    graph.link(&view, hydra::LAST, &page_url(&links.last));
     if let Some(previous) = &links.previous {
-        graph.link(&view, hydra::PREVIOUS, &address(previous));
+        graph.link(&view, hydra::PREVIOUS, &page_url(previous));
     }
     if let Some(next) = &links.next {
-        graph.link(&view, hydra::NEXT, &address(next));
+        graph.link(&view, hydra::NEXT, &page_url(next));
         // Draft Hydra terms, which ckanext-dcat used for pagination until September 2024.
-        graph.a(&view, hydra::PAGED_COLLECTION);
-        graph.link(&view, hydra::NEXT_PAGE, &address(next));
+        graph.add_type(&view, hydra::PAGED_COLLECTION);
+        graph.link(&view, hydra::NEXT_PAGE, &page_url(next));
     }
 }

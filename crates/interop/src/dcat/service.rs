@@ -6,16 +6,12 @@ use kreisnetz_identity::Ags;
 
 use super::graph::Graph;
 use super::names::{self, adms, authority, cpsv, cv, dcat, dct, foaf, kn, skos, xsd};
-use super::{Catalogue, agent};
+use super::{Catalog, agent};
 
 /// Adds the catalog's services to the graph.
-pub(super) fn add(graph: &mut Graph, catalogue: &Catalogue<'_>) {
-    for item in catalogue
-        .entries
-        .iter()
-        .filter(|item| is_service(item.entry))
-    {
-        one(graph, catalogue, item.entry);
+pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
+    for item in catalog.entries.iter().filter(|item| is_service(item.entry)) {
+        add_service(graph, catalog, item.entry);
     }
 }
 
@@ -23,25 +19,25 @@ pub(super) fn is_service(entry: &Entry) -> bool {
     entry.service().is_some()
 }
 
-fn one(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
+fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
     let Some(service) = entry.service() else {
         return;
     };
-    let iri = names::of(catalogue, entry.slug().as_str());
-    graph.a(&iri, cpsv::PUBLIC_SERVICE);
+    let iri = names::entry_in(catalog, entry.slug().as_str());
+    graph.add_type(&iri, cpsv::PUBLIC_SERVICE);
     graph.text(
         &iri,
         dct::IDENTIFIER,
-        &names::identifier(&catalogue.id, entry.slug().as_str()),
+        &names::identifier(&catalog.id, entry.slug().as_str()),
     );
     if let Some(title) = entry.title() {
-        graph.all_words(&iri, dct::TITLE, title);
+        graph.lang_map(&iri, dct::TITLE, title);
     }
-    if let Some(words) = entry.description().or(entry.summary()) {
-        graph.all_words(&iri, dct::DESCRIPTION, words);
+    if let Some(text) = entry.description().or(entry.summary()) {
+        graph.lang_map(&iri, dct::DESCRIPTION, text);
     }
-    status(graph, entry, &iri);
-    graph.link(&iri, cv::HAS_COMPETENT_AUTHORITY, &names::agent(catalogue));
+    add_status(graph, entry, &iri);
+    graph.link(&iri, cv::HAS_COMPETENT_AUTHORITY, &names::agent(catalog));
     for (tag, _) in entry
         .title()
         .into_iter()
@@ -52,15 +48,15 @@ fn one(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
         }
     }
     for keyword in entry.keywords() {
-        graph.words(&iri, dcat::KEYWORD, keyword, "de");
+        graph.lang_text(&iri, dcat::KEYWORD, keyword, "de");
     }
     for term in entry.topics().filter_map(|topic| TOPIC.term(topic)) {
         let area = format!("urn:x-kreisnetz:topic:{}", term.value);
         graph.link(&iri, cv::THEMATIC_AREA, &area);
         graph.concept(&area, term.de, "de");
-        graph.words(&area, skos::PREF_LABEL, term.en, "en");
+        graph.lang_text(&area, skos::PREF_LABEL, term.en, "en");
     }
-    area(graph, catalogue, &service, &iri);
+    add_area(graph, catalog, &service, &iri);
     for key in service.leika() {
         let classified = format!("urn:de:fim:leika:leistung:{key}");
         graph.link(&iri, cv::IS_CLASSIFIED_BY, &classified);
@@ -74,14 +70,14 @@ fn one(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry) {
             xsd::DURATION,
         );
     }
-    channels(graph, catalogue, entry, &iri);
-    fees(graph, catalogue, entry, &iri);
-    contact(graph, catalogue, entry, &iri);
+    add_channels(graph, catalog, entry, &iri);
+    add_fees(graph, catalog, entry, &iri);
+    add_contact(graph, catalog, entry, &iri);
 }
 
 /// Adds the service's status. The EU status table cannot distinguish all service states, so the
 /// exact state is also exported in the kreisnetz vocabulary.
-fn status(graph: &mut Graph, entry: &Entry, iri: &str) {
+fn add_status(graph: &mut Graph, entry: &Entry, iri: &str) {
     let Some(state) = entry.state() else { return };
     let code = match state {
         "planned" | "trial" => "DEVELOP",
@@ -96,62 +92,62 @@ fn status(graph: &mut Graph, entry: &Entry, iri: &str) {
 }
 
 /// Adds the service area, defaulting to the publisher's location.
-fn area(graph: &mut Graph, catalogue: &Catalogue<'_>, service: &ServiceView<'_>, iri: &str) {
-    let named: Vec<Ags> = service
+fn add_area(graph: &mut Graph, catalog: &Catalog<'_>, service: &ServiceView<'_>, iri: &str) {
+    let areas: Vec<Ags> = service
         .area()
         .into_iter()
         .filter_map(|ags| ags.parse().ok())
         .collect();
-    for ags in &named {
-        let place = names::place(*ags);
-        graph.link(iri, dct::SPATIAL, &place);
-        graph.a(&place, dct::LOCATION);
+    for ags in &areas {
+        let location = names::geocoding(*ags);
+        graph.link(iri, dct::SPATIAL, &location);
+        graph.add_type(&location, dct::LOCATION);
     }
-    if named.is_empty() {
-        for place in agent::places(catalogue) {
-            graph.link(iri, dct::SPATIAL, &place);
+    if areas.is_empty() {
+        for location in agent::locations(catalog) {
+            graph.link(iri, dct::SPATIAL, &location);
         }
     }
 }
 
-fn channels(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &str) {
-    let identifier = names::identifier(&catalogue.id, entry.slug().as_str());
+fn add_channels(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry, iri: &str) {
+    let identifier = names::identifier(&catalog.id, entry.slug().as_str());
     let channels = entry
         .service()
         .into_iter()
         .flat_map(|service| service.channels().collect::<Vec<_>>());
-    for (place, (channel, _)) in channels.enumerate() {
-        let name = format!("{iri}#channel-{}", place + 1);
+    for (index, (channel, _)) in channels.enumerate() {
+        let name = format!("{iri}#channel-{}", index + 1);
         graph.link(iri, cv::HAS_CHANNEL, &name);
-        graph.a(&name, cv::CHANNEL);
+        graph.add_type(&name, cv::CHANNEL);
         graph.text(
             &name,
             dct::IDENTIFIER,
-            &format!("{identifier}#channel-{}", place + 1),
+            &format!("{identifier}#channel-{}", index + 1),
         );
         if let Some(term) = CHANNEL.term(channel) {
-            let of = format!("urn:x-kreisnetz:channel:{}", term.value);
-            graph.link(&name, dct::TYPE, &of);
-            graph.concept(&of, term.de, "de");
+            let channel_type = format!("urn:x-kreisnetz:channel:{}", term.value);
+            graph.link(&name, dct::TYPE, &channel_type);
+            graph.concept(&channel_type, term.de, "de");
         }
     }
 }
 
-fn fees(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &str) {
-    let identifier = names::identifier(&catalogue.id, entry.slug().as_str());
+fn add_fees(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry, iri: &str) {
+    let identifier = names::identifier(&catalog.id, entry.slug().as_str());
     let fees = entry
         .service()
         .map(|service| service.fees())
         .unwrap_or_default();
-    for (place, fee) in fees.iter().enumerate() {
+    for (index, fee) in fees.iter().enumerate() {
         let Some(cents) = fee.cents() else { continue };
-        let name = format!("{iri}#cost-{}", place + 1);
+        let name = format!("{iri}#cost-{}", index + 1);
         graph.link(iri, cv::HAS_COST, &name);
-        graph.a(&name, cv::COST);
+        graph.add_type(&name, cv::COST);
         graph.text(
             &name,
             dct::IDENTIFIER,
-            &format!("{identifier}#cost-{}", place + 1),
+            &format!("{identifier}#cost-{}", index + 1),
         );
         graph.typed(
             &name,
@@ -162,14 +158,14 @@ fn fees(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &str) 
         let euro = authority("currency", "EUR");
         graph.link(&name, cv::CURRENCY, &euro);
         graph.concept(&euro, "Euro", "de");
-        if let Some(what) = fee.what() {
-            graph.all_words(&name, dct::DESCRIPTION, what);
+        if let Some(description) = fee.what() {
+            graph.lang_map(&name, dct::DESCRIPTION, description);
         }
     }
 }
 
-fn contact(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &str) {
-    let contact = entry.contact().or_else(|| catalogue.county?.contact());
+fn add_contact(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry, iri: &str) {
+    let contact = entry.contact().or_else(|| catalog.county?.contact());
     let pages: Vec<&str> = entry
         .service()
         .into_iter()
@@ -181,7 +177,7 @@ fn contact(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &st
     }
     let point = format!("{iri}#contact");
     graph.link(iri, cv::CONTACT_POINT, &point);
-    graph.a(&point, cv::CONTACT_POINT_CLASS);
+    graph.add_type(&point, cv::CONTACT_POINT_CLASS);
     if let Some(email) = contact.and_then(|contact| contact.email()) {
         graph.text(&point, cv::EMAIL, email);
     }
@@ -191,6 +187,6 @@ fn contact(graph: &mut Graph, catalogue: &Catalogue<'_>, entry: &Entry, iri: &st
     // CPSV-AP 3.2 channels have no URL property, so export the URLs as contact pages.
     for page in pages {
         graph.link(&point, cv::CONTACT_PAGE, page);
-        graph.a(page, foaf::DOCUMENT);
+        graph.add_type(page, foaf::DOCUMENT);
     }
 }

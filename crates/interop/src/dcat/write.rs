@@ -12,12 +12,15 @@ use super::names::PREFIXES;
 
 /// Serializes the triples in order.
 pub(super) fn write(triples: &[Triple], format: Format) -> io::Result<Vec<u8>> {
-    let bad = |error: oxrdf::IriParseError| io::Error::new(io::ErrorKind::InvalidInput, error);
+    let to_io_error =
+        |error: oxrdf::IriParseError| io::Error::new(io::ErrorKind::InvalidInput, error);
     match format {
         Format::Turtle => {
             let mut serializer = TurtleSerializer::new();
             for (prefix, namespace) in PREFIXES {
-                serializer = serializer.with_prefix(*prefix, *namespace).map_err(bad)?;
+                serializer = serializer
+                    .with_prefix(*prefix, *namespace)
+                    .map_err(to_io_error)?;
             }
             let mut writer = serializer.for_writer(Vec::new());
             for triple in triples {
@@ -28,7 +31,9 @@ pub(super) fn write(triples: &[Triple], format: Format) -> io::Result<Vec<u8>> {
         Format::RdfXml => {
             let mut serializer = RdfXmlSerializer::new();
             for (prefix, namespace) in PREFIXES {
-                serializer = serializer.with_prefix(*prefix, *namespace).map_err(bad)?;
+                serializer = serializer
+                    .with_prefix(*prefix, *namespace)
+                    .map_err(to_io_error)?;
             }
             let mut writer = serializer.for_writer(Vec::new());
             for triple in triples {
@@ -39,7 +44,9 @@ pub(super) fn write(triples: &[Triple], format: Format) -> io::Result<Vec<u8>> {
         Format::JsonLd => {
             let mut serializer = JsonLdSerializer::new();
             for (prefix, namespace) in PREFIXES {
-                serializer = serializer.with_prefix(*prefix, *namespace).map_err(bad)?;
+                serializer = serializer
+                    .with_prefix(*prefix, *namespace)
+                    .map_err(to_io_error)?;
             }
             let mut writer = serializer.for_writer(Vec::new());
             for triple in triples {

@@ -5,10 +5,10 @@ use kreisnetz_entries::language::LangMap;
 
 use super::document::Node;
 use super::draft::{Draft, Software};
-use super::language::Words;
+use super::language::Translations;
 use super::mapping;
 use super::origin::{Context, Origin};
-use super::persons::Persons;
+use super::persons::PersonalData;
 use super::reader::Reader;
 
 /// Returns whether the entry still contains every value imported from `file`.
@@ -16,95 +16,98 @@ use super::reader::Reader;
 /// The entry may have additional values, such as a German translation. Topics and keywords are
 /// ignored, since publiccode.yml has no equivalent. Returns `false` if the file cannot be parsed.
 #[must_use]
-pub fn still_says(entry: &Entry, file: &[u8]) -> bool {
+pub fn matches_file(entry: &Entry, file: &[u8]) -> bool {
     let (Ok((root, _)), Some(asset)) = (Node::parse(file), entry.asset()) else {
         return false;
     };
-    let persons = Persons::find(&root, None);
+    let persons = PersonalData::find(&root, None);
     let mut reader = Reader {
-        persons: &persons,
+        personal_data: &persons,
         findings: Default::default(),
     };
-    let said = mapping::map(&mut reader, &root, &Origin::default(), &Context::default()).draft;
-    says_texts(entry, &said)
-        && says_facts(entry, &asset, &said)
-        && says_software(&asset, &said.software)
+    let imported = mapping::map(&mut reader, &root, &Origin::default(), &Context::default()).draft;
+    texts_match(entry, &imported)
+        && facts_match(entry, &asset, &imported)
+        && software_matches(&asset, &imported.software)
 }
 
-fn says_texts(entry: &Entry, said: &Draft) -> bool {
+fn texts_match(entry: &Entry, imported: &Draft) -> bool {
     let features = entry
         .asset()
         .map(|asset| asset.features())
         .unwrap_or_default();
-    says(entry.title(), &said.title)
-        && says(entry.summary(), &said.summary)
-        && says(entry.description(), &said.description)
-        && (said.features.is_empty() || features.len() == said.features.len())
-        && said
+    text_matches(entry.title(), &imported.title)
+        && text_matches(entry.summary(), &imported.summary)
+        && text_matches(entry.description(), &imported.description)
+        && (imported.features.is_empty() || features.len() == imported.features.len())
+        && imported
             .features
             .iter()
             .zip(features)
-            .all(|(said, feature)| says(Some(feature), said))
+            .all(|(imported, feature)| text_matches(Some(feature), imported))
 }
 
 /// Compares texts, ignoring that redacted files and drafts use different redaction markers.
-fn says(text: Option<LangMap<'_>>, said: &Words) -> bool {
-    let marked = |text: &str| text.replace("[…]", "…");
-    said.iter().all(|(language, said)| {
+fn text_matches(text: Option<LangMap<'_>>, imported: &Translations) -> bool {
+    let unify_markers = |text: &str| text.replace("[…]", "…");
+    imported.iter().all(|(language, imported)| {
         text.and_then(|text| text.get(language.code()))
-            .is_some_and(|text| marked(text) == marked(said))
+            .is_some_and(|text| unify_markers(text) == unify_markers(imported))
     })
 }
 
-fn says_facts(entry: &Entry, asset: &AssetView<'_>, said: &Draft) -> bool {
+fn facts_match(entry: &Entry, asset: &AssetView<'_>, imported: &Draft) -> bool {
     let has_link = |rel: &str, url: &str| {
         entry
             .links()
             .any(|link: Link<'_>| link.rel() == Some(rel) && link.url() == Some(url))
     };
-    let (form, until) = asset.maintenance().unzip();
+    let (kind, until) = asset.maintenance().unzip();
     let (until, released) = (
-        until.flatten().map(|day| day.to_string()),
-        asset.released().map(|day| day.to_string()),
+        until.flatten().map(|date| date.to_string()),
+        asset.released().map(|date| date.to_string()),
     );
-    let maintenance = said.maintenance.as_ref().is_none_or(|said| {
-        form == Some(said.form)
-            && keeps(said.until.as_deref(), until.as_deref())
-            && keeps(said.by.as_deref(), asset.maintainer_name())
+    let maintenance = imported.maintenance.as_ref().is_none_or(|imported| {
+        kind == Some(imported.kind)
+            && absent_or_equal(imported.until.as_deref(), until.as_deref())
+            && absent_or_equal(imported.by.as_deref(), asset.maintainer_name())
     });
     maintenance
-        && keeps(said.state, entry.state())
-        && keeps(said.licence.as_deref(), asset.licence())
-        && keeps(said.copyright.as_deref(), asset.copyright())
-        && keeps(said.version.as_deref(), asset.version())
-        && keeps(said.released.as_deref(), released.as_deref())
-        && keeps(said.repository.as_deref(), asset.repository())
-        && said.links.iter().all(|link| has_link(link.rel, &link.url))
+        && absent_or_equal(imported.state, entry.state())
+        && absent_or_equal(imported.licence.as_deref(), asset.licence())
+        && absent_or_equal(imported.copyright.as_deref(), asset.copyright())
+        && absent_or_equal(imported.version.as_deref(), asset.version())
+        && absent_or_equal(imported.released.as_deref(), released.as_deref())
+        && absent_or_equal(imported.repository.as_deref(), asset.repository())
+        && imported
+            .links
+            .iter()
+            .all(|link| has_link(link.rel, &link.url))
 }
 
-fn says_software(asset: &AssetView<'_>, said: &Software) -> bool {
+fn software_matches(asset: &AssetView<'_>, imported: &Software) -> bool {
     let Some(software) = asset.software() else {
         return false;
     };
     let lists = [
-        ("platforms", &said.platforms),
-        ("categories", &said.categories),
-        ("languages", &said.languages),
-        ("depends_on", &said.depends_on),
+        ("platforms", &imported.platforms),
+        ("categories", &imported.categories),
+        ("languages", &imported.languages),
+        ("depends_on", &imported.depends_on),
     ];
-    keeps(said.form, software.text("type"))
-        && keeps(
-            said.localisation_ready,
+    absent_or_equal(imported.kind, software.text("type"))
+        && absent_or_equal(
+            imported.localisation_ready,
             software
                 .get("localisation_ready")
                 .and_then(|ready| ready.as_bool()),
         )
-        && lists.iter().all(|(key, said)| {
-            said.is_empty() || software.texts(key).eq(said.iter().map(String::as_str))
+        && lists.iter().all(|(key, imported)| {
+            imported.is_empty() || software.texts(key).eq(imported.iter().map(String::as_str))
         })
 }
 
 /// Whether the file's value is absent or equals the entry's value.
-fn keeps<T: PartialEq>(said: Option<T>, value: Option<T>) -> bool {
-    said.is_none() || said == value
+fn absent_or_equal<T: PartialEq>(imported: Option<T>, value: Option<T>) -> bool {
+    imported.is_none() || imported == value
 }

@@ -161,7 +161,7 @@ pub(crate) fn software_type(text: &str) -> Option<&'static str> {
 
 /// Returns the scope that best matches a topic.
 pub(crate) fn scope(topic: &str) -> Option<&'static str> {
-    let chosen = match topic {
+    let preferred = match topic {
         "administration" => Some("local-authorities"),
         "safety" => Some("security"),
         "culture-tourism" => Some("culture"),
@@ -169,10 +169,10 @@ pub(crate) fn scope(topic: &str) -> Option<&'static str> {
         "community" => Some("society"),
         _ => None,
     };
-    chosen.or_else(|| {
+    preferred.or_else(|| {
         SCOPES
             .iter()
-            .find(|(_, of)| *of == topic)
+            .find(|(_, mapped)| *mapped == topic)
             .map(|(scope, _)| *scope)
     })
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, Span};
 
-use super::refusal::{BYTES_MAX, DEPTH_MAX, Mark, Reason, Refused};
+use super::error::{BYTES_MAX, DEPTH_MAX, Mark, ParseError, ParseErrorKind};
 
 /// A YAML value and its source position.
 #[derive(Clone, Debug)]
@@ -41,7 +41,7 @@ pub(crate) struct Pair {
     pub(crate) key: Node,
     pub(crate) value: Node,
     /// Whether this duplicates an earlier key. The first occurrence wins.
-    pub(crate) repeated: bool,
+    pub(crate) is_duplicate: bool,
 }
 
 impl Node {
@@ -51,21 +51,21 @@ impl Node {
     ///
     /// Fails if the file exceeds the size or depth limit, is not valid UTF-8 or YAML, contains
     /// anchors or multiple documents, or is not a mapping.
-    pub fn parse(bytes: &[u8]) -> Result<(Self, &str), Refused> {
+    pub fn parse(bytes: &[u8]) -> Result<(Self, &str), ParseError> {
         if bytes.len() > BYTES_MAX {
-            return Err(Refused::at(
+            return Err(ParseError::at(
                 Mark::START,
-                Reason::TooLarge { bytes: bytes.len() },
+                ParseErrorKind::TooLarge { bytes: bytes.len() },
             ));
         }
         let source = std::str::from_utf8(bytes).map_err(|error| {
             let valid = String::from_utf8_lossy(&bytes[..error.valid_up_to()]);
-            Refused::at(end_of(&valid), Reason::NotUtf8)
+            ParseError::at(end_of(&valid), ParseErrorKind::NotUtf8)
         })?;
         let root = Builder::default().build(source)?;
         match root.value {
             Value::Map(_) => Ok((root, source)),
-            _ => Err(Refused::at(root.at, Reason::NotMapping)),
+            _ => Err(ParseError::at(root.at, ParseErrorKind::NotMapping)),
         }
     }
 
@@ -134,12 +134,12 @@ fn mark(line: usize, column: usize) -> Mark {
 }
 
 /// The parser counts columns from 0.
-fn place(marker: &Marker) -> Mark {
+fn mark_from_marker(marker: &Marker) -> Mark {
     mark(marker.line(), marker.col() + 1)
 }
 
 /// A collection that is still being parsed.
-struct Open {
+struct OpenCollection {
     at: Mark,
     start: usize,
     value: Value,
@@ -149,39 +149,39 @@ struct Open {
 
 #[derive(Default)]
 struct Builder {
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     root: Option<Node>,
     documents: usize,
 }
 
 impl Builder {
-    fn build(mut self, source: &str) -> Result<Node, Refused> {
+    fn build(mut self, source: &str) -> Result<Node, ParseError> {
         let mut options = granit_parser::options! { flow_nesting_limit: DEPTH_MAX + 1, block_nesting_limit: DEPTH_MAX + 1 };
         options.set_emit_comments(false);
         for next in Parser::new_from_str_with_options(source, options) {
-            let (event, span) = next.map_err(|error| refusal(&error))?;
+            let (event, span) = next.map_err(|error| convert_error(&error))?;
             self.event(event, &span)?;
         }
         self.root
-            .ok_or(Refused::at(Mark::START, Reason::NotMapping))
+            .ok_or(ParseError::at(Mark::START, ParseErrorKind::NotMapping))
     }
 
-    fn event(&mut self, event: Event<'_>, span: &Span) -> Result<(), Refused> {
-        let at = place(&span.start);
+    fn event(&mut self, event: Event<'_>, span: &Span) -> Result<(), ParseError> {
+        let at = mark_from_marker(&span.start);
         if event.is_alias() || event.anchor_id().is_some() {
-            return Err(Refused::at(at, Reason::Alias));
+            return Err(ParseError::at(at, ParseErrorKind::Alias));
         }
         match event {
             Event::DocumentStart(..) => {
                 self.documents += 1;
                 if self.documents > 1 {
-                    return Err(Refused::at(at, Reason::SeveralDocuments));
+                    return Err(ParseError::at(at, ParseErrorKind::MultipleDocuments));
                 }
             }
             Event::Scalar(text, style, ..) => {
                 let value = Value::Scalar {
                     text: text.into_owned(),
-                    style: written(style),
+                    style: convert_style(style),
                 };
                 self.close(Node {
                     at,
@@ -197,11 +197,11 @@ impl Builder {
         Ok(())
     }
 
-    fn descend(&mut self, at: Mark, span: &Span, value: Value) -> Result<(), Refused> {
+    fn descend(&mut self, at: Mark, span: &Span, value: Value) -> Result<(), ParseError> {
         if self.open.len() >= DEPTH_MAX {
-            return Err(Refused::at(at, Reason::TooDeep));
+            return Err(ParseError::at(at, ParseErrorKind::TooDeep));
         }
-        self.open.push(Open {
+        self.open.push(OpenCollection {
             at,
             start: range(span).start,
             value,
@@ -215,7 +215,7 @@ impl Builder {
             return;
         };
         if let Value::Map(pairs) = &mut open.value {
-            mark_repeated(pairs);
+            mark_duplicates(pairs);
         }
         let end = range(span).end.max(open.start);
         self.close(Node {
@@ -237,7 +237,7 @@ impl Builder {
                 Some(key) => pairs.push(Pair {
                     key,
                     value: node,
-                    repeated: false,
+                    is_duplicate: false,
                 }),
             },
             Value::Scalar { .. } => {}
@@ -245,17 +245,17 @@ impl Builder {
     }
 }
 
-fn mark_repeated(pairs: &mut [Pair]) {
+fn mark_duplicates(pairs: &mut [Pair]) {
     let mut seen = BTreeSet::new();
     for pair in pairs {
-        pair.repeated = pair
+        pair.is_duplicate = pair
             .key
             .text()
             .is_some_and(|name| !seen.insert(name.to_owned()));
     }
 }
 
-const fn written(style: ScalarStyle) -> Style {
+const fn convert_style(style: ScalarStyle) -> Style {
     match style {
         ScalarStyle::Plain => Style::Plain,
         ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted => Style::Quoted,
@@ -267,13 +267,13 @@ fn range(span: &Span) -> Range<usize> {
     span.byte_range().unwrap_or_default()
 }
 
-fn refusal(error: &ScanError) -> Refused {
+fn convert_error(error: &ScanError) -> ParseError {
     let reason = match error.kind() {
-        ErrorKind::RecursionLimitExceeded => Reason::TooDeep,
-        ErrorKind::UnknownAnchor => Reason::Alias,
-        _ => Reason::NotYaml(error.info()),
+        ErrorKind::RecursionLimitExceeded => ParseErrorKind::TooDeep,
+        ErrorKind::UnknownAnchor => ParseErrorKind::Alias,
+        _ => ParseErrorKind::NotYaml(error.info()),
     };
-    Refused::at(place(error.marker()), reason)
+    ParseError::at(mark_from_marker(error.marker()), reason)
 }
 
 #[cfg(test)]
@@ -281,7 +281,7 @@ fn refusal(error: &ScanError) -> Refused {
 mod tests {
     use super::*;
 
-    fn refused(bytes: &[u8]) -> Refused {
+    fn parse_error(bytes: &[u8]) -> ParseError {
         Node::parse(bytes).unwrap_err()
     }
 
@@ -303,7 +303,7 @@ mod tests {
     fn first_duplicate_key_wins() {
         let (root, _) = Node::parse(b"name: Uelzen\nname: Coesfeld\n").unwrap();
         assert_eq!(root.child("name").and_then(Node::text), Some("Uelzen"));
-        assert!(root.pairs()[1].repeated);
+        assert!(root.pairs()[1].is_duplicate);
     }
 
     #[test]
@@ -326,8 +326,8 @@ mod tests {
         assert!(Node::parse(&file).is_ok());
         file.push(b'x');
         assert_eq!(
-            refused(&file).reason,
-            Reason::TooLarge {
+            parse_error(&file).reason,
+            ParseErrorKind::TooLarge {
                 bytes: BYTES_MAX + 1
             }
         );
@@ -344,47 +344,51 @@ mod tests {
         };
         assert!(Node::parse(nested(DEPTH_MAX - 3).as_bytes()).is_ok());
         assert_eq!(
-            refused(nested(DEPTH_MAX - 2).as_bytes()).reason,
-            Reason::TooDeep
+            parse_error(nested(DEPTH_MAX - 2).as_bytes()).reason,
+            ParseErrorKind::TooDeep
         );
         assert_eq!(
-            refused("[".repeat(100_000).as_bytes()).reason,
-            Reason::TooDeep
+            parse_error("[".repeat(100_000).as_bytes()).reason,
+            ParseErrorKind::TooDeep
         );
         assert_eq!(
-            refused("- ".repeat(100_000).as_bytes()).reason,
-            Reason::TooDeep
+            parse_error("- ".repeat(100_000).as_bytes()).reason,
+            ParseErrorKind::TooDeep
         );
     }
 
     #[test]
     fn rejects_anchors_and_aliases() {
         assert_eq!(
-            refused(b"name: x\na: &a [1]\nb: *a\n").reason,
-            Reason::Alias
+            parse_error(b"name: x\na: &a [1]\nb: *a\n").reason,
+            ParseErrorKind::Alias
         );
         assert_eq!(
-            refused(b"a: *unknown\n"),
-            Refused {
+            parse_error(b"a: *unknown\n"),
+            ParseError {
                 line: 1,
                 column: 4,
-                reason: Reason::Alias
+                reason: ParseErrorKind::Alias
             }
         );
-        assert_eq!(refused(b"a: 1\n<<: *a\n").reason, Reason::Alias);
+        assert_eq!(parse_error(b"a: 1\n<<: *a\n").reason, ParseErrorKind::Alias);
     }
 
     #[test]
     fn requires_single_mapping() {
         for file in [&b""[..], b"# only a comment\n", b"- a\n- b\n", b"text\n"] {
-            assert_eq!(refused(file).reason, Reason::NotMapping, "{file:?}");
+            assert_eq!(
+                parse_error(file).reason,
+                ParseErrorKind::NotMapping,
+                "{file:?}"
+            );
         }
         assert_eq!(
-            refused(b"a: 1\n---\nb: 2\n"),
-            Refused {
+            parse_error(b"a: 1\n---\nb: 2\n"),
+            ParseError {
                 line: 2,
                 column: 1,
-                reason: Reason::SeveralDocuments
+                reason: ParseErrorKind::MultipleDocuments
             }
         );
     }
@@ -392,15 +396,15 @@ mod tests {
     #[test]
     fn reports_position_of_invalid_utf8() {
         assert_eq!(
-            refused(b"name: a\nurl: \xff\n"),
-            Refused {
+            parse_error(b"name: a\nurl: \xff\n"),
+            ParseError {
                 line: 2,
                 column: 6,
-                reason: Reason::NotUtf8
+                reason: ParseErrorKind::NotUtf8
             }
         );
         assert_eq!(
-            refused(
+            parse_error(
                 "name: x\n"
                     .encode_utf16()
                     .flat_map(u16::to_le_bytes)
@@ -414,8 +418,11 @@ mod tests {
 
     #[test]
     fn reports_line_of_bad_indentation() {
-        let refused = refused(b"description:\n  en:\n    longDescription: |\n      One line.\n     Two.\n    features: []\n");
-        assert!(matches!(refused.reason, Reason::NotYaml(_)), "{refused:?}");
-        assert_eq!(refused.line, 5, "{refused:?}");
+        let parse_error = parse_error(b"description:\n  en:\n    longDescription: |\n      One line.\n     Two.\n    features: []\n");
+        assert!(
+            matches!(parse_error.reason, ParseErrorKind::NotYaml(_)),
+            "{parse_error:?}"
+        );
+        assert_eq!(parse_error.line, 5, "{parse_error:?}");
     }
 }

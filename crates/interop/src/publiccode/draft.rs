@@ -1,13 +1,13 @@
 //! The asset fields that can be imported from a publiccode.yml.
 
-use super::language::Words;
+use super::language::Translations;
 
 /// Imported asset fields. Missing values are empty or `None`.
 #[derive(Debug, Default)]
 pub(crate) struct Draft {
-    pub(crate) title: Words,
-    pub(crate) summary: Words,
-    pub(crate) description: Words,
+    pub(crate) title: Translations,
+    pub(crate) summary: Translations,
+    pub(crate) description: Translations,
     pub(crate) topics: Vec<String>,
     pub(crate) keywords: Vec<String>,
     pub(crate) links: Vec<Link>,
@@ -20,7 +20,7 @@ pub(crate) struct Draft {
     pub(crate) released: Option<String>,
     pub(crate) repository: Option<String>,
     pub(crate) same_as: Vec<String>,
-    pub(crate) features: Vec<Words>,
+    pub(crate) features: Vec<Translations>,
     pub(crate) standards: Vec<String>,
     pub(crate) leika: Vec<String>,
     pub(crate) maintenance: Option<Maintenance>,
@@ -36,7 +36,7 @@ pub(crate) struct Link {
 
 #[derive(Debug)]
 pub(crate) struct Maintenance {
-    pub(crate) form: &'static str,
+    pub(crate) kind: &'static str,
     pub(crate) until: Option<String>,
     pub(crate) by: Option<String>,
 }
@@ -46,13 +46,13 @@ pub(crate) struct Maintenance {
 pub(crate) struct File {
     pub(crate) path: String,
     pub(crate) role: &'static str,
-    pub(crate) beside: bool,
+    pub(crate) available: bool,
 }
 
 #[derive(Debug, Default)]
 pub(crate) struct Software {
     pub(crate) platforms: Vec<String>,
-    pub(crate) form: Option<&'static str>,
+    pub(crate) kind: Option<&'static str>,
     pub(crate) categories: Vec<String>,
     pub(crate) languages: Vec<String>,
     pub(crate) localisation_ready: Option<bool>,

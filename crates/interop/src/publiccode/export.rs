@@ -4,7 +4,7 @@
 //! standard are omitted. So are dependencies, because entries do not record which ones are open
 //! source.
 //!
-//! This module is not used while an imported file [still matches](super::still_says()) its entry.
+//! This module is not used while an imported file [still matches](super::matches_file()) its entry.
 //! In that case the original file is exported.
 
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ const USED_BY_MAX: usize = 100;
 
 /// Export data that is not part of the entry: its publisher, users and contractor.
 #[derive(Clone, Copy, Debug)]
-pub struct Around<'a> {
+pub struct ExportContext<'a> {
     pub id: PublisherId,
     /// `None` for partners.
     pub ags: Option<Ags>,
@@ -38,24 +38,24 @@ pub struct Around<'a> {
 
 /// Error exporting an entry as publiccode.yml.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum NoPubliccode {
+pub enum ExportError {
     /// The entry is not a software asset.
     #[error("only software has a publiccode.yml")]
-    NoSoftware,
+    NotSoftware,
     /// The entry is a mirror. An export would wrongly name its publisher as the author.
-    #[error("it is mirrored; the maker's file lies in its repository")]
+    #[error("entry is a mirror; the original file is in its repository")]
     Mirrored,
     /// The entry has no repository, which the standard requires.
-    #[error("it names no repository")]
+    #[error("entry has no repository")]
     NoRepository,
     /// Contract maintenance lacks the contractor or the end date.
-    #[error("its maintenance by contract names no organisation, or no end")]
+    #[error("maintenance contract lacks a contractor or an end date")]
     NoContractor,
     /// No contact is available.
-    #[error("no office is named that answers")]
+    #[error("entry has no contact")]
     NoContact,
     /// None of the listed languages is a valid language tag.
-    #[error("its languages are no language tags")]
+    #[error("entry has no valid language tag")]
     NoLanguage,
 }
 
@@ -63,15 +63,15 @@ pub enum NoPubliccode {
 ///
 /// # Errors
 ///
-/// Returns [`NoPubliccode`] if the entry is a mirror, is not software, or lacks a value for a
+/// Returns [`ExportError`] if the entry is a mirror, is not software, or lacks a value for a
 /// required key.
-pub fn export(entry: &Entry, around: &Around<'_>) -> Result<String, NoPubliccode> {
+pub fn export(entry: &Entry, context: &ExportContext<'_>) -> Result<String, ExportError> {
     if entry.mirror().is_some() {
-        return Err(NoPubliccode::Mirrored);
+        return Err(ExportError::Mirrored);
     }
-    let file = file(entry, around)?;
+    let file = file(entry, context)?;
     // Not expected to fail, since all fields are representable in YAML.
-    serde_saphyr::to_string(&file).map_err(|_| NoPubliccode::NoSoftware)
+    serde_saphyr::to_string(&file).map_err(|_| ExportError::NotSoftware)
 }
 
 #[derive(Serialize)]
@@ -177,13 +177,13 @@ struct Localisation<'a> {
     available_languages: Vec<&'a str>,
 }
 
-fn file<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<File<'a>, NoPubliccode> {
-    let asset = entry.asset().ok_or(NoPubliccode::NoSoftware)?;
-    let software = asset.software().ok_or(NoPubliccode::NoSoftware)?;
+fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, ExportError> {
+    let asset = entry.asset().ok_or(ExportError::NotSoftware)?;
+    let software = asset.software().ok_or(ExportError::NotSoftware)?;
     let (_, name) = entry
         .title()
         .and_then(|title| title.best("de"))
-        .ok_or(NoPubliccode::NoSoftware)?;
+        .ok_or(ExportError::NotSoftware)?;
     let link = |rel: &str| {
         entry
             .links()
@@ -195,28 +195,28 @@ fn file<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<File<'a>, NoPublicc
         .filter(|language| formats::is_language(language))
         .collect();
     if languages.is_empty() {
-        return Err(NoPubliccode::NoLanguage);
+        return Err(ExportError::NoLanguage);
     }
     let scope: Vec<&'static str> = entry.topics().filter_map(categories::scope).collect();
     Ok(File {
         publiccode_yml_version: VERSION,
         name,
-        url: asset.repository().ok_or(NoPubliccode::NoRepository)?,
+        url: asset.repository().ok_or(ExportError::NoRepository)?,
         landing_url: link("homepage"),
         is_based_on: asset.based_on_urls(),
         software_version: asset.version(),
-        release_date: asset.released().map(|day| day.to_string()),
-        logo: files_of(entry, "logo", formats::LOGO).next(),
+        release_date: asset.released().map(|date| date.to_string()),
+        logo: files_with_role(entry, "logo", formats::LOGO_EXTENSIONS).next(),
         platforms: software.texts("platforms").collect(),
         categories: software
             .texts("categories")
             .filter_map(categories::category)
             .collect(),
         organisation: Organisation {
-            uri: organisation(around),
-            name: around.name,
+            uri: organisation(context),
+            name: context.name,
         },
-        used_by: around
+        used_by: context
             .used_by
             .iter()
             .map(String::as_str)
@@ -224,14 +224,14 @@ fn file<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<File<'a>, NoPublicc
             .collect(),
         roadmap: link("roadmap"),
         development_status: status(entry.state()),
-        software_type: software.text("type").ok_or(NoPubliccode::NoSoftware)?,
+        software_type: software.text("type").ok_or(ExportError::NotSoftware)?,
         intended_audience: (!scope.is_empty()).then_some(Audience { scope }),
         description: descriptions(entry, name),
         legal: Legal {
             license: asset.licence().unwrap_or_default(),
             main_copyright_owner: asset.copyright(),
         },
-        maintenance: maintenance(entry, around)?,
+        maintenance: maintenance(entry, context)?,
         localisation: Localisation {
             localisation_ready: software
                 .get("localisation_ready")
@@ -243,10 +243,10 @@ fn file<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<File<'a>, NoPublicc
 }
 
 /// Returns the organisation URI: the DCAT-AP.de geocoding IRI, or a kreisnetz URN for partners.
-fn organisation(around: &Around<'_>) -> String {
-    match around.ags {
-        Some(ags) => crate::dcat::names::place(ags),
-        None => format!("urn:x-kreisnetz:{}", around.id),
+fn organisation(context: &ExportContext<'_>) -> String {
+    match context.ags {
+        Some(ags) => crate::dcat::names::geocoding(ags),
+        None => format!("urn:x-kreisnetz:{}", context.id),
     }
 }
 
@@ -261,16 +261,16 @@ fn status(state: Option<&str>) -> &'static str {
 }
 
 /// Returns the paths of files with the given role and one of the given extensions.
-fn files_of<'a>(
+fn files_with_role<'a>(
     entry: &'a Entry,
     role: &'static str,
-    endings: &'static [&'static str],
+    extensions: &'static [&'static str],
 ) -> impl Iterator<Item = &'a str> {
     let files = entry.asset().into_iter().flat_map(|asset| asset.files());
     files
         .filter(move |file| file.role() == Some(role))
         .filter_map(|file| file.path())
-        .filter(|path| formats::ends_in(path, endings))
+        .filter(|path| formats::has_extension(path, extensions))
 }
 
 /// Returns a section for each language that has both a summary and a description. The standard does
@@ -283,7 +283,7 @@ fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Descri
             .filter(move |link| link.rel() == Some(rel))
             .filter_map(|link: Link<'a>| link.url())
     };
-    let described = |language: &'a str, short: &'a str, long: &'a str| {
+    let section = |language: &'a str, short: &'a str, long: &'a str| {
         let features = entry
             .asset()
             .map(|asset| asset.features())
@@ -308,29 +308,33 @@ fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Descri
             } else {
                 features
             },
-            screenshots: files_of(entry, "screenshot", formats::SCREENSHOT).collect(),
+            screenshots: files_with_role(entry, "screenshot", formats::SCREENSHOT_EXTENSIONS)
+                .collect(),
             videos: links("video").collect(),
         };
         (language, text)
     };
     let languages = description.into_iter().flat_map(|texts| texts.iter());
     languages
-        .filter_map(|(language, long)| Some(described(language, summary?.get(language)?, long)))
+        .filter_map(|(language, long)| Some(section(language, summary?.get(language)?, long)))
         .collect()
 }
 
-fn maintenance<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<Maintenance<'a>, NoPubliccode> {
-    let asset = entry.asset().ok_or(NoPubliccode::NoSoftware)?;
-    let (form, until) = asset.maintenance().ok_or(NoPubliccode::NoSoftware)?;
+fn maintenance<'a>(
+    entry: &'a Entry,
+    context: &ExportContext<'a>,
+) -> Result<Maintenance<'a>, ExportError> {
+    let asset = entry.asset().ok_or(ExportError::NotSoftware)?;
+    let (form, until) = asset.maintenance().ok_or(ExportError::NotSoftware)?;
     let office = || {
         let contact = entry
             .contact()
-            .or(around.contact)
-            .ok_or(NoPubliccode::NoContact)?;
+            .or(context.contact)
+            .ok_or(ExportError::NoContact)?;
         let (_, name) = contact
             .role()
             .and_then(|role| role.best("de"))
-            .ok_or(NoPubliccode::NoContact)?;
+            .ok_or(ExportError::NoContact)?;
         Ok(Office {
             name,
             email: contact.email(),
@@ -339,9 +343,9 @@ fn maintenance<'a>(entry: &'a Entry, around: &Around<'a>) -> Result<Maintenance<
     };
     Ok(match form {
         "contract" => {
-            let (Some(name), Some(until)) = (asset.maintainer_name().or(around.contractor), until)
+            let (Some(name), Some(until)) = (asset.maintainer_name().or(context.contractor), until)
             else {
-                return Err(NoPubliccode::NoContractor);
+                return Err(ExportError::NoContractor);
             };
             Maintenance {
                 form,

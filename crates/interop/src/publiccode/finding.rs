@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_entries::text::clean_line;
 
-use super::refusal::Mark;
+use super::error::Mark;
 
 /// Maximum number of findings per file. Any excess is counted in a final `findings_more`.
 pub const FINDINGS_MAX: usize = 500;
@@ -225,7 +225,7 @@ slugs! {
 #[derive(Debug, Default)]
 pub(crate) struct Findings {
     list: Vec<Finding>,
-    beyond: usize,
+    omitted: usize,
 }
 
 impl Findings {
@@ -238,7 +238,7 @@ impl Findings {
         args: &[(&'static str, String)],
     ) {
         if self.list.len() >= FINDINGS_MAX {
-            self.beyond += 1;
+            self.omitted += 1;
             return;
         }
         let args = args
@@ -256,12 +256,12 @@ impl Findings {
     }
 
     /// Returns the findings sorted by position.
-    pub(crate) fn sorted(mut self) -> Vec<Finding> {
+    pub(crate) fn into_sorted(mut self) -> Vec<Finding> {
         self.list
             .sort_by(|a, b| (a.line, a.column, a.slug).cmp(&(b.line, b.column, b.slug)));
-        if self.beyond > 0 {
+        if self.omitted > 0 {
             let line = self.list.last().map_or(1, |last| last.line);
-            let args = BTreeMap::from([("count", self.beyond.to_string())]);
+            let args = BTreeMap::from([("count", self.omitted.to_string())]);
             self.list.push(Finding {
                 line,
                 column: 1,
@@ -311,7 +311,7 @@ mod tests {
         for _ in 0..FINDINGS_MAX + 3 {
             findings.push(Mark::START, Level::Note, "usedBy", slug::EMPTY_VALUE, &[]);
         }
-        let list = findings.sorted();
+        let list = findings.into_sorted();
         assert_eq!(list.len(), FINDINGS_MAX + 1);
         let last = list
             .last()

@@ -9,12 +9,12 @@ use language_tags::LanguageTag;
 use oxrdf::NamedNode;
 
 /// Allowed logo file extensions.
-pub(super) const LOGO: &[&str] = &[".svg", ".svgz", ".png"];
+pub(super) const LOGO_EXTENSIONS: &[&str] = &[".svg", ".svgz", ".png"];
 /// Allowed screenshot file extensions.
-pub(super) const SCREENSHOT: &[&str] = &[".png", ".jpg", ".jpeg"];
+pub(super) const SCREENSHOT_EXTENSIONS: &[&str] = &[".png", ".jpg", ".jpeg"];
 
 /// Top-level media types (<https://www.iana.org/assignments/top-level-media-types/>).
-const MEDIA: &[&str] = &[
+const TOP_LEVEL_MEDIA_TYPES: &[&str] = &[
     "application",
     "audio",
     "example",
@@ -31,13 +31,13 @@ const MEDIA: &[&str] = &[
 const MEDIA_NAME_MAX: usize = 127;
 
 /// Whether `text` is an absolute HTTP(S) URL.
-pub(super) fn is_web_address(text: &str) -> bool {
-    matches!(scheme(text), Some("http" | "https" | "HTTP" | "HTTPS")) && is_address(text)
+pub(super) fn is_http_url(text: &str) -> bool {
+    matches!(scheme(text), Some("http" | "https" | "HTTP" | "HTTPS")) && is_absolute_url(text)
 }
 
 /// Whether `text` is an absolute URL whose host is a dotted name or an IP address. Accepts any
 /// scheme, since repositories also use `git`, `ssh` or `svn`.
-pub(super) fn is_address(text: &str) -> bool {
+pub(super) fn is_absolute_url(text: &str) -> bool {
     let Some((_, rest)) = text.split_once("://").filter(|_| scheme(text).is_some()) else {
         return false;
     };
@@ -48,15 +48,15 @@ pub(super) fn is_address(text: &str) -> bool {
         .next()
         .unwrap_or_default()
         .trim_end_matches('.');
-    let named = name.contains('.') && name.split('.').all(|label| !label.is_empty());
-    (named || host.starts_with('[')) && !rest.contains(char::is_whitespace)
+    let is_dotted_name = name.contains('.') && name.split('.').all(|label| !label.is_empty());
+    (is_dotted_name || host.starts_with('[')) && !rest.contains(char::is_whitespace)
 }
 
 /// Whether `text` is a URI (RFC 3986). HTTP(S) URIs must have a host, and URNs a namespace and a
 /// name (RFC 8141).
-pub(super) fn is_identifier(text: &str) -> bool {
+pub(super) fn is_uri(text: &str) -> bool {
     let specific = match scheme(text).map(str::to_ascii_lowercase).as_deref() {
-        Some("http" | "https") => is_web_address(text),
+        Some("http" | "https") => is_http_url(text),
         Some("urn") => {
             text.splitn(3, ':')
                 .skip(1)
@@ -93,7 +93,7 @@ pub(super) fn is_media_type(text: &str) -> bool {
                 .all(|byte| byte.is_ascii_alphanumeric() || b"!#$&-^_.+".contains(&byte))
     };
     text.split_once('/').is_some_and(|(top, sub)| {
-        MEDIA.contains(&top.to_ascii_lowercase().as_str()) && is_name(sub)
+        TOP_LEVEL_MEDIA_TYPES.contains(&top.to_ascii_lowercase().as_str()) && is_name(sub)
     })
 }
 
@@ -109,28 +109,28 @@ pub(super) fn is_email(text: &str) -> bool {
 /// Whether `text` is a path inside the repository or an HTTP(S) URL.
 pub(super) fn is_file(text: &str) -> bool {
     if scheme(text).is_some() {
-        is_web_address(text)
+        is_http_url(text)
     } else {
-        SafePath::written(text).is_ok()
+        SafePath::parse_lenient(text).is_ok()
     }
 }
 
 /// Whether a path or URL has one of the extensions, ignoring case, query and fragment.
-pub(super) fn ends_in(text: &str, endings: &[&str]) -> bool {
+pub(super) fn has_extension(text: &str, extensions: &[&str]) -> bool {
     let path = if scheme(text).is_some() {
         text.split(['?', '#']).next().unwrap_or_default()
     } else {
         text
     };
     let path = path.to_ascii_lowercase();
-    endings.iter().any(|ending| path.ends_with(ending))
+    extensions.iter().any(|extension| path.ends_with(extension))
 }
 
 /// Returns the URI scheme (RFC 3986, section 3.1).
 fn scheme(text: &str) -> Option<&str> {
     let (scheme, _) = text.split_once(':')?;
-    let shaped = scheme
+    let well_formed = scheme
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"+-.".contains(&byte));
-    (shaped && scheme.starts_with(|first: char| first.is_ascii_alphabetic())).then_some(scheme)
+    (well_formed && scheme.starts_with(|first: char| first.is_ascii_alphabetic())).then_some(scheme)
 }

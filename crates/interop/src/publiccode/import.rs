@@ -5,15 +5,15 @@ use kreisnetz_identity::Digest;
 
 use super::document::Node;
 use super::draft::{Draft, File};
+use super::error::{Mark, ParseError};
 use super::finding::{Finding, Level, slug};
-use super::mapping::audience::Organisation;
-use super::mapping::identity::Kinship;
+use super::mapping::audience::OrganisationMatch;
+use super::mapping::identity::Lineage;
 use super::mapping::{self, Mapped};
-use super::origin::{Beside, Context, Origin};
-use super::persons::Persons;
+use super::origin::{Context, LocalFile, Origin};
+use super::persons::PersonalData;
 use super::reader::Reader;
 use super::redact::{self, Replica};
-use super::refusal::{Mark, Refused};
 use super::render::{self, Missing};
 
 /// Result of importing a file.
@@ -35,11 +35,11 @@ pub struct Imported {
     /// The copy to store as `publiccode.yml` in the draft folder for replication.
     pub replica: Replica,
     /// Referenced files to copy into the draft folder, keeping their relative paths.
-    pub beside: Vec<Beside>,
+    pub local_files: Vec<LocalFile>,
     /// Whether the file's organisation matches the publisher.
-    pub organisation: Organisation,
+    pub organisation: OrganisationMatch,
     /// Whether the software is an original, a fork or a variant.
-    pub kinship: Kinship,
+    pub lineage: Lineage,
     /// The origin passed by the caller.
     pub origin: Origin,
 }
@@ -62,11 +62,11 @@ impl Imported {
 ///
 /// Fails if the file is not a UTF-8 YAML mapping, exceeds 256 KiB or 16 nesting levels, or uses
 /// anchors. All other problems are reported as findings.
-pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Imported, Refused> {
+pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Imported, ParseError> {
     let (root, source) = Node::parse(bytes)?;
-    let persons = Persons::find(&root, context.mailbox.as_ref());
+    let persons = PersonalData::find(&root, context.mailbox.as_ref());
     let mut reader = Reader {
-        persons: &persons,
+        personal_data: &persons,
         findings: Default::default(),
     };
     let mut mapped = mapping::map(&mut reader, &root, origin, context);
@@ -75,39 +75,39 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     } else {
         redact::replica(&root, source, &persons)
     };
-    let copied = match &replica {
+    let copy_finding = match &replica {
         Replica::Verbatim => None,
         Replica::Redacted(_) => Some(slug::COPY_REDACTED),
         Replica::Withheld => Some(slug::COPY_WITHHELD),
     };
-    if let Some(slug) = copied {
+    if let Some(slug) = copy_finding {
         reader
             .findings
             .push(Mark::START, Level::Warning, "", slug, &[]);
     }
-    let findings = reader.findings.sorted();
+    let findings = reader.findings.into_sorted();
     if origin.is_mirrored() {
         drop_guesses(&mut mapped.draft, &findings);
     }
     let source = format!("from {origin}, SHA-256 {}", Digest::of(bytes));
     let (draft, missing) = render::render(&mapped.draft, &source, replica != Replica::Withheld);
     Ok(Imported {
-        slug: slug_of(&mapped, origin, context),
+        slug: derive_slug(&mapped, origin, context),
         draft,
         missing,
         findings,
         verbatim: bytes.to_vec(),
         used_by_count: mapped.used_by,
         replica,
-        beside: mapped
+        local_files: mapped
             .draft
             .files
             .iter()
-            .filter(|file| file.beside)
-            .map(beside)
+            .filter(|file| file.available)
+            .map(to_local_file)
             .collect(),
         organisation: mapped.organisation,
-        kinship: mapped.kinship,
+        lineage: mapped.lineage,
         origin: origin.clone(),
     })
 }
@@ -124,8 +124,8 @@ fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
     }
 }
 
-fn beside(file: &File) -> Beside {
-    Beside {
+fn to_local_file(file: &File) -> LocalFile {
+    LocalFile {
         path: file.path.clone(),
         role: file.role,
     }
@@ -133,16 +133,16 @@ fn beside(file: &File) -> Beside {
 
 /// Returns the suggested slug if it is valid. Otherwise derives a slug from the software name, the
 /// repository or the file name, in that order of preference.
-fn slug_of(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
+fn derive_slug(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
     let suggested = context.slug.as_deref().and_then(|slug| slug.parse().ok());
     let repository = mapped
         .draft
         .repository
         .as_deref()
         .map(|url| url.trim_end_matches('/').trim_end_matches(".git"));
-    let last = |text: &str| text.rsplit('/').next().and_then(Slug::of_name);
+    let last = |text: &str| text.rsplit('/').next().and_then(Slug::from_name);
     suggested
-        .or_else(|| mapped.name.as_deref().and_then(Slug::of_name))
+        .or_else(|| mapped.name.as_deref().and_then(Slug::from_name))
         .or_else(|| repository.and_then(last))
         .or_else(|| {
             origin

@@ -11,22 +11,22 @@ use super::{formats, standard};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Key {
     pub(super) name: &'static str,
-    pub(super) form: Form,
+    pub(super) shape: Shape,
     /// Version that introduced the key.
     pub(super) since: u32,
     /// Last version that requires the key if its parent is present.
-    demanded_until: Option<u32>,
+    required_until: Option<u32>,
     /// Version that deprecated the key.
-    outdated_since: Option<u32>,
+    deprecated_since: Option<u32>,
 }
 
 /// Expected structure of a value.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Form {
-    One(Text),
-    List(Text),
+pub(super) enum Shape {
+    One(ScalarFormat),
+    List(ScalarFormat),
     /// A scalar or a list of scalars.
-    OneOrList(Text),
+    OneOrList(ScalarFormat),
     Table(&'static [Key]),
     /// A list of tables.
     Tables(&'static [Key]),
@@ -36,15 +36,15 @@ pub(super) enum Form {
 
 /// Expected format of a scalar.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Text {
+pub(super) enum ScalarFormat {
     Any,
     /// `true` or `false`.
-    Truth,
+    Bool,
     Date,
     /// A repository URL.
     Repository,
     /// An HTTP(S) URL.
-    Web,
+    HttpUrl,
     /// A file reference with one of these extensions, or any extension if the list is empty.
     File(&'static [&'static str]),
     MediaType,
@@ -52,7 +52,7 @@ pub(super) enum Text {
     /// Any string that YAML does not parse as a number.
     Phone,
     /// A URI.
-    Identifier,
+    Uri,
     /// A URI or a predefined alias.
     Standard,
     Language,
@@ -63,26 +63,26 @@ pub(super) enum Text {
     OneOf(&'static [&'static str]),
 }
 
-use Form::{Languages, List, One, OneOrList, Table, Tables};
+use Shape::{Languages, List, One, OneOrList, Table, Tables};
 
 impl Key {
     /// Whether the key is required in version `minor`.
-    pub(super) fn is_demanded(&self, minor: u32) -> bool {
-        self.demanded_until.is_some_and(|last| minor <= last)
+    pub(super) fn is_required(&self, minor: u32) -> bool {
+        self.required_until.is_some_and(|last| minor <= last)
     }
 
     /// If the key is deprecated in version `minor`, returns the version that deprecated it.
-    pub(super) fn outdated(&self, minor: u32) -> Option<u32> {
-        self.outdated_since.filter(|since| minor >= *since)
+    pub(super) fn deprecated_in(&self, minor: u32) -> Option<u32> {
+        self.deprecated_since.filter(|since| minor >= *since)
     }
 
-    const fn demanded(self) -> Self {
-        self.demanded_until(*standard::VERSIONS.end())
+    const fn required(self) -> Self {
+        self.required_until(*standard::VERSIONS.end())
     }
 
-    const fn demanded_until(self, last: u32) -> Self {
+    const fn required_until(self, last: u32) -> Self {
         Self {
-            demanded_until: Some(last),
+            required_until: Some(last),
             ..self
         }
     }
@@ -91,46 +91,50 @@ impl Key {
         Self { since, ..self }
     }
 
-    const fn outdated_since(self, since: u32) -> Self {
+    const fn deprecated_since(self, since: u32) -> Self {
         Self {
-            outdated_since: Some(since),
+            deprecated_since: Some(since),
             ..self
         }
     }
 }
 
-const fn key(name: &'static str, form: Form) -> Key {
+const fn key(name: &'static str, shape: Shape) -> Key {
     Key {
         name,
-        form,
+        shape,
         since: *standard::VERSIONS.start(),
-        demanded_until: None,
-        outdated_since: None,
+        required_until: None,
+        deprecated_since: None,
     }
 }
 
 /// Top-level keys.
-pub(super) const TOP: &[Key] = &[
-    key("publiccodeYmlVersion", One(Text::Any)).demanded(),
-    key("name", One(Text::Any)).demanded(),
-    key("applicationSuite", One(Text::Any)),
-    key("url", One(Text::Repository)).demanded(),
-    key("landingURL", One(Text::Web)),
-    key("isBasedOn", OneOrList(Text::Repository)),
-    key("softwareVersion", One(Text::Any)),
-    key("releaseDate", One(Text::Date)).demanded_until(3),
-    key("logo", One(Text::File(formats::LOGO))),
-    key("monochromeLogo", One(Text::File(formats::LOGO))).outdated_since(3),
-    key("inputTypes", List(Text::MediaType)).outdated_since(3),
-    key("outputTypes", List(Text::MediaType)).outdated_since(3),
-    key("platforms", List(Text::Any)).demanded(),
-    key("categories", List(Text::Category)).demanded_until(4),
-    key("usedBy", List(Text::Any)),
+pub(super) const TOP_LEVEL: &[Key] = &[
+    key("publiccodeYmlVersion", One(ScalarFormat::Any)).required(),
+    key("name", One(ScalarFormat::Any)).required(),
+    key("applicationSuite", One(ScalarFormat::Any)),
+    key("url", One(ScalarFormat::Repository)).required(),
+    key("landingURL", One(ScalarFormat::HttpUrl)),
+    key("isBasedOn", OneOrList(ScalarFormat::Repository)),
+    key("softwareVersion", One(ScalarFormat::Any)),
+    key("releaseDate", One(ScalarFormat::Date)).required_until(3),
+    key("logo", One(ScalarFormat::File(formats::LOGO_EXTENSIONS))),
+    key(
+        "monochromeLogo",
+        One(ScalarFormat::File(formats::LOGO_EXTENSIONS)),
+    )
+    .deprecated_since(3),
+    key("inputTypes", List(ScalarFormat::MediaType)).deprecated_since(3),
+    key("outputTypes", List(ScalarFormat::MediaType)).deprecated_since(3),
+    key("platforms", List(ScalarFormat::Any)).required(),
+    key("categories", List(ScalarFormat::Category)).required_until(4),
+    key("usedBy", List(ScalarFormat::Any)),
     key("fundedBy", Tables(FUNDER)).since(5),
-    key("roadmap", One(Text::Web)),
+    key("roadmap", One(ScalarFormat::HttpUrl)),
     key(
         "developmentStatus",
-        One(Text::OneOf(&[
+        One(ScalarFormat::OneOf(&[
             "concept",
             "development",
             "beta",
@@ -138,78 +142,86 @@ pub(super) const TOP: &[Key] = &[
             "obsolete",
         ])),
     )
-    .demanded(),
-    key("softwareType", One(Text::OneOf(SOFTWARE_TYPES))).demanded(),
+    .required(),
+    key("softwareType", One(ScalarFormat::OneOf(SOFTWARE_TYPES))).required(),
     key("intendedAudience", Table(AUDIENCE)),
-    key("description", Languages(DESCRIPTION)).demanded(),
-    key("legal", Table(LEGAL)).demanded(),
-    key("maintenance", Table(MAINTENANCE)).demanded(),
-    key("localisation", Table(LOCALISATION)).demanded(),
+    key("description", Languages(DESCRIPTION)).required(),
+    key("legal", Table(LEGAL)).required(),
+    key("maintenance", Table(MAINTENANCE)).required(),
+    key("localisation", Table(LOCALISATION)).required(),
     key("dependsOn", Table(DEPENDENCIES)),
     key("organisation", Table(ORGANISATION)).since(5),
     key("supports", Tables(SUPPORTED)).since(7),
-    key("it", Table(ITALY)).outdated_since(standard::CAPITALS),
+    key("it", Table(ITALY)).deprecated_since(standard::UPPERCASE_COUNTRIES),
     key("IT", Table(ITALY))
-        .since(standard::CAPITALS)
-        .outdated_since(7),
+        .since(standard::UPPERCASE_COUNTRIES)
+        .deprecated_since(7),
 ];
 
 const AUDIENCE: &[Key] = &[
-    key("scope", List(Text::Scope)),
-    key("countries", List(Text::Country)),
-    key("unsupportedCountries", List(Text::Country)),
+    key("scope", List(ScalarFormat::Scope)),
+    key("countries", List(ScalarFormat::Country)),
+    key("unsupportedCountries", List(ScalarFormat::Country)),
 ];
 
 /// `longDescription` and `features` are also required, but only in one language.
 const DESCRIPTION: &[Key] = &[
-    key("localisedName", One(Text::Any)),
-    key("genericName", One(Text::Any))
-        .demanded_until(2)
-        .outdated_since(3),
-    key("shortDescription", One(Text::Any)).demanded(),
-    key("longDescription", One(Text::Any)),
-    key("documentation", One(Text::Web)),
-    key("apiDocumentation", One(Text::Web)),
-    key("features", List(Text::Any)),
-    key("screenshots", List(Text::File(formats::SCREENSHOT))),
-    key("videos", List(Text::Web)),
-    key("awards", List(Text::Any)),
+    key("localisedName", One(ScalarFormat::Any)),
+    key("genericName", One(ScalarFormat::Any))
+        .required_until(2)
+        .deprecated_since(3),
+    key("shortDescription", One(ScalarFormat::Any)).required(),
+    key("longDescription", One(ScalarFormat::Any)),
+    key("documentation", One(ScalarFormat::HttpUrl)),
+    key("apiDocumentation", One(ScalarFormat::HttpUrl)),
+    key("features", List(ScalarFormat::Any)),
+    key(
+        "screenshots",
+        List(ScalarFormat::File(formats::SCREENSHOT_EXTENSIONS)),
+    ),
+    key("videos", List(ScalarFormat::HttpUrl)),
+    key("awards", List(ScalarFormat::Any)),
 ];
 
 const LEGAL: &[Key] = &[
-    key("license", One(Text::Licence)).demanded(),
-    key("mainCopyrightOwner", One(Text::Any)),
-    key("repoOwner", One(Text::Any)).outdated_since(5),
-    key("authorsFile", One(Text::File(&[]))).outdated_since(4),
+    key("license", One(ScalarFormat::Licence)).required(),
+    key("mainCopyrightOwner", One(ScalarFormat::Any)),
+    key("repoOwner", One(ScalarFormat::Any)).deprecated_since(5),
+    key("authorsFile", One(ScalarFormat::File(&[]))).deprecated_since(4),
 ];
 
 const MAINTENANCE: &[Key] = &[
     key(
         "type",
-        One(Text::OneOf(&["internal", "contract", "community", "none"])),
+        One(ScalarFormat::OneOf(&[
+            "internal",
+            "contract",
+            "community",
+            "none",
+        ])),
     )
-    .demanded(),
+    .required(),
     key("contractors", Tables(CONTRACTOR)),
     key("contacts", Tables(CONTACT)),
 ];
 
 const CONTRACTOR: &[Key] = &[
-    key("name", One(Text::Any)).demanded(),
-    key("until", One(Text::Date)).demanded(),
-    key("email", One(Text::Email)),
-    key("website", One(Text::Web)),
+    key("name", One(ScalarFormat::Any)).required(),
+    key("until", One(ScalarFormat::Date)).required(),
+    key("email", One(ScalarFormat::Email)),
+    key("website", One(ScalarFormat::HttpUrl)),
 ];
 
 const CONTACT: &[Key] = &[
-    key("name", One(Text::Any)).demanded(),
-    key("email", One(Text::Email)),
-    key("phone", One(Text::Phone)),
-    key("affiliation", One(Text::Any)),
+    key("name", One(ScalarFormat::Any)).required(),
+    key("email", One(ScalarFormat::Email)),
+    key("phone", One(ScalarFormat::Phone)),
+    key("affiliation", One(ScalarFormat::Any)),
 ];
 
 const LOCALISATION: &[Key] = &[
-    key("localisationReady", One(Text::Truth)).demanded(),
-    key("availableLanguages", List(Text::Language)).demanded(),
+    key("localisationReady", One(ScalarFormat::Bool)).required(),
+    key("availableLanguages", List(ScalarFormat::Language)).required(),
 ];
 
 const DEPENDENCIES: &[Key] = &[
@@ -219,45 +231,48 @@ const DEPENDENCIES: &[Key] = &[
 ];
 
 const DEPENDENCY: &[Key] = &[
-    key("name", One(Text::Any)).demanded(),
-    key("version", One(Text::Any)),
-    key("versionMin", One(Text::Any)),
-    key("versionMax", One(Text::Any)),
-    key("optional", One(Text::Truth)),
+    key("name", One(ScalarFormat::Any)).required(),
+    key("version", One(ScalarFormat::Any)),
+    key("versionMin", One(ScalarFormat::Any)),
+    key("versionMax", One(ScalarFormat::Any)),
+    key("optional", One(ScalarFormat::Bool)),
 ];
 
 const ORGANISATION: &[Key] = &[
-    key("uri", One(Text::Identifier)).demanded(),
-    key("name", One(Text::Any)),
+    key("uri", One(ScalarFormat::Uri)).required(),
+    key("name", One(ScalarFormat::Any)),
 ];
 const FUNDER: &[Key] = &[
-    key("name", One(Text::Any)).demanded(),
-    key("uri", One(Text::Identifier)),
+    key("name", One(ScalarFormat::Any)).required(),
+    key("uri", One(ScalarFormat::Uri)),
 ];
-const SUPPORTED: &[Key] = &[key("id", One(Text::Standard)).demanded()];
+const SUPPORTED: &[Key] = &[key("id", One(ScalarFormat::Standard)).required()];
 
 const ITALY: &[Key] = &[
     // Optional, as in the reference parser (italia/publiccode-parser-go).
-    key("countryExtensionVersion", One(Text::OneOf(&["0.2", "1.0"]))),
-    key("conforme", Table(ITALIAN_RULES)).outdated_since(5),
+    key(
+        "countryExtensionVersion",
+        One(ScalarFormat::OneOf(&["0.2", "1.0"])),
+    ),
+    key("conforme", Table(ITALIAN_RULES)).deprecated_since(5),
     key("piattaforme", Table(ITALIAN_PLATFORMS)),
     key(
         "riuso",
-        Table(&[key("codiceIPA", One(Text::Any)).outdated_since(5)]),
+        Table(&[key("codiceIPA", One(ScalarFormat::Any)).deprecated_since(5)]),
     ),
 ];
 
 const ITALIAN_RULES: &[Key] = &[
-    key("lineeGuidaDesign", One(Text::Truth)),
-    key("modelloInteroperabilita", One(Text::Truth)),
-    key("misureMinimeSicurezza", One(Text::Truth)),
-    key("gdpr", One(Text::Truth)),
+    key("lineeGuidaDesign", One(ScalarFormat::Bool)),
+    key("modelloInteroperabilita", One(ScalarFormat::Bool)),
+    key("misureMinimeSicurezza", One(ScalarFormat::Bool)),
+    key("gdpr", One(ScalarFormat::Bool)),
 ];
 
 const ITALIAN_PLATFORMS: &[Key] = &[
-    key("spid", One(Text::Truth)),
-    key("cie", One(Text::Truth)),
-    key("anpr", One(Text::Truth)),
-    key("pagopa", One(Text::Truth)),
-    key("io", One(Text::Truth)).since(3),
+    key("spid", One(ScalarFormat::Bool)),
+    key("cie", One(ScalarFormat::Bool)),
+    key("anpr", One(ScalarFormat::Bool)),
+    key("pagopa", One(ScalarFormat::Bool)),
+    key("io", One(ScalarFormat::Bool)).since(3),
 ];

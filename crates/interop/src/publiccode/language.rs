@@ -25,7 +25,7 @@ const CODES: &[&str] = &[
 pub(crate) struct Language(usize);
 
 /// A text in several languages.
-pub(crate) type Words = BTreeMap<Language, String>;
+pub(crate) type Translations = BTreeMap<Language, String>;
 
 /// Result of parsing a language tag.
 #[derive(Debug, Eq, PartialEq)]
@@ -33,7 +33,7 @@ pub(crate) enum Tag {
     /// A supported language, and whether the tag matches exactly (`de` as opposed to `de-CH`).
     Known(Language, bool),
     /// A well-formed tag for an unsupported language.
-    Foreign,
+    Unsupported,
     /// A malformed tag.
     Invalid,
 }
@@ -50,34 +50,34 @@ impl Language {
     /// Parses the tag of a language that is only allowed in mirrored entries.
     pub(crate) fn mirrored(tag: &str) -> Option<Self> {
         let primary = tag.trim().split(['-', '_']).next()?;
-        let place = MIRRORED_LANGUAGES
+        let index = MIRRORED_LANGUAGES
             .iter()
             .position(|code| code.eq_ignore_ascii_case(primary))?;
-        Some(Self(CODES.len() + place))
+        Some(Self(CODES.len() + index))
     }
 }
 
 /// Parses a BCP 47 tag, ignoring case and accepting `_` for `-`. The region is dropped, so `de-CH`
 /// maps to `de`.
-pub(crate) fn tag(text: &str) -> Tag {
+pub(crate) fn parse_tag(text: &str) -> Tag {
     let text = text.trim().to_lowercase().replace('_', "-");
-    if let Some(known) = known(&text) {
+    if let Some(known) = lookup(&text) {
         return Tag::Known(known, true);
     }
     let primary = text.split('-').next().unwrap_or_default();
-    let shaped = text.split('-').all(|part| {
+    let well_formed = text.split('-').all(|part| {
         (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric())
     });
-    let named =
+    let has_primary =
         (2..=3).contains(&primary.len()) && primary.bytes().all(|byte| byte.is_ascii_lowercase());
-    match known(primary) {
-        _ if !shaped || !named => Tag::Invalid,
+    match lookup(primary) {
+        _ if !well_formed || !has_primary => Tag::Invalid,
         Some(known) => Tag::Known(known, false),
-        None => Tag::Foreign,
+        None => Tag::Unsupported,
     }
 }
 
-fn known(code: &str) -> Option<Language> {
+fn lookup(code: &str) -> Option<Language> {
     CODES.iter().position(|known| *known == code).map(Language)
 }
 
@@ -87,21 +87,25 @@ mod tests {
 
     #[test]
     fn regional_tags_match_inexactly() {
-        assert_eq!(tag("de"), Tag::Known(Language::GERMAN, true));
+        assert_eq!(parse_tag("de"), Tag::Known(Language::GERMAN, true));
         for text in ["de-CH", "de_AT", "DE-ch"] {
-            assert_eq!(tag(text), Tag::Known(Language::GERMAN, false), "{text}");
+            assert_eq!(
+                parse_tag(text),
+                Tag::Known(Language::GERMAN, false),
+                "{text}"
+            );
         }
         assert!(
-            matches!(tag("de-simple"), Tag::Known(language, true) if language.code() == "de-simple")
+            matches!(parse_tag("de-simple"), Tag::Known(language, true) if language.code() == "de-simple")
         );
     }
 
     #[test]
-    fn distinguishes_foreign_from_invalid_tags() {
-        assert_eq!(tag("it"), Tag::Foreign);
-        assert_eq!(tag("sv-SE"), Tag::Foreign);
+    fn distinguishes_unsupported_from_invalid_tags() {
+        assert_eq!(parse_tag("it"), Tag::Unsupported);
+        assert_eq!(parse_tag("sv-SE"), Tag::Unsupported);
         for text in ["", "deutsch", "d", "de-", "en fr"] {
-            assert_eq!(tag(text), Tag::Invalid, "{text}");
+            assert_eq!(parse_tag(text), Tag::Invalid, "{text}");
         }
     }
 }

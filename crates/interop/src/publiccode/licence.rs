@@ -13,9 +13,9 @@ pub(crate) enum Licence {
     /// An unambiguous alternative name.
     Alias(String),
     /// A best guess for an ambiguous name. Needs confirmation.
-    Confirm(String),
+    Guessed(String),
     /// A custom licence (`LicenseRef-…`), whose text must be supplied as a file.
-    Own(String),
+    Custom(String),
     /// Unrecognized input, such as `other`.
     Unknown,
 }
@@ -42,7 +42,7 @@ const ALIASES: &[(&str, &str)] = &[
 ];
 
 /// Ambiguous licence names and their most likely meaning.
-const LIKELY: &[(&str, &str)] = &[
+const GUESSES: &[(&str, &str)] = &[
     ("agpl", "AGPL-3.0-or-later"),
     ("agplv3", "AGPL-3.0-only"),
     ("agpl v3", "AGPL-3.0-only"),
@@ -64,24 +64,24 @@ const LIKELY: &[(&str, &str)] = &[
 ];
 
 /// Parses a case-insensitive SPDX expression, falling back to known licence names.
-pub(crate) fn read(text: &str) -> Licence {
+pub(crate) fn parse(text: &str) -> Licence {
     let text = text.trim();
-    let named = |list: &[(&str, &'static str)]| {
-        let plain = plain(text);
+    let lookup = |list: &[(&str, &'static str)]| {
+        let normalised = normalise_name(text);
         list.iter()
-            .find(|(spelling, _)| *spelling == plain)
+            .find(|(spelling, _)| *spelling == normalised)
             .map(|(_, licence)| (*licence).to_owned())
     };
     expression(text)
-        .or_else(|| named(ALIASES).map(Licence::Alias))
-        .or_else(|| named(LIKELY).map(Licence::Confirm))
+        .or_else(|| lookup(ALIASES).map(Licence::Alias))
+        .or_else(|| lookup(GUESSES).map(Licence::Guessed))
         .unwrap_or(Licence::Unknown)
 }
 
 fn expression(text: &str) -> Option<Licence> {
     let canonical = licence::canonical(text).ok()?;
-    Some(if licence::has_own_licence(&canonical) {
-        Licence::Own(canonical)
+    Some(if licence::has_custom_licence(&canonical) {
+        Licence::Custom(canonical)
     } else if spdx::Expression::parse(&canonical).is_ok() {
         Licence::Spdx(canonical)
     } else {
@@ -89,7 +89,7 @@ fn expression(text: &str) -> Option<Licence> {
     })
 }
 
-fn plain(text: &str) -> String {
+fn normalise_name(text: &str) -> String {
     let lower = text.to_lowercase();
     lower
         .split(|character: char| !character.is_alphanumeric())
@@ -108,15 +108,15 @@ mod tests {
 
     #[test]
     fn parsing_ignores_case() {
-        assert_eq!(read("mit"), spdx("MIT"));
-        assert_eq!(read(" eupl-1.2 "), spdx("EUPL-1.2"));
-        assert_eq!(read("agpl-3.0-OR-later"), spdx("AGPL-3.0-or-later"));
+        assert_eq!(parse("mit"), spdx("MIT"));
+        assert_eq!(parse(" eupl-1.2 "), spdx("EUPL-1.2"));
+        assert_eq!(parse("agpl-3.0-OR-later"), spdx("AGPL-3.0-or-later"));
         assert_eq!(
-            read("(mit or apache-2.0) and cc-by-4.0"),
+            parse("(mit or apache-2.0) and cc-by-4.0"),
             spdx("(MIT OR Apache-2.0) AND CC-BY-4.0")
         );
         assert_eq!(
-            read("gpl-2.0-only with classpath-exception-2.0"),
+            parse("gpl-2.0-only with classpath-exception-2.0"),
             spdx("GPL-2.0-only WITH Classpath-exception-2.0")
         );
     }
@@ -124,25 +124,31 @@ mod tests {
     #[test]
     fn resolves_aliases() {
         assert_eq!(
-            read("Apache License, Version 2.0"),
+            parse("Apache License, Version 2.0"),
             Licence::Alias("Apache-2.0".to_owned())
         );
-        assert_eq!(read("MIT License"), Licence::Alias("MIT".to_owned()));
+        assert_eq!(parse("MIT License"), Licence::Alias("MIT".to_owned()));
     }
 
     #[test]
     fn ambiguous_versions_need_confirmation() {
-        assert_eq!(read("EUPL"), Licence::Confirm("EUPL-1.2".to_owned()));
-        assert_eq!(read("GPLv3"), Licence::Confirm("GPL-3.0-only".to_owned()));
-        assert_eq!(read("agpl-3.0"), Licence::Deprecated("AGPL-3.0".to_owned()));
-        assert_eq!(read("gpl-2.0+"), Licence::Deprecated("GPL-2.0+".to_owned()));
+        assert_eq!(parse("EUPL"), Licence::Guessed("EUPL-1.2".to_owned()));
+        assert_eq!(parse("GPLv3"), Licence::Guessed("GPL-3.0-only".to_owned()));
+        assert_eq!(
+            parse("agpl-3.0"),
+            Licence::Deprecated("AGPL-3.0".to_owned())
+        );
+        assert_eq!(
+            parse("gpl-2.0+"),
+            Licence::Deprecated("GPL-2.0+".to_owned())
+        );
     }
 
     #[test]
     fn keeps_custom_and_rejects_unknown_licences() {
         assert_eq!(
-            read("LicenseRef-Kreis"),
-            Licence::Own("LicenseRef-Kreis".to_owned())
+            parse("LicenseRef-Kreis"),
+            Licence::Custom("LicenseRef-Kreis".to_owned())
         );
         for text in [
             "",
@@ -152,13 +158,13 @@ mod tests {
             "(((",
             &"MIT OR ".repeat(100),
         ] {
-            assert_eq!(read(text), Licence::Unknown, "{text}");
+            assert_eq!(parse(text), Licence::Unknown, "{text}");
         }
     }
 
     #[test]
     fn aliases_map_to_valid_spdx() {
-        for (_, licence) in ALIASES.iter().chain(LIKELY) {
+        for (_, licence) in ALIASES.iter().chain(GUESSES) {
             assert!(spdx::Expression::parse(licence).is_ok(), "{licence}");
         }
     }

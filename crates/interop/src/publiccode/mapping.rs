@@ -12,17 +12,17 @@ pub(crate) mod software;
 pub(crate) mod standards;
 pub(crate) mod usage;
 
-use self::audience::Organisation;
-use self::identity::Kinship;
+use self::audience::OrganisationMatch;
+use self::identity::Lineage;
 use super::document::Node;
 use super::draft::Draft;
+use super::error::Mark;
 use super::finding::{Level, slug};
 use super::origin::{Context, Origin};
-use super::reader::{Bound, Entry, Reader};
-use super::refusal::Mark;
+use super::reader::{Entry, LengthLimits, Reader};
 
 const KEYWORDS_MAX: usize = 12;
-const KEYWORD: Bound = Bound::most(40);
+const KEYWORD: LengthLimits = LengthLimits::max(40);
 
 /// Top-level keys of the standard, excluding country sections.
 const KEYS: &[&str] = &[
@@ -62,8 +62,8 @@ pub(crate) struct Mapped {
     pub(crate) draft: Draft,
     pub(crate) name: Option<String>,
     pub(crate) used_by: usize,
-    pub(crate) organisation: Organisation,
-    pub(crate) kinship: Kinship,
+    pub(crate) organisation: OrganisationMatch,
+    pub(crate) lineage: Lineage,
 }
 
 /// Maps all keys of a file.
@@ -73,7 +73,7 @@ pub(crate) fn map(
     origin: &Origin,
     context: &Context,
 ) -> Mapped {
-    let whole = Entry {
+    let root_entry = Entry {
         path: String::new(),
         name: "",
         key_at: Mark::START,
@@ -81,11 +81,11 @@ pub(crate) fn map(
     };
     let mut draft = Draft::default();
     let mut used_by = 0;
-    let entries = reader.section(&whole);
+    let entries = reader.section(&root_entry);
     let find = |name: &str| entries.iter().find(|entry| entry.name == name);
-    release::standard(reader, find("publiccodeYmlVersion"));
+    release::check_standard_version(reader, find("publiccodeYmlVersion"));
     let name = identity::name(reader, &mut draft, find("name"));
-    let kinship = identity::place(reader, &mut draft, find("url"), find("isBasedOn"), origin);
+    let lineage = identity::read_urls(reader, &mut draft, find("url"), find("isBasedOn"), origin);
     let organisation = audience::organisation(
         reader,
         find("organisation"),
@@ -100,7 +100,7 @@ pub(crate) fn map(
             | "isBasedOn"
             | "organisation"
             | "organizationUri" => {}
-            "applicationSuite" => keyword(reader, &mut draft, entry),
+            "applicationSuite" => add_keyword(reader, &mut draft, entry),
             "landingURL" => links::link(reader, &mut draft, entry, "homepage"),
             "roadmap" => links::link(reader, &mut draft, entry, "roadmap"),
             "softwareVersion" => draft.version = release::version(reader, entry),
@@ -109,7 +109,7 @@ pub(crate) fn map(
             "logo" => files::file(reader, &mut draft, entry, "logo", origin),
             "platforms" => software::platforms(reader, &mut draft.software, entry),
             "categories" => software::categories(reader, &mut draft, entry),
-            "softwareType" => draft.software.form = software::form(reader, entry),
+            "softwareType" => draft.software.kind = software::software_type(reader, entry),
             "localisation" => software::localisation(reader, &mut draft.software, entry),
             "dependsOn" => software::depends_on(reader, &mut draft.software, entry),
             "intendedAudience" => draft.topics = audience::topics(reader, entry),
@@ -119,50 +119,50 @@ pub(crate) fn map(
             "usedBy" => used_by = usage::used_by(reader, entry),
             "fundedBy" => usage::funded_by(reader, entry),
             "supports" => standards::supports(reader, &mut draft, entry),
-            "de" | "DE" => standards::germany(reader, &mut draft, entry),
-            "monochromeLogo" | "inputTypes" | "outputTypes" => reader.kept(entry),
-            other if is_country(other) => reader.kept(entry),
-            _ => reader.unknown(entry, KEYS),
+            "de" | "DE" => standards::german_section(reader, &mut draft, entry),
+            "monochromeLogo" | "inputTypes" | "outputTypes" => reader.report_unmapped(entry),
+            other if is_country(other) => reader.report_unmapped(entry),
+            _ => reader.report_unknown(entry, KEYS),
         }
     }
-    links::finish(reader, &mut draft, &whole);
-    finish_keywords(reader, &mut draft, &whole);
+    links::finish(reader, &mut draft, &root_entry);
+    finish_keywords(reader, &mut draft, &root_entry);
     Mapped {
         draft,
         name,
         used_by,
         organisation,
-        kinship,
+        lineage,
     }
 }
 
 /// Adds a scalar value as a keyword.
-pub(crate) fn keyword(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
+pub(crate) fn add_keyword(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if let Some(word) = reader.line(entry, KEYWORD) {
         draft.keywords.push(word);
     }
 }
 
-fn finish_keywords(reader: &mut Reader<'_>, draft: &mut Draft, whole: &Entry<'_>) {
-    unique(&mut draft.keywords);
+fn finish_keywords(reader: &mut Reader<'_>, draft: &mut Draft, root_entry: &Entry<'_>) {
+    dedup(&mut draft.keywords);
     draft
         .keywords
         .retain(|word| !draft.title.values().any(|title| title == word));
     let entry = Entry {
         path: "keywords".to_owned(),
-        ..whole.clone()
+        ..root_entry.clone()
     };
     reader.limit(&entry, &mut draft.keywords, KEYWORDS_MAX);
 }
 
 /// Removes case-insensitive duplicates, keeping the first occurrence.
-pub(crate) fn unique(list: &mut Vec<String>) {
+pub(crate) fn dedup(list: &mut Vec<String>) {
     let mut seen = std::collections::BTreeSet::new();
     list.retain(|text| seen.insert(text.to_lowercase()));
 }
 
 /// Reports a missing key, positioned at the start of the file.
-pub(crate) fn absent(reader: &mut Reader<'_>, level: Level, key: &str, slug: &'static str) {
+pub(crate) fn report_missing(reader: &mut Reader<'_>, level: Level, key: &str, slug: &'static str) {
     reader.findings.push(Mark::START, level, key, slug, &[]);
 }
 
@@ -171,14 +171,14 @@ fn is_country(name: &str) -> bool {
 }
 
 /// Reports that `value` was replaced by `used`.
-pub(crate) fn used_instead(
+pub(crate) fn report_substitution(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,
     finding: &'static str,
     value: &str,
     used: &str,
 ) {
-    let value = reader.shown(value);
+    let value = reader.display(value);
     let level = if finding == slug::LICENCE_ALIAS {
         Level::Note
     } else {

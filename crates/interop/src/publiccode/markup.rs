@@ -45,21 +45,21 @@ const SEPARATING: [&str; 28] = [
 ];
 
 /// Strips images and HTML tags. Returns `None` if there were none.
-pub(crate) fn without(text: &str) -> Option<String> {
-    let plain = without_tags(&without_images(text));
+pub(crate) fn strip(text: &str) -> Option<String> {
+    let plain = strip_tags(&strip_images(text));
     (plain != text).then_some(plain)
 }
 
 /// Escapes anything that resembles the start of an image or tag: `<https://…>` loses its brackets,
 /// and `a<b` becomes `a< b`.
-pub(crate) fn plain(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find('<') {
         plain.push_str(&rest[..at]);
         let after = &rest[at + 1..];
         rest = after;
-        let link = near(after)
+        let link = lookahead(after)
             .find('>')
             .map(|end| &after[..end])
             .filter(|link| link.contains([':', '@']) && !link.contains([' ', '\n', '<']))
@@ -86,14 +86,14 @@ pub(crate) fn plain(text: &str) -> String {
     plain.replace("![", "!\\[")
 }
 
-fn without_images(text: &str) -> String {
-    let mut kept = String::with_capacity(text.len());
+fn strip_images(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find("![") {
-        kept.push_str(&rest[..at]);
+        out.push_str(&rest[..at]);
         rest = &rest[at + 2..];
-        let near = near(rest);
-        let line = &near[..near.find("\n\n").unwrap_or(near.len())];
+        let window = lookahead(rest);
+        let line = &window[..window.find("\n\n").unwrap_or(window.len())];
         let image = line.find("](").and_then(|middle| {
             line[middle..]
                 .find(')')
@@ -101,42 +101,42 @@ fn without_images(text: &str) -> String {
         });
         match image {
             Some((middle, end)) => {
-                kept.push_str(&rest[..middle]);
+                out.push_str(&rest[..middle]);
                 rest = &rest[end..];
             }
-            None => kept.push_str("!["),
+            None => out.push_str("!["),
         }
     }
-    kept.push_str(rest);
-    kept
+    out.push_str(rest);
+    out
 }
 
-fn without_tags(text: &str) -> String {
-    let mut kept = String::with_capacity(text.len());
+fn strip_tags(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find('<') {
-        kept.push_str(&rest[..at]);
+        out.push_str(&rest[..at]);
         rest = &rest[at..];
         let (length, replacement) = tag(rest).unwrap_or((1, "<"));
         rest = &rest[length..];
-        let is_spaced = kept.is_empty()
-            || kept.ends_with(char::is_whitespace)
+        let is_spaced = out.is_empty()
+            || out.ends_with(char::is_whitespace)
             || rest.starts_with(char::is_whitespace);
         if replacement != " " || !is_spaced {
-            kept.push_str(replacement);
+            out.push_str(replacement);
         }
     }
-    kept.push_str(rest);
-    kept
+    out.push_str(rest);
+    out
 }
 
-fn near(text: &str) -> &str {
+fn lookahead(text: &str) -> &str {
     &text[..text.floor_char_boundary(SPAN_MAX)]
 }
 
 /// Returns the length of the HTML tag or comment at the start of the text, and its replacement.
 fn tag(text: &str) -> Option<(usize, &'static str)> {
-    let text = near(text);
+    let text = lookahead(text);
     if text.starts_with("<!--") {
         return Some((text.find("-->")? + 3, ""));
     }
@@ -167,13 +167,13 @@ mod tests {
     fn strips_images_and_tags() {
         let text =
             "Ein <b>Portal</b>.<br/>\n![Logo](img/logo.svg)\n<!-- weg --><img src=\"x\">Ende";
-        assert_eq!(without(text).as_deref(), Some("Ein Portal.\nLogo\nEnde"));
+        assert_eq!(strip(text).as_deref(), Some("Ein Portal.\nLogo\nEnde"));
     }
 
     #[test]
     fn removing_tags_keeps_words_apart() {
         let text = "<td>3</td><td>400</td>eins<br>zwei 10<sup>3</sup>";
-        assert_eq!(without(text).as_deref(), Some("3 400 eins zwei 10^3"));
+        assert_eq!(strip(text).as_deref(), Some("3 400 eins zwei 10^3"));
     }
 
     #[test]
@@ -189,7 +189,7 @@ mod tests {
             "<",
             "**fett!**",
         ] {
-            assert_eq!(without(text), None, "{text}");
+            assert_eq!(strip(text), None, "{text}");
         }
     }
 
@@ -204,7 +204,7 @@ mod tests {
             ),
             ("<<b>b>", "<< b>b>"),
         ] {
-            assert_eq!(plain(text), expected);
+            assert_eq!(escape(text), expected);
         }
     }
 }

@@ -11,15 +11,15 @@ use super::web;
 #[derive(Clone, Debug, Default)]
 pub struct Origin {
     label: String,
-    place: Option<String>,
-    beside: BTreeSet<String>,
-    refused: BTreeSet<String>,
+    repository: Option<String>,
+    local_files: BTreeSet<String>,
+    excluded: BTreeSet<String>,
     is_mirrored: bool,
 }
 
 /// A local file referenced by the publiccode.yml, to be copied into the draft folder.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Beside {
+pub struct LocalFile {
     /// Path relative to the publiccode.yml, NFC-normalized and valid in a manifest.
     pub path: String,
     /// `logo` or `screenshot`.
@@ -47,7 +47,7 @@ pub struct Mailbox {
 impl Origin {
     /// Creates an origin with a file name such as `publiccode.yml` or `-`.
     #[must_use]
-    pub fn labelled(label: &str) -> Self {
+    pub fn new(label: &str) -> Self {
         Self {
             label: label.to_owned(),
             ..Self::default()
@@ -58,26 +58,26 @@ impl Origin {
     ///
     /// Credentials are stripped. Remotes without a public host name are ignored.
     #[must_use]
-    pub fn in_repository(mut self, place: &str) -> Self {
-        self.place = web::of_remote(place);
+    pub fn with_repository(mut self, repository: &str) -> Self {
+        self.repository = web::from_git_remote(repository);
         self
     }
 
     /// Adds the files available for import, as `/`-separated paths relative to the publiccode.yml.
     #[must_use]
-    pub fn with_files_beside(mut self, paths: impl IntoIterator<Item = String>) -> Self {
-        self.beside.extend(
+    pub fn with_local_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
+        self.local_files.extend(
             paths
                 .into_iter()
-                .filter_map(|path| Some(SafePath::written(&path).ok()?.as_str().to_owned())),
+                .filter_map(|path| Some(SafePath::parse_lenient(&path).ok()?.as_str().to_owned())),
         );
         self
     }
 
-    /// Excludes files from the import. Paths must have the form used in [`Beside`].
+    /// Excludes files from the import. Paths must have the form used in [`LocalFile`].
     #[must_use]
     pub fn without_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
-        self.refused.extend(paths);
+        self.excluded.extend(paths);
         self
     }
 
@@ -100,22 +100,22 @@ impl Origin {
         &self.label
     }
 
-    pub(crate) fn place(&self) -> Option<&str> {
-        self.place.as_deref()
+    pub(crate) fn repository(&self) -> Option<&str> {
+        self.repository.as_deref()
     }
 
-    pub(crate) fn has_beside(&self, path: &str) -> bool {
-        self.beside.contains(path)
+    pub(crate) fn has_local_file(&self, path: &str) -> bool {
+        self.local_files.contains(path)
     }
 
-    pub(crate) fn refuses(&self, path: &str) -> bool {
-        self.refused.contains(path)
+    pub(crate) fn excludes(&self, path: &str) -> bool {
+        self.excluded.contains(path)
     }
 }
 
 impl fmt::Display for Origin {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(self.place.as_deref().unwrap_or(&self.label))
+        formatter.write_str(self.repository.as_deref().unwrap_or(&self.label))
     }
 }
 

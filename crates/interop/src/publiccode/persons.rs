@@ -36,12 +36,12 @@ const NAME_WORDS_MAX: usize = 5;
 
 /// Personal data found in one file.
 #[derive(Debug, Default)]
-pub(crate) struct Persons {
+pub(crate) struct PersonalData {
     names: BTreeSet<String>,
-    mails: BTreeSet<String>,
+    emails: BTreeSet<String>,
     phones: BTreeSet<String>,
     /// Replacement values, keyed by the byte offset of the original value.
-    replaced: BTreeMap<usize, String>,
+    replacements: BTreeMap<usize, String>,
 }
 
 /// A redacted text and the number of redactions.
@@ -51,72 +51,75 @@ pub(crate) struct Scrubbed {
     pub(crate) removed: usize,
 }
 
-impl Persons {
+impl PersonalData {
     /// Collects the personal data in a file. Personal contacts are marked for replacement by
     /// `mailbox`.
     pub(crate) fn find(root: &Node, mailbox: Option<&Mailbox>) -> Self {
-        let mut persons = Self::default();
+        let mut personal_data = Self::default();
         root.walk(&mut |node| {
             for pair in node.pairs() {
                 let key = pair.key.text().unwrap_or_default().to_lowercase();
                 if PEOPLE_KEYS.contains(&key.as_str()) {
-                    persons.people(&pair.value, key == CONTRACTORS, mailbox);
+                    personal_data.collect_people(&pair.value, key == CONTRACTORS, mailbox);
                 } else if matches!(key.as_str(), "maincopyrightowner" | "repoowner") {
-                    persons.owner(&pair.value);
+                    personal_data.collect_owner(&pair.value);
                 }
             }
         });
-        persons
+        personal_data
     }
 
     /// Returns the replacement for the value at byte offset `start`.
     pub(crate) fn replacement(&self, start: usize) -> Option<&str> {
-        self.replaced.get(&start).map(String::as_str)
+        self.replacements.get(&start).map(String::as_str)
     }
 
-    /// Replaces personal data in `text` with `mark`.
-    pub(crate) fn scrub(&self, text: &str, mark: &str) -> Scrubbed {
+    /// Replaces personal data in `text` with `marker`.
+    pub(crate) fn scrub(&self, text: &str, marker: &str) -> Scrubbed {
         let mut removed = 0;
         let mut text = text.to_owned();
-        for found in [mail_ranges, Self::phone_ranges, Self::name_ranges] {
+        for found in [email_ranges, Self::phone_ranges, Self::name_ranges] {
             let ranges = found(self, &text);
             removed += ranges.len();
-            text = replaced(&text, &ranges, mark);
+            text = replace_ranges(&text, &ranges, marker);
         }
         Scrubbed { text, removed }
     }
 
     /// Like [`Self::scrub`], but removes all phone numbers, since entry texts must not contain any.
-    pub(crate) fn scrub_for_entry(&self, text: &str, mark: &str) -> Scrubbed {
-        let scrubbed = self.scrub(text, mark);
-        let numbers = person::telephone_numbers(&scrubbed.text);
+    pub(crate) fn scrub_for_entry(&self, text: &str, marker: &str) -> Scrubbed {
+        let scrubbed = self.scrub(text, marker);
+        let numbers = person::find_phone_numbers(&scrubbed.text);
         Scrubbed {
-            text: replaced(&scrubbed.text, &numbers, mark),
+            text: replace_ranges(&scrubbed.text, &numbers, marker),
             removed: scrubbed.removed + numbers.len(),
         }
     }
 
-    fn people(&mut self, node: &Node, company: bool, mailbox: Option<&Mailbox>) {
+    fn collect_people(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
         match &node.value {
             Value::List(items) => items
                 .iter()
-                .for_each(|item| self.people(item, company, mailbox)),
+                .for_each(|item| self.collect_people(item, is_company, mailbox)),
             Value::Map(pairs)
                 if pairs
                     .iter()
                     .any(|pair| matches!(pair.value.value, Value::Scalar { .. })) =>
             {
-                self.contact(node, company, mailbox);
+                self.collect_contact(node, is_company, mailbox);
             }
             Value::Map(pairs) => pairs
                 .iter()
-                .for_each(|pair| self.people(&pair.value, company, mailbox)),
+                .for_each(|pair| self.collect_people(&pair.value, is_company, mailbox)),
             Value::Scalar { text, .. } => {
-                let kept = organisation(text);
-                if kept.as_deref() != Some(text.trim()) && !text.trim().is_empty() {
-                    self.names.extend(names_in(text, kept.is_none()));
-                    self.replaced
-                        .insert(node.bytes.start, kept.unwrap_or_else(|| role(mailbox)));
+                let organisation_name = strip_persons(text);
+                if organisation_name.as_deref() != Some(text.trim()) && !text.trim().is_empty() {
+                    self.names
+                        .extend(names_in(text, organisation_name.is_none()));
+                    self.replacements.insert(
+                        node.bytes.start,
+                        organisation_name.unwrap_or_else(|| role(mailbox)),
+                    );
                 }
             }
         }
@@ -124,7 +127,7 @@ impl Persons {
 
     /// Inspects one contact or contractor. If its name or email address is personal, all fields
     /// except those describing the organisation are redacted.
-    fn contact(&mut self, node: &Node, company: bool, mailbox: Option<&Mailbox>) {
+    fn collect_contact(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
         let text = |name: &str| {
             node.child(name)
                 .and_then(Node::text)
@@ -133,31 +136,33 @@ impl Persons {
         };
         let personal_mail = text("email").is_some_and(|mail| person::owner(mail) != Owner::Role);
         let doubtful = |name: &str| {
-            !company && (is_lone_name(name) || (personal_mail && !person::is_organisation(name)))
+            !is_company && (is_lone_name(name) || (personal_mail && !person::is_organisation(name)))
         };
-        let kept = text("name")
-            .and_then(organisation)
-            .filter(|kept| !doubtful(kept));
-        let personal_name = text("name").is_some() && kept.is_none();
+        let organisation_name = text("name")
+            .and_then(strip_persons)
+            .filter(|organisation_name| !doubtful(organisation_name));
+        let personal_name = text("name").is_some() && organisation_name.is_none();
         self.names.extend(
             text("name")
                 .into_iter()
                 .flat_map(|name| names_in(name, personal_name)),
         );
-        if let (Some(name), Some(kept)) = (
+        if let (Some(name), Some(organisation_name)) = (
             node.child("name"),
-            kept.filter(|kept| Some(kept.as_str()) != text("name")),
+            organisation_name
+                .filter(|organisation_name| Some(organisation_name.as_str()) != text("name")),
         ) {
-            self.replaced.insert(name.bytes.start, kept);
+            self.replacements
+                .insert(name.bytes.start, organisation_name);
         }
         if !personal_name && !personal_mail {
             return;
         }
-        self.mails.extend(text("email").map(str::to_lowercase));
+        self.emails.extend(text("email").map(str::to_lowercase));
         self.phones
             .extend(text("phone").and_then(person::significant_digits));
         for pair in node.pairs() {
-            let instead = match pair.key.text() {
+            let replacement = match pair.key.text() {
                 Some("name") if !personal_name => continue,
                 Some("name") => role(mailbox),
                 Some("email") => mailbox
@@ -168,7 +173,8 @@ impl Persons {
             };
             pair.value.walk(&mut |node| {
                 if node.text().is_some() {
-                    self.replaced.insert(node.bytes.start, instead.clone());
+                    self.replacements
+                        .insert(node.bytes.start, replacement.clone());
                 }
             });
         }
@@ -176,12 +182,12 @@ impl Persons {
 
     /// Redacts an owner that may be an individual. The name is not removed from the rest of the
     /// file, since it might be the name of an organisation.
-    fn owner(&mut self, node: &Node) {
+    fn collect_owner(&mut self, node: &Node) {
         if node
             .text()
-            .is_some_and(|name| !name.trim().is_empty() && organisation(name).is_none())
+            .is_some_and(|name| !name.trim().is_empty() && strip_persons(name).is_none())
         {
-            self.replaced.insert(node.bytes.start, "…".to_owned());
+            self.replacements.insert(node.bytes.start, "…".to_owned());
         }
     }
 
@@ -193,7 +199,10 @@ impl Persons {
             person::significant_digits(&text[range.clone()])
                 .is_some_and(|number| self.phones.contains(&number))
         };
-        person::numbers(text).into_iter().filter(known).collect()
+        person::find_digit_runs(text)
+            .into_iter()
+            .filter(known)
+            .collect()
     }
 
     fn name_ranges(&self, text: &str) -> Vec<Range<usize>> {
@@ -224,7 +233,7 @@ impl Persons {
 }
 
 /// Strips personal names from `name` and returns the remaining organisation name, if any.
-pub(crate) fn organisation(name: &str) -> Option<String> {
+pub(crate) fn strip_persons(name: &str) -> Option<String> {
     let name = name.trim();
     if name.is_empty() || person::is_person_name(name) {
         return None;
@@ -232,17 +241,17 @@ pub(crate) fn organisation(name: &str) -> Option<String> {
     if !parts(name).any(person::is_person_name) {
         return Some(name.to_owned());
     }
-    let kept: Vec<&str> = parts(name)
+    let organisation_name: Vec<&str> = parts(name)
         .filter(|part| !person::is_person_name(part))
         .collect();
-    (!kept.is_empty()).then(|| kept.join(", "))
+    (!organisation_name.is_empty()).then(|| organisation_name.join(", "))
 }
 
-/// Returns the personal names within `name`, plus `name` itself if `whole` is set.
-fn names_in(name: &str, whole: bool) -> Vec<String> {
+/// Returns the personal names within `name`, plus `name` itself if `include_full` is set.
+fn names_in(name: &str, include_full: bool) -> Vec<String> {
     let parts = parts(name).filter(|part| person::is_person_name(part));
     parts
-        .chain(whole.then_some(name))
+        .chain(include_full.then_some(name))
         .filter_map(full_name)
         .collect()
 }
@@ -309,28 +318,28 @@ fn word_ranges(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-fn mail_ranges(persons: &Persons, text: &str) -> Vec<Range<usize>> {
-    let is_persons = |mail: &str| {
+fn email_ranges(personal_data: &PersonalData, text: &str) -> Vec<Range<usize>> {
+    let is_personal = |mail: &str| {
         matches!(person::owner(mail), Owner::Person | Owner::Consumer)
-            || persons.mails.contains(mail)
+            || personal_data.emails.contains(mail)
     };
-    person::mail_addresses(text)
+    person::find_emails(text)
         .into_iter()
-        .filter(|(_, mail)| is_persons(mail))
+        .filter(|(_, mail)| is_personal(mail))
         .map(|(range, _)| range)
         .collect()
 }
 
-/// Replaces each range with `mark`. The ranges must be sorted and disjoint.
-fn replaced(text: &str, ranges: &[Range<usize>], mark: &str) -> String {
+/// Replaces each range with `marker`. The ranges must be sorted and disjoint.
+fn replace_ranges(text: &str, ranges: &[Range<usize>], marker: &str) -> String {
     let mut result = String::with_capacity(text.len());
-    let mut done = 0;
+    let mut copied = 0;
     for range in ranges {
-        result.push_str(&text[done..range.start]);
-        result.push_str(mark);
-        done = range.end;
+        result.push_str(&text[copied..range.start]);
+        result.push_str(marker);
+        copied = range.end;
     }
-    result.push_str(&text[done..]);
+    result.push_str(&text[copied..]);
     result
 }
 
@@ -339,35 +348,35 @@ fn replaced(text: &str, ranges: &[Range<usize>], mark: &str) -> String {
 mod tests {
     use super::*;
 
-    fn persons(file: &str) -> Persons {
-        Persons::find(&Node::parse(file.as_bytes()).unwrap().0, None)
+    fn personal_data(file: &str) -> PersonalData {
+        PersonalData::find(&Node::parse(file.as_bytes()).unwrap().0, None)
     }
 
-    fn scrub(persons: &Persons, text: &str) -> String {
-        persons.scrub(text, "[…]").text
+    fn scrub(personal_data: &PersonalData, text: &str) -> String {
+        personal_data.scrub(text, "[…]").text
     }
 
     #[test]
     fn redacts_contact_in_free_text() {
-        let persons = persons(
+        let personal_data = personal_data(
             "maintenance:\n  contacts:\n    - {name: Erika Muster, email: muster@kreis.example, phone: +49 581 8200123}\n",
         );
         assert_eq!(
             scrub(
-                &persons,
+                &personal_data,
                 "Fragen an Erika\nMuster, muster@kreis.example oder 0581 / 820-0123."
             ),
             "Fragen an […], […] oder […]."
         );
         assert_eq!(
-            scrub(&persons, "Erika, ein Muster von 2022"),
+            scrub(&personal_data, "Erika, ein Muster von 2022"),
             "Erika, ein Muster von 2022"
         );
     }
 
     #[test]
     fn redacts_personal_email_but_not_role_mailbox() {
-        let nobody = Persons::default();
+        let nobody = PersonalData::default();
         assert_eq!(
             scrub(
                 &nobody,
@@ -385,42 +394,42 @@ mod tests {
     #[test]
     fn contractor_keeps_only_organisation() {
         assert_eq!(
-            organisation("Max Muster - Beispiel GmbH").as_deref(),
+            strip_persons("Max Muster - Beispiel GmbH").as_deref(),
             Some("Beispiel GmbH")
         );
         assert_eq!(
-            organisation("Beispiel, Muster & Co. KG").as_deref(),
+            strip_persons("Beispiel, Muster & Co. KG").as_deref(),
             Some("Beispiel, Muster & Co. KG")
         );
         for name in ["Max Muster", "Muster, Max", "Muster (Erika)", " "] {
-            assert_eq!(organisation(name), None, "{name}");
+            assert_eq!(strip_persons(name), None, "{name}");
         }
     }
 
     #[test]
     fn single_word_name_depends_on_key() {
         assert!(
-            persons("contractors: [{name: Dataport, email: muster@dataport.example}]")
+            personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)
                 .is_none()
         );
         assert_eq!(
-            persons("contacts: [{name: Muster}]").replacement(18),
+            personal_data("contacts: [{name: Muster}]").replacement(18),
             Some("Poststelle")
         );
     }
 
     #[test]
     fn keeps_role_contact() {
-        let persons = persons(
+        let personal_data = personal_data(
             "contacts:\n  - {name: Team Digitales, email: digitalisierung@kreis.example}\n",
         );
-        assert!(persons.replaced.is_empty());
+        assert!(personal_data.replacements.is_empty());
     }
 
     #[test]
     fn redacts_many_addresses_in_one_line() {
         let text = "max.muster@kreis.example ".repeat(5_000);
-        assert_eq!(Persons::default().scrub(&text, "…").removed, 5_000);
+        assert_eq!(PersonalData::default().scrub(&text, "…").removed, 5_000);
     }
 }

@@ -4,20 +4,20 @@
 use kreisnetz_entries::text;
 
 use super::document::{Node, Value};
+use super::error::Mark;
 use super::finding::{Findings, Level, slug};
-use super::persons::Persons;
-use super::refusal::Mark;
+use super::persons::PersonalData;
 use super::web;
 
 /// Maximum length in characters of a value or key shown in a finding.
-const SHOWN_MAX: usize = 80;
+const DISPLAY_CHARS_MAX: usize = 80;
 
 /// Maximum number of redaction passes. A text that is still changing by then is assumed to be
 /// malicious and discarded.
 const PASSES_MAX: usize = 8;
 
 /// Marker that replaces personal data.
-const REMOVED: &str = "[…]";
+const REDACTION_MARKER: &str = "[…]";
 
 /// A mapping entry or list item, with its key path.
 #[derive(Clone, Debug)]
@@ -31,20 +31,20 @@ pub(crate) struct Entry<'a> {
 
 /// Length limits in grapheme clusters.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Bound {
-    pub(crate) least: usize,
-    pub(crate) most: usize,
+pub(crate) struct LengthLimits {
+    pub(crate) min: usize,
+    pub(crate) max: usize,
 }
 
-impl Bound {
-    pub(crate) const fn most(most: usize) -> Self {
-        Self { least: 1, most }
+impl LengthLimits {
+    pub(crate) const fn max(max: usize) -> Self {
+        Self { min: 1, max }
     }
 }
 
 /// State shared while reading one file.
 pub(crate) struct Reader<'a> {
-    pub(crate) persons: &'a Persons,
+    pub(crate) personal_data: &'a PersonalData,
     pub(crate) findings: Findings,
 }
 
@@ -71,21 +71,21 @@ impl Reader<'_> {
 
     /// Warns with the value as the only argument.
     pub(crate) fn warn_value(&mut self, entry: &Entry<'_>, slug: &'static str, value: &str) {
-        let value = self.shown(value);
+        let value = self.display(value);
         self.warn(entry, slug, &[("value", value)]);
     }
 
     /// Sanitizes, redacts and truncates a value for display in a finding.
-    pub(crate) fn shown(&self, value: &str) -> String {
+    pub(crate) fn display(&self, value: &str) -> String {
         text::shorten(
             &text::clean_line(
                 &self
-                    .persons
-                    .scrub(&text::clean_line(value).text, REMOVED)
+                    .personal_data
+                    .scrub(&text::clean_line(value).text, REDACTION_MARKER)
                     .text,
             )
             .text,
-            SHOWN_MAX,
+            DISPLAY_CHARS_MAX,
         )
     }
 
@@ -102,11 +102,11 @@ impl Reader<'_> {
         let mut entries = Vec::new();
         for pair in pairs {
             let name = pair.key.text().unwrap_or_default();
-            let shown = self.shown(name);
+            let segment = self.display(name);
             let path = if entry.path.is_empty() {
-                shown
+                segment
             } else {
-                format!("{}.{shown}", entry.path)
+                format!("{}.{segment}", entry.path)
             };
             let child = Entry {
                 path,
@@ -122,7 +122,7 @@ impl Reader<'_> {
                     slug::KEY_NOT_TEXT,
                     &[],
                 );
-            } else if pair.repeated {
+            } else if pair.is_duplicate {
                 self.findings.push(
                     pair.key.at,
                     Level::Warning,
@@ -177,41 +177,41 @@ impl Reader<'_> {
         None
     }
 
-    /// Reads single-line text, truncated to `bound`.
-    pub(crate) fn line(&mut self, entry: &Entry<'_>, bound: Bound) -> Option<String> {
+    /// Reads single-line text, truncated to `limits`.
+    pub(crate) fn line(&mut self, entry: &Entry<'_>, limits: LengthLimits) -> Option<String> {
         let raw = self.raw(entry)?;
-        self.line_of(entry, raw, bound)
+        self.line_from(entry, raw, limits)
     }
 
     /// Like `line`, but uses `text` instead of the entry's value.
-    pub(crate) fn line_of(
+    pub(crate) fn line_from(
         &mut self,
         entry: &Entry<'_>,
         text: &str,
-        bound: Bound,
+        limits: LengthLimits,
     ) -> Option<String> {
-        self.bounded(entry, text::clean_line(text), bound, text::clean_line)
+        self.finish_text(entry, text::clean_line(text), limits, text::clean_line)
     }
 
-    /// Reads multi-line text, stripped of HTML and images and truncated to `bound`.
-    pub(crate) fn block(&mut self, entry: &Entry<'_>, bound: Bound) -> Option<String> {
+    /// Reads multi-line text, stripped of HTML and images and truncated to `limits`.
+    pub(crate) fn block(&mut self, entry: &Entry<'_>, limits: LengthLimits) -> Option<String> {
         let raw = self.raw(entry)?;
         let mut clean = text::clean_paragraphs(raw);
-        if let Some(plain) = super::markup::without(&clean.text) {
+        if let Some(plain) = super::markup::strip(&clean.text) {
             self.warn(entry, slug::MARKUP_REMOVED, &[]);
             clean.text = text::clean_paragraphs(&plain).text;
         }
-        self.bounded(entry, clean, bound, |text| {
-            text::clean_paragraphs(&super::markup::plain(text))
+        self.finish_text(entry, clean, limits, |text| {
+            text::clean_paragraphs(&super::markup::escape(text))
         })
     }
 
-    fn bounded(
+    fn finish_text(
         &mut self,
         entry: &Entry<'_>,
         clean: text::Cleaned,
-        bound: Bound,
-        again: fn(&str) -> text::Cleaned,
+        limits: LengthLimits,
+        reclean: fn(&str) -> text::Cleaned,
     ) -> Option<String> {
         if clean.removed > 0 {
             self.warn(
@@ -220,42 +220,35 @@ impl Reader<'_> {
                 &[("count", clean.removed.to_string())],
             );
         }
-        let (text, persons) = self.without_persons(clean.text, again);
-        if persons > 0 {
+        let (text, redactions) = self.redact(clean.text, reclean);
+        if redactions > 0 {
             self.warn(
                 entry,
                 slug::PERSON_REMOVED,
-                &[("count", persons.to_string())],
+                &[("count", redactions.to_string())],
             );
         }
-        let length = text::clusters(&text);
+        let length = text::grapheme_count(&text);
         let args = |limit: usize| [("limit", limit.to_string()), ("length", length.to_string())];
-        if !text::fits(&text, bound.most) {
-            self.warn(entry, slug::TEXT_CUT, &args(bound.most));
+        if !text::fits(&text, limits.max) {
+            self.warn(entry, slug::TEXT_CUT, &args(limits.max));
             // Redact again, since truncating an email address can produce a different one.
-            return Some(
-                self.without_persons(text::shorten(&text, bound.most), again)
-                    .0,
-            );
+            return Some(self.redact(text::shorten(&text, limits.max), reclean).0);
         }
-        if length < bound.least && length > 0 {
-            self.warn(entry, slug::TEXT_SHORT, &args(bound.least));
+        if length < limits.min && length > 0 {
+            self.warn(entry, slug::TEXT_SHORT, &args(limits.min));
         }
         (!text.is_empty()).then_some(text)
     }
 
     /// Alternates redaction and cleaning until the text is stable. Cleaning can join fragments into
     /// new personal data, and redaction can leave stray whitespace.
-    fn without_persons(
-        &self,
-        mut text: String,
-        again: fn(&str) -> text::Cleaned,
-    ) -> (String, usize) {
+    fn redact(&self, mut text: String, reclean: fn(&str) -> text::Cleaned) -> (String, usize) {
         let mut removed = 0;
         for _ in 0..PASSES_MAX {
-            let scrubbed = self.persons.scrub_for_entry(&text, REMOVED);
+            let scrubbed = self.personal_data.scrub_for_entry(&text, REDACTION_MARKER);
             removed += scrubbed.removed;
-            let cleaned = again(&scrubbed.text).text;
+            let cleaned = reclean(&scrubbed.text).text;
             if cleaned == text {
                 return (text, removed);
             }
@@ -268,7 +261,7 @@ impl Reader<'_> {
     pub(crate) fn url(&mut self, entry: &Entry<'_>) -> Option<String> {
         let raw = self.raw(entry)?;
         match web::url(raw) {
-            Some(url) if self.persons.scrub(&url, REMOVED).removed == 0 => Some(url),
+            Some(url) if self.personal_data.scrub(&url, REDACTION_MARKER).removed == 0 => Some(url),
             Some(_) => {
                 self.warn(entry, slug::PERSON_REMOVED, &[("count", "1".to_owned())]);
                 None
@@ -294,7 +287,7 @@ impl Reader<'_> {
     }
 
     /// Reports a key that has no corresponding asset field.
-    pub(crate) fn kept(&mut self, entry: &Entry<'_>) {
+    pub(crate) fn report_unmapped(&mut self, entry: &Entry<'_>) {
         self.findings.push(
             entry.key_at,
             Level::Warning,
@@ -305,19 +298,19 @@ impl Reader<'_> {
     }
 
     /// Reports an unknown key and suggests the most similar known one.
-    pub(crate) fn unknown(&mut self, entry: &Entry<'_>, known: &[&str]) {
+    pub(crate) fn report_unknown(&mut self, entry: &Entry<'_>, known: &[&str]) {
         if entry.name.starts_with("x-") {
-            self.kept(entry);
+            self.report_unmapped(entry);
             return;
         }
-        let name = self.shown(entry.name);
-        let likeness =
+        let name = self.display(entry.name);
+        let similarity =
             |known: &&str| strsim::jaro_winkler(&known.to_lowercase(), &name.to_lowercase());
         let nearest = known
             .iter()
             .copied()
-            .max_by(|a, b| likeness(a).total_cmp(&likeness(b)))
-            .filter(|best| likeness(best) > 0.85);
+            .max_by(|a, b| similarity(a).total_cmp(&similarity(b)))
+            .filter(|best| similarity(best) > 0.85);
         let args = [("nearest", nearest.unwrap_or_default().to_owned())];
         self.findings.push(
             entry.key_at,

@@ -4,87 +4,89 @@
 //! parsed and checked again before use.
 
 use super::document::{Node, Style, Value};
-use super::persons::Persons;
+use super::persons::PersonalData;
 
 /// Redaction marker. Valid as a plain YAML scalar in any position.
-const MARK: &str = "…";
+const REDACTION_MARKER: &str = "…";
 
 /// Redacts the file, or withholds it if redaction fails.
-pub(crate) fn replica(root: &Node, source: &str, persons: &Persons) -> Replica {
-    let copy = rewritten(root, source, persons);
+pub(crate) fn replica(root: &Node, source: &str, personal_data: &PersonalData) -> Replica {
+    let copy = rewrite(root, source, personal_data);
     if copy == source {
         return Replica::Verbatim;
     }
-    if is_clean(&copy, persons) {
+    if is_clean(&copy, personal_data) {
         Replica::Redacted(copy.into_bytes())
     } else {
         Replica::Withheld
     }
 }
 
-fn rewritten(root: &Node, source: &str, persons: &Persons) -> String {
+fn rewrite(root: &Node, source: &str, personal_data: &PersonalData) -> String {
     let mut copy = String::with_capacity(source.len());
-    let mut done = 0;
+    let mut copied = 0;
     root.walk(&mut |node| {
         let Value::Scalar { text, style } = &node.value else {
             return;
         };
-        let between = source.get(done..node.bytes.start).unwrap_or_default();
-        copy.push_str(&persons.scrub(between, MARK).text);
+        let between = source.get(copied..node.bytes.start).unwrap_or_default();
+        copy.push_str(&personal_data.scrub(between, REDACTION_MARKER).text);
         let old = source.get(node.bytes.clone()).unwrap_or_default();
-        let instead = match style {
-            Style::Block => block(node, old, persons),
-            Style::Plain | Style::Quoted => instead(node, text, persons).map(|text| quoted(&text)),
+        let replacement = match style {
+            Style::Block => redact_block(node, old, personal_data),
+            Style::Plain | Style::Quoted => {
+                redact_scalar(node, text, personal_data).map(|text| quoted(&text))
+            }
         };
-        match instead {
+        match replacement {
             // Block scalars and multi-line plain scalars include their trailing newline, which the
             // next key needs.
-            Some(instead) => {
-                copy.push_str(&instead);
+            Some(replacement) => {
+                copy.push_str(&replacement);
                 copy.push_str(&old[old.trim_end().len()..]);
             }
             None => copy.push_str(old),
         }
-        done = node.bytes.end.max(done);
+        copied = node.bytes.end.max(copied);
     });
     copy.push_str(
-        &persons
-            .scrub(source.get(done..).unwrap_or_default(), MARK)
+        &personal_data
+            .scrub(source.get(copied..).unwrap_or_default(), REDACTION_MARKER)
             .text,
     );
     copy
 }
 
 /// Returns the redacted value, or `None` if it needs no change.
-fn instead(node: &Node, text: &str, persons: &Persons) -> Option<String> {
-    if let Some(instead) = persons.replacement(node.bytes.start) {
+fn redact_scalar(node: &Node, text: &str, personal_data: &PersonalData) -> Option<String> {
+    if let Some(instead) = personal_data.replacement(node.bytes.start) {
         return (instead != text).then(|| instead.to_owned());
     }
-    let scrubbed = persons.scrub(text, MARK);
+    let scrubbed = personal_data.scrub(text, REDACTION_MARKER);
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
 /// Redacts a block scalar in its source form, to preserve the indentation.
-fn block(node: &Node, lines: &str, persons: &Persons) -> Option<String> {
-    if let Some(instead) = persons.replacement(node.bytes.start) {
-        return Some(instead.split_whitespace().collect::<Vec<_>>().join(" "));
+fn redact_block(node: &Node, lines: &str, personal_data: &PersonalData) -> Option<String> {
+    if let Some(replacement) = personal_data.replacement(node.bytes.start) {
+        return Some(replacement.split_whitespace().collect::<Vec<_>>().join(" "));
     }
-    let scrubbed = persons.scrub(lines.trim_end(), MARK);
+    let scrubbed = personal_data.scrub(lines.trim_end(), REDACTION_MARKER);
     (scrubbed.removed > 0).then_some(scrubbed.text)
 }
 
 /// Checks that the copy parses and has no personal data in its values or raw text.
-fn is_clean(copy: &str, persons: &Persons) -> bool {
+fn is_clean(copy: &str, personal_data: &PersonalData) -> bool {
     let Ok((root, _)) = Node::parse(copy.as_bytes()) else {
         return false;
     };
     let mut clean = true;
     root.walk(&mut |node| {
         if let Value::Scalar { text, .. } = &node.value {
-            clean &= persons.scrub(text, MARK).removed == 0;
+            clean &= personal_data.scrub(text, REDACTION_MARKER).removed == 0;
         }
     });
-    clean && persons.scrub(copy, MARK).removed == 0
+    clean && personal_data.scrub(copy, REDACTION_MARKER).removed == 0
 }
 
 /// Encodes `text` as a double-quoted YAML scalar.
@@ -130,7 +132,7 @@ mod tests {
             "digitalisierung@lk-uelzen.example",
         );
         let (root, source) = Node::parse(file.as_bytes()).unwrap();
-        replica(&root, source, &Persons::find(&root, Some(&mailbox)))
+        replica(&root, source, &PersonalData::find(&root, Some(&mailbox)))
     }
 
     fn redacted(file: &str) -> String {

@@ -7,7 +7,7 @@ use kreisnetz_entries::text;
 use toml_edit::{Array, Formatted, InlineTable, Value};
 
 use super::draft::{Draft, File, Link, Maintenance, Software};
-use super::language::{Language, Words};
+use super::language::{Language, Translations};
 
 /// A required field that could not be imported.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -28,50 +28,50 @@ const SOFTWARE: &str = "platforms, type, languages, localisation_ready";
 
 /// Renders the draft with `source` as a header comment. Also returns the missing fields.
 pub(crate) fn render(draft: &Draft, source: &str, with_copy: bool) -> (String, Vec<Missing>) {
-    let mut page = Page {
+    let mut writer = TomlWriter {
         text: format!("# {}\n", text::clean_line(source).text),
-        ..Page::default()
+        ..TomlWriter::default()
     };
-    page.set("kind", "asset".into());
-    page.words("title", &draft.title);
-    page.words("summary", &draft.summary);
-    page.words("description", &draft.description);
-    page.list_or_missing("topics", &draft.topics, TOPICS);
-    page.list("keywords", &draft.keywords);
-    page.tables("links", draft.links.iter().map(link));
-    page.set("type", "software".into());
-    page.text_or_missing("state", draft.state, STATES);
-    page.list("based_on", &draft.based_on);
-    page.licence(draft);
-    page.text("copyright", draft.copyright.as_deref());
-    page.version(draft);
-    page.date("released", draft.released.as_deref());
-    page.text("repository", draft.repository.as_deref());
-    page.list("same_as", &draft.same_as);
-    page.features(&draft.features);
-    page.list("standards", &draft.standards);
-    page.list("leika", &draft.leika);
-    page.missing_list("operating_models", OPERATING_MODELS);
-    page.missing_text("privacy", PRIVACY);
-    page.maintenance(draft.maintenance.as_ref());
-    page.files(&draft.files, with_copy);
-    page.software(&draft.software);
-    (page.text, page.missing)
+    writer.set("kind", "asset".into());
+    writer.translations("title", &draft.title);
+    writer.translations("summary", &draft.summary);
+    writer.translations("description", &draft.description);
+    writer.list_or_missing("topics", &draft.topics, TOPICS);
+    writer.list("keywords", &draft.keywords);
+    writer.tables("links", draft.links.iter().map(link));
+    writer.set("type", "software".into());
+    writer.text_or_missing("state", draft.state, STATES);
+    writer.list("based_on", &draft.based_on);
+    writer.licence(draft);
+    writer.text("copyright", draft.copyright.as_deref());
+    writer.version(draft);
+    writer.date("released", draft.released.as_deref());
+    writer.text("repository", draft.repository.as_deref());
+    writer.list("same_as", &draft.same_as);
+    writer.features(&draft.features);
+    writer.list("standards", &draft.standards);
+    writer.list("leika", &draft.leika);
+    writer.missing_list("operating_models", OPERATING_MODELS);
+    writer.missing_text("privacy", PRIVACY);
+    writer.maintenance(draft.maintenance.as_ref());
+    writer.files(&draft.files, with_copy);
+    writer.software(&draft.software);
+    (writer.text, writer.missing)
 }
 
 #[derive(Default)]
-struct Page {
+struct TomlWriter {
     text: String,
     missing: Vec<Missing>,
 }
 
-impl Page {
+impl TomlWriter {
     fn set(&mut self, key: &str, value: Value) {
-        self.set_with(key, value, "");
+        self.set_with_comment(key, value, "");
     }
 
     /// Writes a field with a trailing comment. `comment` must be empty or start with `  # `.
-    fn set_with(&mut self, key: &str, value: Value, comment: &str) {
+    fn set_with_comment(&mut self, key: &str, value: Value, comment: &str) {
         self.text.push_str(&format!(
             "{key} = {value}{comment}\n",
             value = value.decorated("", "")
@@ -119,36 +119,36 @@ impl Page {
     }
 
     fn missing_list(&mut self, key: &'static str, values: &str) {
-        self.lacks(key, None);
+        self.record_missing(key, None);
         self.text
             .push_str(&format!("# {key} = []  # missing: {values}\n"));
     }
 
     fn missing_text(&mut self, key: &'static str, values: &str) {
-        self.lacks(key, None);
+        self.record_missing(key, None);
         self.text
             .push_str(&format!("# {key} = \"\"  # missing: {values}\n"));
     }
 
-    fn lacks(&mut self, key: &'static str, language: Option<&'static str>) {
+    fn record_missing(&mut self, key: &'static str, language: Option<&'static str>) {
         self.missing.push(Missing { key, language });
     }
 
     /// Writes a multilingual text. German is required.
-    fn words(&mut self, key: &'static str, words: &Words) {
-        if words.is_empty() {
-            self.lacks(key, None);
+    fn translations(&mut self, key: &'static str, translations: &Translations) {
+        if translations.is_empty() {
+            self.record_missing(key, None);
             self.text
                 .push_str(&format!("# {key} = \"\"  # missing: de\n"));
-        } else if words.contains_key(&Language::GERMAN) {
-            self.set(key, word_value(words));
+        } else if translations.contains_key(&Language::GERMAN) {
+            self.set(key, translations_value(translations));
         } else {
-            self.lacks(key, Some(Language::GERMAN.code()));
-            self.set_with(key, word_value(words), "  # missing: de");
+            self.record_missing(key, Some(Language::GERMAN.code()));
+            self.set_with_comment(key, translations_value(translations), "  # missing: de");
         }
     }
 
-    fn features(&mut self, features: &[Words]) {
+    fn features(&mut self, features: &[Translations]) {
         if features.is_empty() {
             return;
         }
@@ -156,17 +156,17 @@ impl Page {
             .iter()
             .any(|feature| !feature.contains_key(&Language::GERMAN))
         {
-            self.lacks("features", Some(Language::GERMAN.code()));
+            self.record_missing("features", Some(Language::GERMAN.code()));
             self.text.push_str("# missing: de\n");
         }
-        self.tables("features", features.iter().map(word_value));
+        self.tables("features", features.iter().map(translations_value));
     }
 
     fn licence(&mut self, draft: &Draft) {
         match &draft.licence {
             None => self.missing_text("licence", "SPDX"),
             Some(licence) if draft.confirm_licence => {
-                self.set_with("licence", licence.as_str().into(), "  # ?")
+                self.set_with_comment("licence", licence.as_str().into(), "  # ?")
             }
             Some(licence) => self.set("licence", licence.as_str().into()),
         }
@@ -190,15 +190,15 @@ impl Page {
 
     fn maintenance(&mut self, maintenance: Option<&Maintenance>) {
         let Some(maintenance) = maintenance else {
-            self.lacks("maintenance", None);
+            self.record_missing("maintenance", None);
             self.text.push_str(&format!(
                 "# maintenance = {{ type = \"\" }}  # missing: {MAINTENANCE}\n"
             ));
             return;
         };
-        let undated = maintenance.form == "contract" && maintenance.until.is_none();
+        let undated = maintenance.kind == "contract" && maintenance.until.is_none();
         let mut table = InlineTable::new();
-        table.insert("type", maintenance.form.into());
+        table.insert("type", maintenance.kind.into());
         if let Some(until) = maintenance.until.as_deref().and_then(date_value) {
             table.insert("until", until);
         }
@@ -206,9 +206,9 @@ impl Page {
             table.insert("by", inline([("name", by.as_str().into())]));
         }
         if undated {
-            self.lacks("maintenance.until", None);
+            self.record_missing("maintenance.until", None);
         }
-        self.set_with(
+        self.set_with_comment(
             "maintenance",
             table.into(),
             if undated { "  # missing: until" } else { "" },
@@ -220,20 +220,20 @@ impl Page {
         let own = File {
             path: "publiccode.yml".to_owned(),
             role: "publiccode",
-            beside: true,
+            available: true,
         };
-        let (there, absent): (Vec<_>, Vec<_>) = with_copy
+        let (available, absent): (Vec<_>, Vec<_>) = with_copy
             .then_some(&own)
             .into_iter()
             .chain(files)
-            .partition(|file| file.beside);
+            .partition(|file| file.available);
         let entry = |file: &File| {
             inline([
                 ("path", file.path.as_str().into()),
                 ("role", file.role.into()),
             ])
         };
-        self.tables("files", there.into_iter().map(entry));
+        self.tables("files", available.into_iter().map(entry));
         for file in absent {
             self.text
                 .push_str(&format!("# files: {}\n", entry(file).decorated("", "")));
@@ -242,22 +242,22 @@ impl Page {
 
     fn software(&mut self, software: &Software) {
         let fields = fields(software);
-        let lacking: Vec<&'static str> = SOFTWARE
+        let missing_keys: Vec<&'static str> = SOFTWARE
             .split(", ")
             .filter(|name| !fields.iter().any(|(key, _)| key == name))
             .collect();
-        for name in &lacking {
-            self.lacks(software_key(name), None);
+        for name in &missing_keys {
+            self.record_missing(software_key(name), None);
         }
-        let comment = if lacking.is_empty() {
+        let comment = if missing_keys.is_empty() {
             String::new()
         } else {
-            format!("  # missing: {}", lacking.join(", "))
+            format!("  # missing: {}", missing_keys.join(", "))
         };
         if fields.is_empty() {
             self.text.push_str(&format!("# software = {{}}{comment}\n"));
         } else {
-            self.set_with("software", inline(fields), &comment);
+            self.set_with_comment("software", inline(fields), &comment);
         }
     }
 }
@@ -268,7 +268,7 @@ fn fields(software: &Software) -> Vec<(&'static str, Value)> {
     };
     [
         ("platforms", list(&software.platforms)),
-        ("type", software.form.map(Value::from)),
+        ("type", software.kind.map(Value::from)),
         ("categories", list(&software.categories)),
         ("languages", list(&software.languages)),
         (
@@ -292,11 +292,11 @@ fn software_key(name: &str) -> &'static str {
 }
 
 /// Returns a plain string for German-only text, otherwise a table keyed by language.
-fn word_value(words: &Words) -> Value {
-    match words.get(&Language::GERMAN) {
-        Some(german) if words.len() == 1 => german.as_str().into(),
+fn translations_value(translations: &Translations) -> Value {
+    match translations.get(&Language::GERMAN) {
+        Some(german) if translations.len() == 1 => german.as_str().into(),
         _ => inline(
-            words
+            translations
                 .iter()
                 .map(|(language, text)| (language.code(), Value::from(text.as_str()))),
         ),

@@ -10,9 +10,9 @@ pub(super) const VERSIONS: std::ops::RangeInclusive<u32> = 2..=7;
 /// First version based on YAML 1.2, where `yes` is a string rather than a boolean.
 pub(super) const YAML_1_2: u32 = 3;
 /// First version with uppercase country codes, as in ISO 3166-1.
-pub(super) const CAPITALS: u32 = 5;
+pub(super) const UPPERCASE_COUNTRIES: u32 = 5;
 /// First version that allows `contractors` only for the maintenance type `contract`.
-pub(super) const CONTRACTORS_ONLY_BY_CONTRACT: u32 = 5;
+pub(super) const CONTRACTORS_REQUIRE_CONTRACT: u32 = 5;
 
 /// Maximum length of `shortDescription`, in grapheme clusters.
 pub(super) const SHORT_MAX: usize = 150;
@@ -100,9 +100,9 @@ const COUNTRIES: &str = "\
     PN PR PS PT PW PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR \
     TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS YE YT ZA ZM ZW";
 
-/// Whether `capitals` is an uppercase ISO 3166-1 alpha-2 code.
-pub(super) fn is_country(capitals: &str) -> bool {
-    COUNTRIES.split(' ').any(|country| country == capitals)
+/// Whether `code` is an uppercase ISO 3166-1 alpha-2 code.
+pub(super) fn is_country(code: &str) -> bool {
+    COUNTRIES.split(' ').any(|country| country == code)
 }
 
 #[cfg(test)]

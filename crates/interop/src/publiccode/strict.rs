@@ -4,13 +4,13 @@
 //! rules. Does not check that URLs are reachable or that files exist.
 
 use kreisnetz_entries::scalar;
-use kreisnetz_entries::text::clusters;
+use kreisnetz_entries::text::grapheme_count;
 
 use super::document::{Node, Pair, Style, Value};
+use super::error::ParseError;
 use super::finding::{Finding, Findings, Level, slug};
-use super::keys::{Form, Key, TOP, Text};
+use super::keys::{Key, ScalarFormat, Shape, TOP_LEVEL};
 use super::licence::{self, Licence};
-use super::refusal::Refused;
 use super::{categories, formats, standard};
 
 /// Validates a publiccode.yml against its declared version. Version `0` means the latest known.
@@ -21,26 +21,26 @@ use super::{categories, formats, standard};
 ///
 /// Fails if the file is not a UTF-8 YAML mapping, exceeds 256 KiB or 16 nesting levels, or uses
 /// anchors.
-pub fn lint(bytes: &[u8]) -> Result<Vec<Finding>, Refused> {
+pub fn lint(bytes: &[u8]) -> Result<Vec<Finding>, ParseError> {
     let (root, _) = Node::parse(bytes)?;
-    let mut strict = Strict {
+    let mut linter = Linter {
         findings: Findings::default(),
         minor: *standard::VERSIONS.end(),
     };
-    strict.version(&root);
-    strict.table(&root, "", TOP);
-    strict.maintenance(&root);
-    strict.italy(&root);
-    Ok(strict.findings.sorted())
+    linter.version(&root);
+    linter.table(&root, "", TOP_LEVEL);
+    linter.maintenance(&root);
+    linter.italy(&root);
+    Ok(linter.findings.into_sorted())
 }
 
-struct Strict {
+struct Linter {
     findings: Findings,
     /// Minor version of the standard.
     minor: u32,
 }
 
-impl Strict {
+impl Linter {
     fn error(
         &mut self,
         node: &Node,
@@ -62,12 +62,12 @@ impl Strict {
             .push(node.at, Level::Warning, path, slug, args);
     }
 
-    fn missing(&mut self, place: &Node, path: &str) {
-        self.error(place, path, slug::MANDATORY_MISSING, &[]);
+    fn missing(&mut self, parent: &Node, path: &str) {
+        self.error(parent, path, slug::MANDATORY_MISSING, &[]);
     }
 
-    fn wrong(&mut self, node: &Node, path: &str, slug: &'static str, value: &str) {
-        self.error(node, path, slug, &[("value", shortened(value))]);
+    fn invalid(&mut self, node: &Node, path: &str, slug: &'static str, value: &str) {
+        self.error(node, path, slug, &[("value", truncate(value))]);
     }
 
     fn not_listed(&mut self, node: &Node, path: &str, value: &str, allowed: String) {
@@ -75,11 +75,11 @@ impl Strict {
             node,
             path,
             slug::VALUE_NOT_LISTED,
-            &[("value", shortened(value)), ("allowed", allowed)],
+            &[("value", truncate(value)), ("allowed", allowed)],
         );
     }
 
-    fn outdated(&mut self, node: &Node, path: &str, value: &str, used: &str) {
+    fn deprecated(&mut self, node: &Node, path: &str, value: &str, used: &str) {
         self.warning(
             node,
             path,
@@ -99,7 +99,7 @@ impl Strict {
             return;
         };
         if is_plain(node) && text.matches('.').count() < 2 {
-            self.wrong(node, path, slug::VERSION_UNQUOTED, text);
+            self.invalid(node, path, slug::VERSION_UNQUOTED, text);
         }
         let mut parts = text.split('.');
         match (parts.next(), parts.next().map(str::parse::<u32>)) {
@@ -113,7 +113,7 @@ impl Strict {
 
     fn table(&mut self, table: &Node, path: &str, keys: &'static [Key]) {
         for pair in table.pairs() {
-            let Some((name, path)) = self.named(pair, path) else {
+            let Some((name, path)) = self.key_name(pair, path) else {
                 continue;
             };
             match keys.iter().find(|key| key.name == name) {
@@ -122,25 +122,25 @@ impl Strict {
             }
         }
         let minor = self.minor;
-        for key in keys.iter().filter(|key| key.is_demanded(minor)) {
+        for key in keys.iter().filter(|key| key.is_required(minor)) {
             if table.child(key.name).is_none_or(is_empty) {
-                self.missing(table, &below(path, key.name));
+                self.missing(table, &child_path(path, key.name));
             }
         }
     }
 
     /// Returns a key's name and path. Reports non-string and duplicate keys, and returns `None` for
     /// them.
-    fn named<'a>(&mut self, pair: &'a Pair, path: &str) -> Option<(&'a str, String)> {
+    fn key_name<'a>(&mut self, pair: &'a Pair, path: &str) -> Option<(&'a str, String)> {
         let Some(name) = pair.key.text() else {
             self.error(&pair.key, path, slug::KEY_NOT_TEXT, &[]);
             return None;
         };
-        let path = below(path, name);
-        if pair.repeated {
+        let path = child_path(path, name);
+        if pair.is_duplicate {
             self.error(&pair.key, &path, slug::KEY_REPEATED, &[]);
         }
-        (!pair.repeated).then_some((name, path))
+        (!pair.is_duplicate).then_some((name, path))
     }
 
     fn key(&mut self, pair: &Pair, path: &str, key: &Key) {
@@ -152,7 +152,7 @@ impl Strict {
                 &[("since", version(key.since))],
             );
         }
-        if let Some(since) = key.outdated(self.minor) {
+        if let Some(since) = key.deprecated_in(self.minor) {
             self.warning(
                 &pair.key,
                 path,
@@ -161,22 +161,22 @@ impl Strict {
             );
         }
         // An empty required key is only reported as missing.
-        if !(key.is_demanded(self.minor) && is_empty(&pair.value)) {
-            self.value(&pair.value, path, key.form);
+        if !(key.is_required(self.minor) && is_empty(&pair.value)) {
+            self.value(&pair.value, path, key.shape);
         }
     }
 
     /// Reports an unknown key. Extensions (`x-`) and top-level country sections (all lowercase or
     /// all uppercase) only cause a warning.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
-        let capitals = name.to_ascii_uppercase();
-        let is_country = standard::is_country(&capitals)
-            && (name == capitals || name == name.to_ascii_lowercase());
+        let upper = name.to_ascii_uppercase();
+        let is_country =
+            standard::is_country(&upper) && (name == upper || name == name.to_ascii_lowercase());
         if name.starts_with("x-") || path == name && is_country {
             return self.warning(key, path, slug::KEY_EXTENSION, &[]);
         }
         let distance = |known: &&str| strsim::osa_distance(known, name);
-        let near = keys
+        let nearest = keys
             .iter()
             .map(|known| known.name)
             .min_by_key(distance)
@@ -185,105 +185,112 @@ impl Strict {
             key,
             path,
             slug::KEY_UNKNOWN,
-            &[("nearest", near.unwrap_or_default().to_owned())],
+            &[("nearest", nearest.unwrap_or_default().to_owned())],
         );
     }
 
-    fn value(&mut self, node: &Node, path: &str, form: Form) {
-        match (form, &node.value) {
-            (Form::Table(keys), Value::Map(_)) => self.table(node, path, keys),
-            (Form::Table(keys), _) if node.is_null() => self.table(node, path, keys),
+    fn value(&mut self, node: &Node, path: &str, shape: Shape) {
+        match (shape, &node.value) {
+            (Shape::Table(keys), Value::Map(_)) => self.table(node, path, keys),
+            (Shape::Table(keys), _) if node.is_null() => self.table(node, path, keys),
             _ if node.is_null() => {}
-            (Form::One(text) | Form::OneOrList(text), Value::Scalar { .. }) => {
+            (Shape::One(text) | Shape::OneOrList(text), Value::Scalar { .. }) => {
                 self.text(node, path, text)
             }
-            (Form::List(text) | Form::OneOrList(text), Value::List(items)) => {
-                self.items(items, path, Form::One(text))
+            (Shape::List(text) | Shape::OneOrList(text), Value::List(items)) => {
+                self.items(items, path, Shape::One(text))
             }
-            (Form::Tables(keys), Value::List(items)) => self.items(items, path, Form::Table(keys)),
-            (Form::Languages(keys), Value::Map(pairs)) => self.languages(pairs, path, keys),
-            (Form::One(_), _) => self.error(node, path, slug::NOT_TEXT, &[]),
-            (Form::List(_) | Form::OneOrList(_) | Form::Tables(_), _) => {
+            (Shape::Tables(keys), Value::List(items)) => {
+                self.items(items, path, Shape::Table(keys))
+            }
+            (Shape::Languages(keys), Value::Map(pairs)) => self.languages(pairs, path, keys),
+            (Shape::One(_), _) => self.error(node, path, slug::NOT_TEXT, &[]),
+            (Shape::List(_) | Shape::OneOrList(_) | Shape::Tables(_), _) => {
                 self.error(node, path, slug::NOT_LIST, &[])
             }
-            (Form::Table(_) | Form::Languages(_), _) => {
+            (Shape::Table(_) | Shape::Languages(_), _) => {
                 self.error(node, path, slug::NOT_MAPPING, &[])
             }
         }
     }
 
-    fn items(&mut self, items: &[Node], path: &str, form: Form) {
-        for (place, item) in items.iter().enumerate() {
-            let path = format!("{path}[{}]", place + 1);
-            match form {
+    fn items(&mut self, items: &[Node], path: &str, shape: Shape) {
+        for (index, item) in items.iter().enumerate() {
+            let path = format!("{path}[{}]", index + 1);
+            match shape {
                 // Empty values are allowed for keys, but not for list items.
-                Form::One(_) if is_empty(item) => self.error(item, &path, slug::NOT_TEXT, &[]),
-                _ => self.value(item, &path, form),
+                Shape::One(_) if is_empty(item) => self.error(item, &path, slug::NOT_TEXT, &[]),
+                _ => self.value(item, &path, shape),
             }
         }
     }
 
-    fn text(&mut self, node: &Node, path: &str, expected: Text) {
+    fn text(&mut self, node: &Node, path: &str, expected: ScalarFormat) {
         let Some(text) = node.text() else { return };
         match expected {
-            Text::Truth => self.truth(node, path, text),
-            Text::Date if scalar::date(text).is_none() => {
-                self.wrong(node, path, slug::DATE_NOT_ISO, text)
+            ScalarFormat::Bool => self.boolean(node, path, text),
+            ScalarFormat::Date if scalar::date(text).is_none() => {
+                self.invalid(node, path, slug::DATE_NOT_ISO, text)
             }
-            Text::Repository if !formats::is_address(text) => {
-                self.wrong(node, path, slug::URL_NOT_ABSOLUTE, text)
+            ScalarFormat::Repository if !formats::is_absolute_url(text) => {
+                self.invalid(node, path, slug::URL_NOT_ABSOLUTE, text)
             }
-            Text::Web if !formats::is_web_address(text) => {
-                self.wrong(node, path, slug::URL_NOT_ABSOLUTE, text)
+            ScalarFormat::HttpUrl if !formats::is_http_url(text) => {
+                self.invalid(node, path, slug::URL_NOT_ABSOLUTE, text)
             }
             // The reference implementation also treats an empty logo as absent.
-            Text::File(_) if text.is_empty() => {}
-            Text::File(_) if !formats::is_file(text) => {
-                self.wrong(node, path, slug::FILE_NOT_RELATIVE, text)
+            ScalarFormat::File(_) if text.is_empty() => {}
+            ScalarFormat::File(_) if !formats::is_file(text) => {
+                self.invalid(node, path, slug::FILE_NOT_RELATIVE, text)
             }
-            Text::File(endings) if !endings.is_empty() && !formats::ends_in(text, endings) => {
+            ScalarFormat::File(extensions)
+                if !extensions.is_empty() && !formats::has_extension(text, extensions) =>
+            {
                 self.error(
                     node,
                     path,
                     slug::FILE_FORMAT,
-                    &[("value", shortened(text)), ("allowed", endings.join(", "))],
+                    &[
+                        ("value", truncate(text)),
+                        ("allowed", extensions.join(", ")),
+                    ],
                 );
             }
-            Text::MediaType if !formats::is_media_type(text) => {
-                self.wrong(node, path, slug::MEDIA_TYPE_INVALID, text)
+            ScalarFormat::MediaType if !formats::is_media_type(text) => {
+                self.invalid(node, path, slug::MEDIA_TYPE_INVALID, text)
             }
-            Text::Email if !formats::is_email(text) => {
+            ScalarFormat::Email if !formats::is_email(text) => {
                 self.error(node, path, slug::EMAIL_INVALID, &[])
             }
-            Text::Phone if is_plain(node) && text.parse::<f64>().is_ok() => {
+            ScalarFormat::Phone if is_plain(node) && text.parse::<f64>().is_ok() => {
                 self.error(node, path, slug::PHONE_UNQUOTED, &[])
             }
-            Text::Identifier if !formats::is_identifier(text) => {
-                self.wrong(node, path, slug::IDENTIFIER_INVALID, text)
+            ScalarFormat::Uri if !formats::is_uri(text) => {
+                self.invalid(node, path, slug::IDENTIFIER_INVALID, text)
             }
-            Text::Standard => self.supported(node, path, text),
-            Text::Language if !formats::is_language(text) => {
+            ScalarFormat::Standard => self.supported(node, path, text),
+            ScalarFormat::Language if !formats::is_language(text) => {
                 self.not_listed(node, path, text, "BCP 47".to_owned())
             }
-            Text::Country => self.country(node, path, text),
-            Text::Category => self.category(node, path, text),
-            Text::Scope if !standard::SCOPES.contains(&text) => {
+            ScalarFormat::Country => self.country(node, path, text),
+            ScalarFormat::Category => self.category(node, path, text),
+            ScalarFormat::Scope if !standard::SCOPES.contains(&text) => {
                 self.not_listed(node, path, text, "scope-list".to_owned())
             }
-            Text::Licence => self.licence(node, path, text),
-            Text::OneOf(allowed) if !allowed.contains(&text) => {
+            ScalarFormat::Licence => self.licence(node, path, text),
+            ScalarFormat::OneOf(allowed) if !allowed.contains(&text) => {
                 self.not_listed(node, path, text, allowed.join(", "))
             }
             _ => {}
         }
     }
 
-    fn truth(&mut self, node: &Node, path: &str, text: &str) {
+    fn boolean(&mut self, node: &Node, path: &str, text: &str) {
         match text {
             "true" | "True" | "TRUE" | "false" | "False" | "FALSE" if is_plain(node) => {}
             "yes" | "no" if is_plain(node) && self.minor < standard::YAML_1_2 => {}
-            "yes" if is_plain(node) => self.outdated(node, path, text, "true"),
-            "no" if is_plain(node) => self.outdated(node, path, text, "false"),
+            "yes" if is_plain(node) => self.deprecated(node, path, text, "true"),
+            "no" if is_plain(node) => self.deprecated(node, path, text, "false"),
             _ => self.not_listed(node, path, text, "true, false".to_owned()),
         }
     }
@@ -297,8 +304,8 @@ impl Strict {
                     .collect();
                 self.not_listed(node, path, text, known.join(", "));
             }
-            None if !formats::is_identifier(text) => {
-                self.wrong(node, path, slug::IDENTIFIER_INVALID, text)
+            None if !formats::is_uri(text) => {
+                self.invalid(node, path, slug::IDENTIFIER_INVALID, text)
             }
             _ => {}
         }
@@ -307,15 +314,15 @@ impl Strict {
     /// Country codes are lowercase up to 0.4. From 0.5 they are uppercase, and lowercase is
     /// deprecated. Mixed case is always an error.
     fn country(&mut self, node: &Node, path: &str, text: &str) {
-        let (small, capitals) = (text.to_ascii_lowercase(), text.to_ascii_uppercase());
-        if !standard::is_country(&capitals) {
+        let (lower, upper) = (text.to_ascii_lowercase(), text.to_ascii_uppercase());
+        if !standard::is_country(&upper) {
             self.not_listed(node, path, text, "ISO 3166-1 alpha-2".to_owned());
-        } else if self.minor < standard::CAPITALS && text != small {
-            self.not_listed(node, path, text, small);
-        } else if self.minor >= standard::CAPITALS && text != small && text != capitals {
-            self.not_listed(node, path, text, capitals);
-        } else if self.minor >= standard::CAPITALS && text != capitals {
-            self.outdated(node, path, text, &capitals);
+        } else if self.minor < standard::UPPERCASE_COUNTRIES && text != lower {
+            self.not_listed(node, path, text, lower);
+        } else if self.minor >= standard::UPPERCASE_COUNTRIES && text != lower && text != upper {
+            self.not_listed(node, path, text, upper);
+        } else if self.minor >= standard::UPPERCASE_COUNTRIES && text != upper {
+            self.deprecated(node, path, text, &upper);
         }
     }
 
@@ -338,29 +345,29 @@ impl Strict {
     }
 
     fn licence(&mut self, node: &Node, path: &str, text: &str) {
-        match licence::read(text) {
-            Licence::Spdx(_) | Licence::Own(_) => {}
+        match licence::parse(text) {
+            Licence::Spdx(_) | Licence::Custom(_) => {}
             Licence::Deprecated(_) => self.warning(
                 node,
                 path,
                 slug::LICENCE_DEPRECATED,
-                &[("value", shortened(text))],
+                &[("value", truncate(text))],
             ),
-            Licence::Alias(_) | Licence::Confirm(_) | Licence::Unknown => {
-                self.wrong(node, path, slug::LICENCE_INVALID, text)
+            Licence::Alias(_) | Licence::Guessed(_) | Licence::Unknown => {
+                self.invalid(node, path, slug::LICENCE_INVALID, text)
             }
         }
     }
 
     fn languages(&mut self, languages: &[Pair], path: &str, keys: &'static [Key]) {
         for language in languages {
-            let Some((name, path)) = self.named(language, path) else {
+            let Some((name, path)) = self.key_name(language, path) else {
                 continue;
             };
             if !formats::is_language(name) {
                 self.not_listed(&language.key, &path, name, "BCP 47".to_owned());
             }
-            self.value(&language.value, &path, Form::Table(keys));
+            self.value(&language.value, &path, Shape::Table(keys));
             self.lengths(&language.value, &path);
         }
         // These keys are only required in one language.
@@ -372,14 +379,14 @@ impl Strict {
             {
                 self.missing(
                     &first.value,
-                    &below(&below(path, first.key.text().unwrap_or_default()), key),
+                    &child_path(&child_path(path, first.key.text().unwrap_or_default()), key),
                 );
             }
         }
     }
 
     /// Checks text lengths, counted in grapheme clusters (UAX 29).
-    fn lengths(&mut self, texts_of: &Node, path: &str) {
+    fn lengths(&mut self, section: &Node, path: &str) {
         let (short, long) = (
             1..=standard::SHORT_MAX,
             standard::long_min(self.minor)..=standard::LONG_MAX,
@@ -389,20 +396,16 @@ impl Strict {
             ("shortDescription", short),
             ("longDescription", long),
         ] {
-            if let Some(node) = texts_of.child(key) {
-                self.length(node, &below(path, key), bounds);
+            if let Some(node) = section.child(key) {
+                self.length(node, &child_path(path, key), bounds);
             }
         }
-        if let (Some(most), Some(Value::List(features))) = (
+        if let (Some(max), Some(Value::List(features))) = (
             standard::feature_max(self.minor),
-            texts_of.child("features").map(|list| &list.value),
+            section.child("features").map(|list| &list.value),
         ) {
-            for (place, feature) in features.iter().enumerate() {
-                self.length(
-                    feature,
-                    &format!("{path}.features[{}]", place + 1),
-                    1..=most,
-                );
+            for (index, feature) in features.iter().enumerate() {
+                self.length(feature, &format!("{path}.features[{}]", index + 1), 1..=max);
             }
         }
     }
@@ -411,16 +414,16 @@ impl Strict {
         let Some(text) = node.text().filter(|_| !is_empty(node)) else {
             return;
         };
-        let length = clusters(text.trim_end());
+        let length = grapheme_count(text.trim_end());
         if !bounds.contains(&length) {
-            let (least, limit) = (bounds.start().to_string(), bounds.end().to_string());
+            let (min, limit) = (bounds.start().to_string(), bounds.end().to_string());
             self.error(
                 node,
                 path,
                 slug::TEXT_LENGTH,
                 &[
                     ("length", length.to_string()),
-                    ("least", least),
+                    ("least", min),
                     ("limit", limit),
                 ],
             );
@@ -435,17 +438,19 @@ impl Strict {
         let Some(kind) = node.child("type").and_then(Node::text) else {
             return;
         };
-        let wanted = match kind {
+        let required = match kind {
             "contract" => Some("contractors"),
             "internal" | "community" => Some("contacts"),
             _ => None,
         };
-        if let Some(wanted) = wanted.filter(|wanted| node.child(wanted).is_none_or(is_empty)) {
-            self.missing(node, &below("maintenance", wanted));
+        if let Some(required) =
+            required.filter(|required| node.child(required).is_none_or(is_empty))
+        {
+            self.missing(node, &child_path("maintenance", required));
         }
-        let is_unwanted =
-            self.minor >= standard::CONTRACTORS_ONLY_BY_CONTRACT && kind != "contract";
-        if let Some(contractors) = node.child("contractors").filter(|_| is_unwanted) {
+        let is_forbidden =
+            self.minor >= standard::CONTRACTORS_REQUIRE_CONTRACT && kind != "contract";
+        if let Some(contractors) = node.child("contractors").filter(|_| is_forbidden) {
             let condition = [("condition", "maintenance/type: contract".to_owned())];
             self.error(
                 contractors,
@@ -458,8 +463,8 @@ impl Strict {
 
     /// Rejects files that have both an `it` and an `IT` section.
     fn italy(&mut self, root: &Node) {
-        if let (Some(small), Some(_)) = (root.child("it"), root.child("IT")) {
-            self.error(small, "it", slug::KEY_REPEATED, &[]);
+        if let (Some(lower), Some(_)) = (root.child("it"), root.child("IT")) {
+            self.error(lower, "it", slug::KEY_REPEATED, &[]);
         }
     }
 }
@@ -469,15 +474,15 @@ fn version(minor: u32) -> String {
 }
 
 /// Truncates a value for display in a finding.
-fn shortened(value: &str) -> String {
+fn truncate(value: &str) -> String {
     value.chars().take(80).collect()
 }
 
-fn below(path: &str, key: &str) -> String {
+fn child_path(path: &str, key: &str) -> String {
     if path.is_empty() {
-        shortened(key)
+        truncate(key)
     } else {
-        format!("{path}.{}", shortened(key))
+        format!("{path}.{}", truncate(key))
     }
 }
 

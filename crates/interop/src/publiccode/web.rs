@@ -11,14 +11,14 @@ pub(crate) fn url(text: &str) -> Option<String> {
 
 /// Compares two URLs, ignoring scheme, port, fragment, `.git` suffix and trailing slash.
 #[must_use]
-pub fn same_place(one: &str, other: &str) -> bool {
-    place(one) == place(other)
+pub fn same_location(url: &str, other: &str) -> bool {
+    normalise_url(url) == normalise_url(other)
 }
 
 /// Normalizes a URL for comparison. Lowercases the host and strips the scheme, port, fragment,
 /// `.git` suffix and trailing slash.
 #[must_use]
-pub fn place(text: &str) -> String {
+pub fn normalise_url(text: &str) -> String {
     let text = text.trim().split('#').next().unwrap_or_default();
     let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
     let (authority, path) = rest.split_at(end_of_authority(rest));
@@ -38,7 +38,7 @@ pub fn place(text: &str) -> String {
 /// credentials.
 ///
 /// Returns `None` for local paths and unqualified host names.
-pub(crate) fn of_remote(text: &str) -> Option<String> {
+pub(crate) fn from_git_remote(text: &str) -> Option<String> {
     let text = text.trim();
     let (scheme, rest) = match text.split_once("://") {
         Some((scheme @ ("http" | "https"), rest)) => (scheme, rest.to_owned()),
@@ -114,11 +114,11 @@ mod tests {
             "https://git.example/kuubu.git",
         ] {
             assert!(
-                same_place("https://git.example/kuubu.git", other),
+                same_location("https://git.example/kuubu.git", other),
                 "{other}"
             );
         }
-        assert!(!same_place(
+        assert!(!same_location(
             "https://git.example/kuubu",
             "https://git.example/Kuubu"
         ));
@@ -132,7 +132,7 @@ mod tests {
             "git@git.example:kreis/kuubu.git",
         ] {
             assert_eq!(
-                of_remote(remote).as_deref(),
+                from_git_remote(remote).as_deref(),
                 Some("https://git.example/kreis/kuubu.git"),
                 "{remote}"
             );
@@ -145,7 +145,7 @@ mod tests {
             "git@forge:kreis/kuubu.git",
             "C:/kuubu",
         ] {
-            assert_eq!(of_remote(local), None, "{local}");
+            assert_eq!(from_git_remote(local), None, "{local}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Tests for detecting whether an entry still matches its imported publiccode.yml.
 
-use kreisnetz_interop::publiccode::{Context, Imported, Mailbox, Origin, import, still_says};
+use kreisnetz_interop::publiccode::{Context, Imported, Mailbox, Origin, import, matches_file};
 
 use crate::export::entry;
 
@@ -25,7 +25,7 @@ fn imported(file: &str) -> Imported {
     ));
     import(
         file.as_bytes(),
-        &Origin::labelled("publiccode.yml"),
+        &Origin::new("publiccode.yml"),
         &Context {
             mailbox,
             ..Context::default()
@@ -47,9 +47,9 @@ fn entry_matches_file_until_edited() {
     let imported = imported(&file());
     let draft = completed(&imported);
     let copy = imported.replicated().unwrap();
-    assert_ne!(copy, file().as_bytes(), "a person stood in it");
+    assert_ne!(copy, file().as_bytes(), "the copy must be redacted");
     assert!(
-        still_says(&entry(&draft), copy) && still_says(&entry(&draft), file().as_bytes()),
+        matches_file(&entry(&draft), copy) && matches_file(&entry(&draft), file().as_bytes()),
         "{draft}"
     );
     for (from, to) in [
@@ -72,7 +72,10 @@ fn entry_matches_file_until_edited() {
         (r#"type = "internal""#, r#"type = "community""#),
     ] {
         assert!(draft.contains(from), "{from}: {draft}");
-        assert!(!still_says(&entry(&draft.replace(from, to)), copy), "{to}");
+        assert!(
+            !matches_file(&entry(&draft.replace(from, to)), copy),
+            "{to}"
+        );
     }
 }
 
@@ -100,6 +103,6 @@ fn additions_are_not_edits() {
             "{ de = \"Buchung\", en = \"Buchung\" }",
         )
         .replace("culture-tourism", "mobility");
-    assert!(still_says(&entry(&draft), english.as_bytes()), "{draft}");
-    assert!(!still_says(&entry(&draft), b"- no publiccode.yml"));
+    assert!(matches_file(&entry(&draft), english.as_bytes()), "{draft}");
+    assert!(!matches_file(&entry(&draft), b"- no publiccode.yml"));
 }

@@ -1,14 +1,14 @@
 //! Tests of the lenient import, using synthetic files that reproduce real-world defects.
 
 use kreisnetz_interop::publiccode::{
-    Beside, Context, Finding, Imported, Kinship, Level, Mailbox, Organisation, Origin, Reason,
-    import,
+    Context, Finding, Imported, Level, Lineage, LocalFile, Mailbox, OrganisationMatch, Origin,
+    ParseErrorKind, import,
 };
 
 fn read(file: &str) -> Imported {
     import(
         file.as_bytes(),
-        &Origin::labelled("publiccode.yml"),
+        &Origin::new("publiccode.yml"),
         &Context::default(),
     )
     .unwrap()
@@ -47,7 +47,7 @@ fn finding(imported: &Imported, slug: &str) -> Finding {
         .unwrap_or_else(|| panic!("no {slug} in {:#?}", imported.findings))
 }
 
-fn says(line: &str, slug: &str) -> Finding {
+fn expect_finding(line: &str, slug: &str) -> Finding {
     finding(&read(&format!("name: Räume\n{line}\n")), slug)
 }
 
@@ -58,9 +58,9 @@ fn has(imported: &Imported, slug: &str) -> bool {
 #[test]
 fn reports_position_of_bad_indentation() {
     let file = "name: Räume\ndescription:\n  de:\n    longDescription: |\n      Erste Zeile.\n     Zweite Zeile.\n    features: []\n  en:\n    features: []\n";
-    let refused = import(file.as_bytes(), &Origin::default(), &Context::default()).unwrap_err();
-    assert_eq!((refused.line, refused.column), (6, 6));
-    assert!(matches!(refused.reason, Reason::NotYaml(_)));
+    let error = import(file.as_bytes(), &Origin::default(), &Context::default()).unwrap_err();
+    assert_eq!((error.line, error.column), (6, 6));
+    assert!(matches!(error.reason, ParseErrorKind::NotYaml(_)));
 }
 
 #[test]
@@ -78,16 +78,16 @@ fn accepts_standard_version_spellings() {
         );
     }
     assert_eq!(
-        says("publiccodeYmlVersion: 0.8", "version_newer").args["value"],
+        expect_finding("publiccodeYmlVersion: 0.8", "version_newer").args["value"],
         "0.8"
     );
     assert_eq!(
-        says("publiccodeYmlVersion: 1", "version_newer").args["known"],
+        expect_finding("publiccodeYmlVersion: 1", "version_newer").args["known"],
         "0.7"
     );
-    says("publiccodeYmlVersion: 0.1", "version_unknown");
-    says("publiccodeYmlVersion: neu", "version_unknown");
-    says("url: https://git.example/a", "version_missing");
+    expect_finding("publiccodeYmlVersion: 0.1", "version_unknown");
+    expect_finding("publiccodeYmlVersion: neu", "version_unknown");
+    expect_finding("url: https://git.example/a", "version_missing");
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn reports_contract_without_contractors() {
         "{}",
         imported.draft
     );
-    says(
+    expect_finding(
         "maintenance: {type: contract, contractors: [{name: Beispiel GmbH}]}",
         "contractor_until_missing",
     );
@@ -115,7 +115,7 @@ fn reports_contract_without_contractors() {
 
 #[test]
 fn reports_missing_features() {
-    says(
+    expect_finding(
         "description: {de: {shortDescription: Räume im Kreis finden und buchen.}}",
         "features_missing",
     );
@@ -124,7 +124,7 @@ fn reports_missing_features() {
 #[test]
 fn reports_organisation_without_uri() {
     assert_eq!(
-        says(
+        expect_finding(
             "organisation: {name: Landkreis Uelzen}",
             "organisation_uri_missing"
         )
@@ -169,7 +169,7 @@ fn warns_once_per_extension_key() {
     let imported = read(
         "name: Räume\nmetadataFiles: {readme: README.md, license: null}\nx-katalog: {a: {b: 1}}\nIT: {riuso: {codiceIPA: x}}\ninputTypes: [text/plain]\n",
     );
-    let places = |slug| {
+    let positions = |slug| {
         imported
             .findings
             .iter()
@@ -177,10 +177,10 @@ fn warns_once_per_extension_key() {
             .map(|finding| (finding.line, finding.column))
             .collect::<Vec<_>>()
     };
-    assert_eq!(places("key_unknown"), [(2, 1)]);
-    assert_eq!(places("key_kept"), [(3, 1), (4, 1), (5, 1)]);
+    assert_eq!(positions("key_unknown"), [(2, 1)]);
+    assert_eq!(positions("key_kept"), [(3, 1), (4, 1), (5, 1)]);
     assert_eq!(
-        says("landingUrl: https://kreis.example", "key_unknown").args["nearest"],
+        expect_finding("landingUrl: https://kreis.example", "key_unknown").args["nearest"],
         "landingURL"
     );
 }
@@ -189,13 +189,13 @@ fn warns_once_per_extension_key() {
 fn drops_placeholder_language_sections() {
     let imported =
         read("name: Räume\ndescription:\n  fr: sample\n  de: {shortDescription: '...'}\n");
-    let places: Vec<_> = imported
+    let positions: Vec<_> = imported
         .findings
         .iter()
         .filter(|finding| finding.slug == "placeholder")
         .map(|finding| finding.line)
         .collect();
-    assert_eq!(places, [3, 4]);
+    assert_eq!(positions, [3, 4]);
     assert!(!draft(&imported).contains_key("summary"));
 }
 
@@ -211,7 +211,7 @@ fn ignores_placeholder_users() {
     assert_eq!(imported.used_by_count, 5_000);
     assert!(
         !imported.draft.contains("Kreis 7"),
-        "names stay in the bytes"
+        "names must not reach the draft"
     );
 }
 
@@ -223,13 +223,13 @@ fn first_duplicate_key_wins() {
         (table["title"].as_str(), table["licence"].as_str()),
         (Some("Räume"), Some("MIT"))
     );
-    let places: Vec<_> = imported
+    let positions: Vec<_> = imported
         .findings
         .iter()
         .filter(|finding| finding.slug == "key_repeated")
         .map(|finding| (finding.line, finding.column))
         .collect();
-    assert_eq!(places, [(2, 1), (3, 23)]);
+    assert_eq!(positions, [(2, 1), (3, 23)]);
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn localised_name_overrides_name() {
     assert_eq!(text(line, "title.de").as_deref(), Some("Räume und Plätze"));
     assert_eq!(text(line, "title.en").as_deref(), Some("Rooms"));
     assert_eq!(text(line, "title.it"), None);
-    assert_eq!(says(line, "language_kept").args["language"], "it");
+    assert_eq!(expect_finding(line, "language_kept").args["language"], "it");
 }
 
 #[test]
@@ -253,7 +253,10 @@ fn regional_german_is_fallback() {
         text(both, "summary").as_deref(),
         Some("Räume im Kreis finden.")
     );
-    assert_eq!(says(both, "language_repeated").args["language"], "de");
+    assert_eq!(
+        expect_finding(both, "language_repeated").args["language"],
+        "de"
+    );
 }
 
 #[test]
@@ -272,7 +275,7 @@ fn truncates_long_texts() {
         text(&line(151), "summary"),
         Some(format!("{}…", "ä".repeat(149)))
     );
-    assert_eq!(says(&line(151), "text_cut").args["length"], "151");
+    assert_eq!(expect_finding(&line(151), "text_cut").args["length"], "151");
 }
 
 #[test]
@@ -282,7 +285,7 @@ fn numeric_versions_keep_spelling() {
         Some("1.10".into())
     );
     assert_eq!(field("softwareVersion: 2", "version"), Some("2".into()));
-    says("softwareVersion: 1.0 beta", "release_invalid");
+    expect_finding("softwareVersion: 1.0 beta", "release_invalid");
     let line = "dependsOn: {open: [{name: PHP, versionMin: 7.40}, {name: WCAG 2.1, version: '2.1'}, {name: Redis, version: ''}, Docker]}";
     assert_eq!(
         text(line, "software.depends_on").as_deref(),
@@ -299,7 +302,7 @@ fn drops_invalid_dates() {
     );
     assert_eq!(field("releaseDate: 2021-31-01", "released"), None);
     assert_eq!(
-        says("releaseDate: 2021-31-01", "date_invalid").args["value"],
+        expect_finding("releaseDate: 2021-31-01", "date_invalid").args["value"],
         "2021-31-01"
     );
 }
@@ -319,7 +322,7 @@ fn unknown_state_defaults_to_development() {
         );
     }
     assert_eq!(
-        says("developmentStatus: production", "state_unknown").args["used"],
+        expect_finding("developmentStatus: production", "state_unknown").args["used"],
         "development"
     );
     let stable = read("name: Räume\ndevelopmentStatus: stable\n");
@@ -348,7 +351,7 @@ fn accepts_legacy_booleans_and_single_values() {
         ),
         Some(false.into())
     );
-    says(
+    expect_finding(
         "localisation: {localisationReady: teilweise}",
         "not_boolean",
     );
@@ -373,17 +376,20 @@ fn drops_non_http_links() {
         .map(|link| link["rel"].as_str().unwrap().to_owned())
         .collect();
     assert_eq!(rels, ["roadmap", "api", "video"]);
-    assert_eq!(says(line, "url_invalid").args["value"], "www.kreis.example");
+    assert_eq!(
+        expect_finding(line, "url_invalid").args["value"],
+        "www.kreis.example"
+    );
 }
 
 #[test]
 fn imports_only_local_files() {
     let file = "name: Räume\nlogo: ./img/logo.svg\ndescription:\n  de:\n    screenshots: [img/fehlt.png, 'https://kreis.example/a.png', ../geheim.png]\n";
-    let origin = Origin::labelled("publiccode.yml").with_files_beside(["img/logo.svg".to_owned()]);
+    let origin = Origin::new("publiccode.yml").with_local_files(["img/logo.svg".to_owned()]);
     let imported = import(file.as_bytes(), &origin, &Context::default()).unwrap();
     assert_eq!(
-        imported.beside,
-        [Beside {
+        imported.local_files,
+        [LocalFile {
             path: "img/logo.svg".to_owned(),
             role: "logo"
         }]
@@ -423,7 +429,7 @@ fn imports_only_local_files() {
     .unwrap();
     assert_eq!(
         (
-            without.beside.as_slice(),
+            without.local_files.as_slice(),
             finding(&without, "file_not_taken").args["value"].as_str()
         ),
         (&[][..], "img/logo.svg")
@@ -444,11 +450,11 @@ fn normalizes_licences_and_drops_unknown() {
         );
     }
     assert_eq!(
-        says("legal: {license: EUPL}", "licence_confirm").args["used"],
+        expect_finding("legal: {license: EUPL}", "licence_confirm").args["used"],
         "EUPL-1.2"
     );
     assert_eq!(text("legal: {license: other}", "licence"), None);
-    says("legal: {license: other}", "licence_unknown");
+    expect_finding("legal: {license: other}", "licence_unknown");
     assert!(
         read("name: Räume\nlegal: {license: null}\n")
             .missing
@@ -475,7 +481,7 @@ fn drops_personal_owner() {
         .as_deref(),
         Some("Kreis Coesfeld")
     );
-    says("legal: {mainCopyrightOwner: Erika Muster}", "owner_unclear");
+    expect_finding("legal: {mainCopyrightOwner: Erika Muster}", "owner_unclear");
 }
 
 #[test]
@@ -492,7 +498,7 @@ fn maps_maintenance_types() {
         .as_deref(),
         Some("none")
     );
-    says(
+    expect_finding(
         "maintenance: {type: community and more}",
         "maintenance_unknown",
     );
@@ -553,15 +559,15 @@ fn compares_organisation_with_publisher() {
     };
     assert_eq!(
         read(Some("03360"), &format!("organisation: {{uri: '{uri}'}}")).organisation,
-        Organisation::Agrees
+        OrganisationMatch::Match
     );
     assert_eq!(
         read(Some("03360"), &format!("organizationUri: {uri}")).organisation,
-        Organisation::Agrees
+        OrganisationMatch::Match
     );
     assert_eq!(
         read(Some("05558"), &format!("organisation: {{uri: '{uri}'}}")).organisation,
-        Organisation::Contradicts
+        OrganisationMatch::Mismatch
     );
     assert_eq!(
         read(
@@ -569,14 +575,14 @@ fn compares_organisation_with_publisher() {
             "organisation: {uri: 'urn:x-italian-pa:c_h501'}"
         )
         .organisation,
-        Organisation::Contradicts
+        OrganisationMatch::Mismatch
     );
     assert_eq!(
         read(None, &format!("organisation: {{uri: '{uri}'}}")).organisation,
-        Organisation::Silent
+        OrganisationMatch::Unknown
     );
     let silent = read(Some("03360"), "");
-    assert_eq!(silent.organisation, Organisation::Silent);
+    assert_eq!(silent.organisation, OrganisationMatch::Unknown);
     assert!(has(&silent, "organisation_silent"));
 }
 
@@ -587,8 +593,8 @@ fn scopes_become_at_most_three_topics() {
         text(line, "topics").as_deref(),
         Some(r#"["culture-tourism", "community", "energy-climate"]"#)
     );
-    assert_eq!(says(line, "scope_unknown").args["value"], "waste");
-    assert_eq!(says(line, "list_cut").args["count"], "4");
+    assert_eq!(expect_finding(line, "scope_unknown").args["value"], "waste");
+    assert_eq!(expect_finding(line, "list_cut").args["count"], "4");
 }
 
 #[test]
@@ -605,22 +611,28 @@ fn imports_standards_and_leika_keys() {
     assert_eq!(
         text(line, "standards").as_deref(),
         Some(r#"["gdpr", "spid"]"#),
-        "an address that has a short name"
+        "known URLs map to their alias"
     );
     let line = "supports: [{id: 'https://eur-lex.europa.eu/eli/reg/2018/1724/oj'}, OParl]";
     assert_eq!(
         text(line, "standards").as_deref(),
         Some(r#"["OParl"]"#),
-        "no half address"
+        "overlong URLs are dropped, not truncated"
     );
-    assert_eq!(says(line, "standard_too_long").args["limit"], "40");
+    assert_eq!(
+        expect_finding(line, "standard_too_long").args["limit"],
+        "40"
+    );
     let line = "de: {leika: [99 001001001000, {leika-id: '77000000000316', ozg-id: '10110'}, 123]}";
     assert_eq!(
         text(line, "leika").as_deref(),
         Some(r#"["99001001001000", "77000000000316"]"#)
     );
-    assert_eq!(says(line, "leika_prefix").args["value"], "77000000000316");
-    assert_eq!(says(line, "leika_invalid").args["value"], "123");
+    assert_eq!(
+        expect_finding(line, "leika_prefix").args["value"],
+        "77000000000316"
+    );
+    assert_eq!(expect_finding(line, "leika_invalid").args["value"], "123");
 }
 
 #[test]
@@ -639,10 +651,13 @@ fn pairs_equal_length_feature_lists() {
         text(unequal, "features").as_deref(),
         Some(r#"["Karte", "Buchung"]"#)
     );
-    assert_eq!(says(unequal, "features_unpaired").args["language"], "de");
+    assert_eq!(
+        expect_finding(unequal, "features_unpaired").args["language"],
+        "de"
+    );
     let many: Vec<String> = (0..21).map(|number| format!("F{number}")).collect();
     assert_eq!(
-        says(
+        expect_finding(
             &format!("description: {{de: {{features: [{}]}}}}", many.join(",")),
             "list_cut"
         )
@@ -653,21 +668,21 @@ fn pairs_equal_length_feature_lists() {
 
 #[test]
 fn distinguishes_originals_forks_and_variants() {
-    let at = |file: &str, place: &str| {
+    let at = |file: &str, repository: &str| {
         import(
             file.as_bytes(),
-            &Origin::labelled("publiccode.yml").in_repository(place),
+            &Origin::new("publiccode.yml").with_repository(repository),
             &Context::default(),
         )
         .unwrap()
     };
     let file = "name: Räume\nurl: https://git.example/raeume.git\n";
     assert_eq!(
-        at(file, "https://GIT.example:443/raeume/").kinship,
-        Kinship::Original
+        at(file, "https://GIT.example:443/raeume/").lineage,
+        Lineage::Original
     );
     let fork = at(file, "https://git.example/kopie");
-    assert_eq!(fork.kinship, Kinship::Fork);
+    assert_eq!(fork.lineage, Lineage::Fork);
     assert_eq!(
         draft(&fork)["same_as"].to_string(),
         r#"["https://git.example/kopie"]"#
@@ -676,14 +691,14 @@ fn distinguishes_originals_forks_and_variants() {
         &format!("{file}isBasedOn: [https://git.example/alt, https://git.example/alt.git]\n"),
         "https://git.example/raeume",
     );
-    assert_eq!(variant.kinship, Kinship::Variant);
+    assert_eq!(variant.lineage, Lineage::Variant);
     assert_eq!(
         draft(&variant)["based_on"].to_string(),
         r#"["https://git.example/alt"]"#
     );
     assert_eq!(
-        read(&format!("{file}isBasedOn: false\n")).kinship,
-        Kinship::Unknown
+        read(&format!("{file}isBasedOn: false\n")).lineage,
+        Lineage::Unknown
     );
 }
 
@@ -707,7 +722,7 @@ fn slug_fallback_order() {
             slug: slug.map(str::to_owned),
             ..Context::default()
         };
-        import(file.as_bytes(), &Origin::labelled("a/kuubu.yml"), &context)
+        import(file.as_bytes(), &Origin::new("a/kuubu.yml"), &context)
             .unwrap()
             .slug
     };

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{Context as Drafting, Draft, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{Context as Drafting, Draft, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
-use kreisnetz_interop::publiccode::export::{Around, NoPubliccode, export};
+use kreisnetz_interop::publiccode::export::{ExportContext, ExportError, export};
 use kreisnetz_interop::publiccode::{Context, Origin, import, lint};
 
 struct Uelzen(BTreeSet<Ags>);
@@ -32,10 +32,10 @@ impl Drafting for Uelzen {
         Err(RefError::NotFound)
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<Found, FilesError> {
-        Ok(Found {
+    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
+        Ok(FileListing {
             files: vec![ManifestFile::new(path.clone(), 1000, [7; 32], [8; 32])],
-            left_out: Vec::new(),
+            skipped: Vec::new(),
         })
     }
 
@@ -95,8 +95,8 @@ depends_on = ["PostgreSQL 14"]
     )
 }
 
-fn around(used_by: &[String]) -> Around<'_> {
-    Around {
+fn export_context(used_by: &[String]) -> ExportContext<'_> {
+    ExportContext {
         id: id(),
         ags: "03360".parse().ok(),
         name: "Landkreis Uelzen",
@@ -108,8 +108,8 @@ fn around(used_by: &[String]) -> Around<'_> {
 
 /// Exports an entry and asserts that the result has no lint findings.
 #[track_caller]
-fn written(toml: &str, around: &Around<'_>) -> String {
-    let text = export(&entry(toml), around).unwrap();
+fn export_and_lint(toml: &str, export_context: &ExportContext<'_>) -> String {
+    let text = export(&entry(toml), export_context).unwrap();
     assert_eq!(lint(text.as_bytes()).unwrap(), [], "{text}");
     text
 }
@@ -123,7 +123,7 @@ proptest::proptest! {
     ) {
         let text = format!("{LONG}\n{}", lines.join("\n").trim_end());
         let draft = kuubu("").replacen(&format!("\"{LONG}\""), &format!("{text:?}"), 1);
-        let imported = read(&written(&draft, &around(&[])));
+        let imported = read(&export_and_lint(&draft, &export_context(&[])));
         proptest::prop_assert_eq!(imported["description"]["de"].as_str(), Some(text.as_str()));
     }
 }
@@ -134,13 +134,9 @@ fn read(text: &str) -> toml::Table {
         ..Context::default()
     };
     toml::from_str(
-        &import(
-            text.as_bytes(),
-            &Origin::labelled("publiccode.yml"),
-            &context,
-        )
-        .unwrap()
-        .draft,
+        &import(text.as_bytes(), &Origin::new("publiccode.yml"), &context)
+            .unwrap()
+            .draft,
     )
     .unwrap()
 }
@@ -148,16 +144,16 @@ fn read(text: &str) -> toml::Table {
 #[test]
 fn export_lints_clean_and_round_trips() {
     let users = vec!["Landkreis Lüchow-Dannenberg".to_owned(), "no".to_owned()];
-    let text = written(&kuubu(""), &around(&users));
+    let text = export_and_lint(&kuubu(""), &export_context(&users));
     assert!(
         text.contains("http://dcat-ap.de/def/politicalGeocoding/districtKey/03360"),
         "{text}"
     );
     assert!(text.contains("Lüchow-Dannenberg"), "{text}");
     let read = read(&text);
-    let mut written: toml::Table = toml::from_str(&kuubu("")).unwrap();
+    let mut original: toml::Table = toml::from_str(&kuubu("")).unwrap();
     // Dependencies are not exported, because entries do not record which are open source.
-    written["software"]
+    original["software"]
         .as_table_mut()
         .unwrap()
         .remove("depends_on");
@@ -177,7 +173,7 @@ fn export_lints_clean_and_round_trips() {
         "software",
         "maintenance",
     ] {
-        assert_eq!(read.get(key), written.get(key), "{key}\n{text}");
+        assert_eq!(read.get(key), original.get(key), "{key}\n{text}");
     }
     assert_eq!(read["links"].as_array().unwrap().len(), 2, "{read:?}");
 }
@@ -190,10 +186,13 @@ fn ambiguous_scalars_stay_strings() {
     let numbers = kuubu("")
         .replace("2.10", "1e3")
         .replace(r#"email = "digital@uelzen.example""#, telephone);
-    let text = written(&numbers, &around(&["no".to_owned(), "12:30".to_owned()]));
+    let text = export_and_lint(
+        &numbers,
+        &export_context(&["no".to_owned(), "12:30".to_owned()]),
+    );
     let imported = import(
         text.as_bytes(),
-        &Origin::labelled("publiccode.yml"),
+        &Origin::new("publiccode.yml"),
         &Context::default(),
     )
     .unwrap();
@@ -220,41 +219,41 @@ fn fails_without_required_values() {
         "files = [{ path = \"kuubu.zip\", role = \"main\" }]\n[software]",
     );
     assert_eq!(
-        export(&entry(&with_files), &around(&[])).unwrap_err(),
-        NoPubliccode::NoRepository
+        export(&entry(&with_files), &export_context(&[])).unwrap_err(),
+        ExportError::NoRepository
     );
     assert_eq!(
-        export(&entry(&without("contact")), &around(&[])).unwrap_err(),
-        NoPubliccode::NoContact
+        export(&entry(&without("contact")), &export_context(&[])).unwrap_err(),
+        ExportError::NoContact
     );
     let contract = kuubu("").replace(
         "type = \"internal\"",
         "type = \"contract\", until = 2027-12-31",
     );
     assert_eq!(
-        export(&entry(&contract), &around(&[])).unwrap_err(),
-        NoPubliccode::NoContractor
+        export(&entry(&contract), &export_context(&[])).unwrap_err(),
+        ExportError::NoContractor
     );
     let named = kuubu("").replace(
         "type = \"internal\"",
         "type = \"contract\", until = 2027-12-31, by = { name = \"Softwarehaus Heide GmbH\" }",
     );
-    assert!(written(&named, &around(&[])).contains("Softwarehaus Heide GmbH"));
-    let of_the_network = Around {
+    assert!(export_and_lint(&named, &export_context(&[])).contains("Softwarehaus Heide GmbH"));
+    let with_contractor = ExportContext {
         contractor: Some("Zweckverband IT Heide"),
-        ..around(&[])
+        ..export_context(&[])
     };
     assert!(
-        written(&contract, &of_the_network).contains("Zweckverband IT Heide"),
+        export_and_lint(&contract, &with_contractor).contains("Zweckverband IT Heide"),
         "named by its entry"
     );
-    let spoken = kuubu("").replace(
+    let invalid_language = kuubu("").replace(
         r#"languages = ["de", "en"]"#,
         r#"languages = ["Deutsch und Englisch"]"#,
     );
     assert_eq!(
-        export(&entry(&spoken), &around(&[])).unwrap_err(),
-        NoPubliccode::NoLanguage
+        export(&entry(&invalid_language), &export_context(&[])).unwrap_err(),
+        ExportError::NoLanguage
     );
 }
 
@@ -265,11 +264,11 @@ fn summary_substitutes_for_missing_features() {
         .filter(|line| !line.starts_with("features"))
         .map(|line| format!("{line}\n"))
         .collect();
-    let text = written(&without, &around(&[]));
+    let text = export_and_lint(&without, &export_context(&[]));
     assert_eq!(
         read(&text).get("features"),
         None,
-        "an import does not take it for one\n{text}"
+        "import must drop the filler feature\n{text}"
     );
 }
 
@@ -284,7 +283,7 @@ fn omits_unknown_categories_and_languages() {
             r#"languages = ["de", "en"]"#,
             r#"languages = ["de", "xx", "Leichte Sprache"]"#,
         );
-    let read = read(&written(&free, &around(&[])));
+    let read = read(&export_and_lint(&free, &export_context(&[])));
     assert_eq!(
         read["software"]["categories"].to_string(),
         r#"["geographic-information-systems"]"#
@@ -306,9 +305,9 @@ fn omits_unsupported_image_formats() {
         )
     };
     let files: Vec<String> = images.iter().map(file).collect();
-    let text = written(
+    let text = export_and_lint(
         &kuubu(&format!("files = [{}]", files.join(", "))),
-        &around(&[]),
+        &export_context(&[]),
     );
     assert_eq!(
         images.map(|image| text.contains(image)),

@@ -3,7 +3,7 @@
 use kreisnetz_interop::publiccode::{Context, Imported, Origin, import};
 use proptest::prelude::*;
 
-use crate::publisher::unpublishable;
+use crate::publisher::unexpected_problems;
 
 const FILE: &str = r#"publiccodeYmlVersion: 0.4
 name: Räume
@@ -83,27 +83,23 @@ const PIECES: &[&str] = &[
 
 /// Imports `bytes` and checks the invariants of a successful import.
 fn check(bytes: &[u8]) -> Option<Imported> {
-    let imported = import(
-        bytes,
-        &Origin::labelled("publiccode.yml"),
-        &Context::default(),
-    )
-    .ok()?;
+    let imported = import(bytes, &Origin::new("publiccode.yml"), &Context::default()).ok()?;
     assert!(
         imported.draft.parse::<toml::Table>().is_ok(),
-        "no TOML:\n{}",
+        "invalid TOML:\n{}",
         imported.draft
     );
     assert_eq!(
-        unpublishable(&imported),
+        unexpected_problems(&imported),
         Vec::<String>::new(),
         "{}",
         imported.draft
     );
     assert_eq!(imported.verbatim, bytes);
-    let shaped = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    let is_slug_byte =
+        |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     assert!(
-        (1..=64).contains(&imported.slug.len()) && imported.slug.bytes().all(shaped),
+        (1..=64).contains(&imported.slug.len()) && imported.slug.bytes().all(is_slug_byte),
         "{}",
         imported.slug
     );
@@ -113,7 +109,7 @@ fn check(bytes: &[u8]) -> Option<Imported> {
         assert_eq!(
             again.replicated().map(text),
             Some(text(copy)),
-            "a copy of the copy differs"
+            "redaction is not idempotent"
         );
     }
     Some(imported)
@@ -122,15 +118,19 @@ fn check(bytes: &[u8]) -> Option<Imported> {
 #[test]
 fn imports_unmodified_fixture() {
     let imported = check(FILE.as_bytes()).unwrap();
-    for gone in ["Muster", "muster", "8200123"] {
-        assert!(!imported.draft.contains(gone), "{gone}\n{}", imported.draft);
+    for personal in ["Muster", "muster", "8200123"] {
         assert!(
-            !String::from_utf8_lossy(imported.replicated().unwrap()).contains(gone),
-            "{gone} in the copy"
+            !imported.draft.contains(personal),
+            "{personal}\n{}",
+            imported.draft
         );
         assert!(
-            !format!("{:?}{:?}", imported.findings, imported.missing).contains(gone),
-            "{gone} in a finding"
+            !String::from_utf8_lossy(imported.replicated().unwrap()).contains(personal),
+            "{personal} in the copy"
+        );
+        assert!(
+            !format!("{:?}{:?}", imported.findings, imported.missing).contains(personal),
+            "{personal} in a finding"
         );
     }
 }

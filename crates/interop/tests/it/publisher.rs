@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{self, Draft, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{self, Draft, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
@@ -13,7 +13,7 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use kreisnetz_interop::publiccode::Imported;
 
 /// Lint problems that the user is expected to resolve after an import.
-const LEFT_TO_DO: &[&str] = &[
+const EXPECTED_PROBLEMS: &[&str] = &[
     "missing",
     "missing_when",
     "text_too_short",
@@ -45,7 +45,7 @@ impl draft::Context for Uelzen {
         Err(RefError::Unchecked)
     }
 
-    fn files(&self, _: &Slug, _: &SafePath) -> Result<Found, FilesError> {
+    fn files(&self, _: &Slug, _: &SafePath) -> Result<FileListing, FilesError> {
         Err(FilesError::Unchecked)
     }
 
@@ -55,16 +55,16 @@ impl draft::Context for Uelzen {
 }
 
 /// Returns the draft's unexpected lint problems.
-pub(crate) fn unpublishable(imported: &Imported) -> Vec<String> {
+pub(crate) fn unexpected_problems(imported: &Imported) -> Vec<String> {
     let file = format!("drafts/{}.toml", imported.slug);
     let problems = Draft::parse(&file, &imported.draft).map_or_else(
         |problems| problems,
         |draft| draft.lint(&Uelzen(BTreeSet::new())),
     );
-    let faults = problems
-        .into_iter()
-        .filter(|problem| problem.level == Level::Error && !LEFT_TO_DO.contains(&problem.slug));
-    faults
+    let errors = problems.into_iter().filter(|problem| {
+        problem.level == Level::Error && !EXPECTED_PROBLEMS.contains(&problem.slug)
+    });
+    errors
         .map(|problem| format!("{}: {} {:?}", problem.key, problem.slug, problem.args))
         .collect()
 }

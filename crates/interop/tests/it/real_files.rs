@@ -4,22 +4,23 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_interop::publiccode::{
-    Context, FINDING_SLUGS, Imported, Level, Origin, Reason, Refused, Replica, import, lint,
+    Context, FINDING_SLUGS, Imported, Level, Origin, ParseError, ParseErrorKind, Replica, import,
+    lint,
 };
 
-use crate::publisher::unpublishable;
+use crate::publisher::unexpected_problems;
 
-struct Real {
+struct RealFile {
     file: String,
     transcribed: bool,
     bytes: Vec<u8>,
 }
 
 /// Reads the files below `TEST_DATA_DIR`, by default `../shared/data`.
-fn real_files() -> Vec<Real> {
-    let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
+fn real_files() -> Vec<RealFile> {
+    let default_dir = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
     let folder = std::env::var_os("TEST_DATA_DIR")
-        .map_or_else(beside, PathBuf::from)
+        .map_or_else(default_dir, PathBuf::from)
         .join("publiccode");
     assert!(
         folder.is_dir(),
@@ -28,20 +29,20 @@ fn real_files() -> Vec<Real> {
     );
     let mut index = csv::Reader::from_path(folder.join("index.csv")).unwrap();
     let rows = index.records().map(|row| row.unwrap());
-    let read = |row: csv::StringRecord| Real {
+    let read = |row: csv::StringRecord| RealFile {
         file: row[0].to_owned(),
         transcribed: &row[3] == "transcribed",
         bytes: fs::read(folder.join(&row[0])).unwrap(),
     };
-    let files: Vec<Real> = rows.map(read).collect();
+    let files: Vec<RealFile> = rows.map(read).collect();
     assert_eq!(files.len(), 29);
     files
 }
 
-fn read(real: &Real) -> Result<Imported, Refused> {
+fn read(real: &RealFile) -> Result<Imported, ParseError> {
     import(
         &real.bytes,
-        &Origin::labelled(&real.file),
+        &Origin::new(&real.file),
         &Context {
             ags: Some("03360".to_owned()),
             ..Context::default()
@@ -51,7 +52,7 @@ fn read(real: &Real) -> Result<Imported, Refused> {
 
 #[test]
 #[ignore = "needs test data"]
-fn of_29_files_27_give_a_draft_and_2_are_refused_with_their_place() {
+fn rejects_only_invalid_yaml() {
     let files = real_files();
     let refused: Vec<_> = files
         .iter()
@@ -61,18 +62,18 @@ fn of_29_files_27_give_a_draft_and_2_are_refused_with_their_place() {
                 .map(|refused| (real.file.as_str(), refused))
         })
         .collect();
-    let places: Vec<_> = refused
+    let positions: Vec<_> = refused
         .iter()
         .map(|(file, refused)| {
             (
                 *file,
                 refused.line,
-                matches!(refused.reason, Reason::NotYaml(_)),
+                matches!(refused.reason, ParseErrorKind::NotYaml(_)),
             )
         })
         .collect();
     assert_eq!(
-        places,
+        positions,
         [
             ("5Tsrl__emma-frontend-coworking.yml", 29, true),
             ("Azienda-USL-di-Bologna__DAE-RespondER.yml", 63, true)
@@ -84,11 +85,11 @@ fn of_29_files_27_give_a_draft_and_2_are_refused_with_their_place() {
 
 #[test]
 #[ignore = "needs test data"]
-fn every_draft_is_toml_and_keeps_the_bounds_of_an_asset() {
+fn drafts_are_valid_and_within_limits() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         assert_eq!(
-            unpublishable(&imported),
+            unexpected_problems(&imported),
             Vec::<String>::new(),
             "{}",
             real.file
@@ -140,7 +141,7 @@ fn every_draft_is_toml_and_keeps_the_bounds_of_an_asset() {
 
 #[test]
 #[ignore = "needs test data"]
-fn the_bytes_stay_as_they_were() {
+fn preserves_original_bytes() {
     for real in real_files().into_iter().filter(|real| !real.transcribed) {
         let Ok(imported) = read(&real) else { continue };
         assert_eq!(imported.verbatim, real.bytes, "{}", real.file);
@@ -157,7 +158,7 @@ fn the_bytes_stay_as_they_were() {
 
 #[test]
 #[ignore = "needs test data"]
-fn no_person_reaches_a_draft_or_a_copy() {
+fn redacts_drafts_and_copies() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         let copy = String::from_utf8(imported.replicated().unwrap().to_vec()).unwrap();
@@ -179,7 +180,7 @@ fn no_person_reaches_a_draft_or_a_copy() {
 
 #[test]
 #[ignore = "needs test data"]
-fn every_finding_has_a_known_slug_and_a_place() {
+fn findings_have_known_slug_and_position() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         let lines = real.bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
@@ -197,7 +198,7 @@ fn every_finding_has_a_known_slug_and_a_place() {
 /// Lints the standard's own examples. Any finding must be a defect in the example.
 #[test]
 #[ignore = "needs test data"]
-fn the_examples_of_the_standard_keep_the_standard() {
+fn spec_examples_pass_lint() {
     let examples: Vec<_> = real_files()
         .into_iter()
         .filter(|real| real.file.contains("spec-example"))

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use kreisnetz_interop::publiccode::{Finding, Level, lint};
 
 /// Returns a valid file.
-fn good() -> String {
+fn valid_file() -> String {
     format!(
         "publiccodeYmlVersion: '0.5'\nname: kuubu\nurl: https://git.example/kuubu.git\nreleaseDate: 2026-03-01\nplatforms: [web]\n\
          developmentStatus: stable\nsoftwareType: standalone/web\ndescription:\n  de:\n    shortDescription: Wissen teilen\n    \
@@ -21,18 +21,18 @@ fn findings(text: &str) -> Vec<(u32, u32, &'static str, String)> {
         .unwrap()
         .into_iter()
         .filter(|found| found.level == Level::Error)
-        .map(shown)
+        .map(summarise)
         .collect()
 }
 
-fn shown(found: Finding) -> (u32, u32, &'static str, String) {
+fn summarise(found: Finding) -> (u32, u32, &'static str, String) {
     (found.line, found.column, found.slug, found.key)
 }
 
 #[track_caller]
-fn breaks(from: &str, to: &str, slug: &str, key: &str) {
-    assert!(good().contains(from), "{from}");
-    let found = findings(&good().replace(from, to));
+fn assert_violation(from: &str, to: &str, slug: &str, key: &str) {
+    assert!(valid_file().contains(from), "{from}");
+    let found = findings(&valid_file().replace(from, to));
     assert!(
         found.len() == 1 && found[0].2 == slug && found[0].3 == key,
         "{to}: {found:?}"
@@ -41,37 +41,37 @@ fn breaks(from: &str, to: &str, slug: &str, key: &str) {
 
 #[test]
 fn valid_file_has_no_findings() {
-    assert_eq!(findings(&good()), []);
+    assert_eq!(findings(&valid_file()), []);
 }
 
 #[test]
 fn declared_version_must_be_known() {
     for known in ["0", "0.5", "0.5.0", "0.6", "0.7.0"] {
         assert_eq!(
-            findings(&good().replace("'0.5'", &format!("'{known}'"))),
+            findings(&valid_file().replace("'0.5'", &format!("'{known}'"))),
             [],
             "{known}"
         );
     }
     for unknown in ["0.1", "0.8", "1.0", "latest"] {
-        breaks(
+        assert_violation(
             "'0.5'",
             &format!("'{unknown}'"),
             "value_not_listed",
             "publiccodeYmlVersion",
         );
     }
-    breaks("'0.5'", "0.5", "version_unquoted", "publiccodeYmlVersion");
+    assert_violation("'0.5'", "0.5", "version_unquoted", "publiccodeYmlVersion");
 }
 
 #[test]
 fn lengths_count_grapheme_clusters() {
     let family = "👨‍👩‍👧";
     for (length, ok) in [(150, true), (151, false)] {
-        let found = findings(&good().replace("Wissen teilen", &family.repeat(length)));
+        let found = findings(&valid_file().replace("Wissen teilen", &family.repeat(length)));
         assert_eq!(found.is_empty(), ok, "{length}: {found:?}");
     }
-    let long = |length: usize| good().replace(&"ä".repeat(150), &"a\u{308}".repeat(length));
+    let long = |length: usize| valid_file().replace(&"ä".repeat(150), &"a\u{308}".repeat(length));
     for (length, ok) in [(149, false), (150, true), (10_000, true), (10_001, false)] {
         assert_eq!(findings(&long(length)).is_empty(), ok, "{length}");
     }
@@ -79,7 +79,7 @@ fn lengths_count_grapheme_clusters() {
 
 #[test]
 fn reports_unknown_duplicate_and_deprecated_keys() {
-    let file = good().replace(
+    let file = valid_file().replace(
         "name: kuubu\n",
         "name: kuubu\nlogoo: a.svg\nname: zwei\nx-eigenes: 1\n",
     );
@@ -91,31 +91,31 @@ fn reports_unknown_duplicate_and_deprecated_keys() {
             (4, 1, "key_repeated", "name".to_owned())
         ]
     );
-    breaks(
+    assert_violation(
         "    features:",
         "    documentaton: https://kreis.example/\n    features:",
         "key_unknown",
         "description.de.documentaton",
     );
-    breaks(
+    assert_violation(
         "  license: EUPL-1.2\n",
         "  license: EUPL-1.2\n  licence: MIT\n",
         "key_unknown",
         "legal.licence",
     );
-    breaks(
+    assert_violation(
         "  license: EUPL-1.2\n",
         "  license: EUPL-1.2\n  license: MIT\n",
         "key_repeated",
         "legal.license",
     );
-    breaks(
+    assert_violation(
         "    - name: Fachstelle\n",
         "    - name: Fachstelle\n      mail: post@kreis.example\n",
         "key_unknown",
         "maintenance.contacts[1].mail",
     );
-    let file = good().replace("name: kuubu\n", "name: kuubu\nmonochromeLogo: a.svg\n");
+    let file = valid_file().replace("name: kuubu\n", "name: kuubu\nmonochromeLogo: a.svg\n");
     let all = lint(file.as_bytes()).unwrap();
     assert_eq!(
         all.iter()
@@ -126,8 +126,8 @@ fn reports_unknown_duplicate_and_deprecated_keys() {
 }
 
 /// Returns a file that is valid for version `0.minor`.
-fn of_version(minor: u32) -> String {
-    let file = good().replace("'0.5'", &format!("'0.{minor}'"));
+fn file_for_version(minor: u32) -> String {
+    let file = valid_file().replace("'0.5'", &format!("'0.{minor}'"));
     let file = if minor <= 4 {
         file.replace("platforms:", "categories: [crm]\nplatforms:")
     } else {
@@ -147,7 +147,7 @@ fn of_version(minor: u32) -> String {
     )
 }
 
-fn told(file: &str) -> Vec<(&'static str, String)> {
+fn error_keys(file: &str) -> Vec<(&'static str, String)> {
     findings(file)
         .into_iter()
         .map(|(_, _, slug, key)| (slug, key))
@@ -157,26 +157,30 @@ fn told(file: &str) -> Vec<(&'static str, String)> {
 #[test]
 fn applies_rules_of_declared_version() {
     for minor in 2..=7 {
-        assert_eq!(lint(of_version(minor).as_bytes()).unwrap(), [], "0.{minor}");
+        assert_eq!(
+            lint(file_for_version(minor).as_bytes()).unwrap(),
+            [],
+            "0.{minor}"
+        );
     }
     let (generic, long) = (
         "description.de.genericName".to_owned(),
         "description.de.longDescription".to_owned(),
     );
     assert_eq!(
-        told(&of_version(2).replace("    genericName: Portal\n", "")),
+        error_keys(&file_for_version(2).replace("    genericName: Portal\n", "")),
         [("mandatory_missing", generic.clone())]
     );
     assert_eq!(
-        told(&of_version(2).replace(&"ä".repeat(500), &"ä".repeat(499))),
+        error_keys(&file_for_version(2).replace(&"ä".repeat(500), &"ä".repeat(499))),
         [("text_length", long)]
     );
     assert_eq!(
-        told(&of_version(2).replace("Portal", &"P".repeat(36))),
+        error_keys(&file_for_version(2).replace("Portal", &"P".repeat(36))),
         [("text_length", generic.clone())]
     );
     for minor in 3..=7 {
-        let file = of_version(minor).replace(
+        let file = file_for_version(minor).replace(
             "    shortDescription:",
             "    genericName: Portal\n    shortDescription:",
         );
@@ -196,7 +200,9 @@ fn applies_rules_of_declared_version() {
 #[test]
 fn feature_length_limited_only_in_0_2() {
     for minor in 2..=7 {
-        let found = told(&of_version(minor).replace("[Karte]", &format!("[{}]", "ä".repeat(101))));
+        let found = error_keys(
+            &file_for_version(minor).replace("[Karte]", &format!("[{}]", "ä".repeat(101))),
+        );
         let expected = if minor == 2 {
             vec![("text_length", "description.de.features[1]".to_owned())]
         } else {
@@ -208,17 +214,17 @@ fn feature_length_limited_only_in_0_2() {
 
 #[test]
 fn one_complete_language_suffices() {
-    let second = good().replace(
+    let second = valid_file().replace(
         "legal:\n",
         "  en:\n    shortDescription: Sharing knowledge\nlegal:\n",
     );
     assert_eq!(findings(&second), []);
     assert_eq!(
-        told(&second.replace("    features: [Karte]\n", "")),
+        error_keys(&second.replace("    features: [Karte]\n", "")),
         [("mandatory_missing", "description.de.features".to_owned())]
     );
     assert_eq!(
-        told(&second.replace("Sharing knowledge", "")),
+        error_keys(&second.replace("Sharing knowledge", "")),
         [(
             "mandatory_missing",
             "description.en.shortDescription".to_owned()
@@ -258,7 +264,7 @@ fn enforces_rule_table_for_all_versions() {
     let rows = RULES
         .lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for row in rows {
         let [versions, key, findings] = row.split('|').map(str::trim).collect::<Vec<_>>()[..]
         else {
@@ -280,7 +286,7 @@ fn enforces_rule_table_for_all_versions() {
                 .collect();
             let found = lint(with_key(version, key).as_bytes())
                 .unwrap_or_else(|refused| panic!("{key}: {refused:?}"));
-            let shown = |found: &Finding| {
+            let summarise = |found: &Finding| {
                 format!(
                     "{}{} {}",
                     if found.level == Level::Error {
@@ -292,29 +298,29 @@ fn enforces_rule_table_for_all_versions() {
                     found.key
                 )
             };
-            let found: BTreeSet<_> = found.iter().map(shown).collect();
+            let found: BTreeSet<_> = found.iter().map(summarise).collect();
             if found != expected {
-                wrong.push(format!(
+                failures.push(format!(
                     "0.{version} {key}: found {found:?}, not {expected:?}"
                 ));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
 fn rejects_duplicate_italian_section() {
-    let both = good().replace(
+    let both = valid_file().replace(
         "platforms:",
         "it: {countryExtensionVersion: '0.2'}\nIT: {countryExtensionVersion: '1.0'}\nplatforms:",
     );
-    assert_eq!(told(&both), [("key_repeated", "it".to_owned())]);
+    assert_eq!(error_keys(&both), [("key_repeated", "it".to_owned())]);
 }
 
 #[test]
 fn findings_contain_no_control_characters() {
-    let file = good().replace("name: kuubu\n", "name: kuubu\n\"a\\e[2J\\u202eb\": 1\n");
+    let file = valid_file().replace("name: kuubu\n", "name: kuubu\n\"a\\e[2J\\u202eb\": 1\n");
     let keys: Vec<_> = findings(&file).into_iter().map(|found| found.3).collect();
     assert_eq!(keys, ["a[2Jb"]);
 }

@@ -55,7 +55,7 @@ impl MemoryStore {
                 self.keep(&update);
                 StoreOutcome::Stored(update.head().clone())
             }
-            Err(kreisnetz_catalog::BadCatalog::Root) => StoreOutcome::RootMismatch,
+            Err(kreisnetz_catalog::CatalogError::RootMismatch) => StoreOutcome::RootMismatch,
             Err(_) => StoreOutcome::BadCatalog,
         }
     }
@@ -72,7 +72,7 @@ impl MemoryStore {
         let Some((head, leaves)) = self.held.get(publisher) else {
             return ResponseFrames::absent();
         };
-        let floor = if let Since::Held(seq) = since { seq } else { 0 };
+        let floor = if let Since::Seq(seq) = since { seq } else { 0 };
         let leaves: Vec<Leaf> = leaves
             .iter()
             .filter(|leaf| leaf.rev() > floor)
@@ -258,7 +258,7 @@ impl County {
             .iter()
             .map(|slug| put(slug, &"x".repeat(bytes)))
             .collect();
-        let revision = Revision::after(prev.as_ref(), &held, changes, 0).unwrap();
+        let revision = Revision::next(prev.as_ref(), &held, changes, 0).unwrap();
         let others: Vec<_> = others
             .iter()
             .filter(|item| item.publisher != own)

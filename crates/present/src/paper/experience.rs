@@ -1,14 +1,14 @@
 //! Selects the quotations from other counties for a paper.
 
-use crate::wording::text::{capital, joined, line, listed, quoted};
+use crate::wording::text::{capitalize, format_list, join_nonempty, line, quoted};
 use crate::wording::{adopters, findings};
-use kreisnetz_api::i18n::{Language, args, day_of};
+use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{Admission, Adopter, Moment, ShowData};
 
 /// Maximum number of quoted findings and lessons across all solutions.
 const QUOTES_MAX: usize = 4;
 /// Maximum length of a quotation.
-const QUOTE_CHARS: usize = 200;
+const QUOTE_CHARS_MAX: usize = 200;
 /// Maximum number of former adopters named per solution. The rest are only counted.
 const ENDED_MAX: usize = 3;
 
@@ -19,11 +19,14 @@ pub(super) struct Quotations {
     pub(super) sources: Vec<String>,
 }
 
-pub(super) fn of(language: Language, solutions: &[(&str, &ShowData)]) -> Quotations {
+pub(super) fn collect_quotations(
+    language: Language,
+    solutions: &[(&str, &ShowData)],
+) -> Quotations {
     let mut all = Quotations::default();
     let mut unreported = Vec::new();
-    for (name, shown) in solutions {
-        let points = all.about(language, shown, QUOTES_MAX / solutions.len());
+    for (name, solution) in solutions {
+        let points = all.points_for(language, solution, QUOTES_MAX / solutions.len());
         if points.is_empty() {
             unreported.push((*name).to_owned());
         } else if solutions.len() == 1 {
@@ -35,24 +38,32 @@ pub(super) fn of(language: Language, solutions: &[(&str, &ShowData)]) -> Quotati
     if !unreported.is_empty() {
         all.points.push(language.text(
             "paper-no-experience",
-            &args!["names" => listed(language, unreported, usize::MAX)],
+            &args!["names" => format_list(language, unreported, usize::MAX)],
         ));
     }
     all
 }
 
 impl Quotations {
-    fn about(&mut self, language: Language, shown: &ShowData, quotes: usize) -> Vec<String> {
+    fn points_for(
+        &mut self,
+        language: Language,
+        solution: &ShowData,
+        quotes: usize,
+    ) -> Vec<String> {
         let mut points = Vec::new();
-        for note in shown.findings().into_iter().take(quotes) {
+        for note in solution.findings().into_iter().take(quotes) {
             let parts = [
-                Some(findings::finding(language, note, QUOTE_CHARS)),
-                findings::limits(language, note, QUOTE_CHARS),
+                Some(findings::finding(language, note, QUOTE_CHARS_MAX)),
+                findings::scope(language, note, QUOTE_CHARS_MAX),
             ];
-            points.push(joined(parts.map(|part| part.as_deref().map(sentence)), " "));
+            points.push(join_nonempty(
+                parts.map(|part| part.as_deref().map(sentence)),
+                " ",
+            ));
             self.cite(language, &note.reference, note.at, &note.digest);
         }
-        let mut others: Vec<&Adopter> = shown
+        let mut others: Vec<&Adopter> = solution
             .adopters_list
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
@@ -62,10 +73,10 @@ impl Quotations {
         // Former adopters are limited separately, so that positive reports cannot crowd them out.
         for adopter in others
             .into_iter()
-            .chain(shown.ended_list.iter().take(ENDED_MAX))
+            .chain(solution.ended_list.iter().take(ENDED_MAX))
         {
             let experience = &adopter.experience;
-            let course = [
+            let status = [
                 line(&adopter.publisher.name),
                 adopters::stage(language, &adopter.stage, adopter.since, true),
                 adopters::end_reason(language, experience),
@@ -74,16 +85,16 @@ impl Quotations {
                 .lessons
                 .as_ref()
                 .filter(|_| points.len() <= quotes)
-                .map(|text| quoted(language, text, QUOTE_CHARS));
-            points.push(sentence(&joined(
-                [Some(joined(course, ", ")), lessons],
+                .map(|text| quoted(language, text, QUOTE_CHARS_MAX));
+            points.push(sentence(&join_nonempty(
+                [Some(join_nonempty(status, ", ")), lessons],
                 ": ",
             )));
             if let Some(at) = experience.updated {
                 self.cite(language, &experience.adoption_ref, at, &experience.digest);
             }
         }
-        if let more @ 1.. = shown.ended_list.len().saturating_sub(ENDED_MAX) {
+        if let more @ 1.. = solution.ended_list.len().saturating_sub(ENDED_MAX) {
             points.push(language.text("paper-more-ended", &args!["count" => more]));
         }
         points
@@ -92,7 +103,7 @@ impl Quotations {
     fn cite(&mut self, language: Language, reference: &str, at: Moment, digest: &str) {
         let args = args![
             "ref" => reference,
-            "day" => day_of(language, at),
+            "day" => utc_day(language, at),
             "digest" => short_digest(digest),
         ];
         let source = language.text("paper-report", &args);
@@ -103,10 +114,10 @@ impl Quotations {
 }
 
 fn sentence(text: &str) -> String {
-    let is_closed = text
+    let is_terminated = text
         .trim_end_matches(['“', '”'])
         .ends_with(['.', '!', '?', '…']);
-    capital(text) + if is_closed { "" } else { "." }
+    capitalize(text) + if is_terminated { "" } else { "." }
 }
 
 /// Returns a digest prefix long enough to distinguish versions.

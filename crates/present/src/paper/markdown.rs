@@ -7,11 +7,11 @@ impl Paper {
     #[must_use]
     pub fn markdown(&self) -> String {
         let mut parts = vec![
-            escaped(&self.letterhead),
-            format!("# {}", escaped(&self.title)),
+            escape(&self.letterhead),
+            format!("# {}", escape(&self.title)),
         ];
         for section in &self.sections {
-            parts.push(format!("## {}", escaped(&section.heading)));
+            parts.push(format!("## {}", escape(&section.heading)));
             parts.extend(section.blocks.iter().map(|block| lines(block).join("\n")));
         }
         parts.join("\n\n") + "\n"
@@ -20,15 +20,15 @@ impl Paper {
 
 fn lines(block: &Block) -> Vec<String> {
     match block {
-        Block::Paragraph(text) | Block::Note(text) => vec![escaped(text)],
+        Block::Paragraph(text) | Block::Note(text) => vec![escape(text)],
         Block::List(items) => items
             .iter()
-            .map(|item| format!("- {}", escaped(item)))
+            .map(|item| format!("- {}", escape(item)))
             .collect(),
         Block::Table(headings, rows) => {
             let row = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
             let mut lines = vec![
-                row(headings.iter().map(|text| escaped(text)).collect()),
+                row(headings.iter().map(|text| escape(text)).collect()),
                 row(vec!["---".to_owned(); headings.len()]),
             ];
             lines.extend(
@@ -41,7 +41,7 @@ fn lines(block: &Block) -> Vec<String> {
 }
 
 fn cell(TableCell { text, note }: &TableCell) -> String {
-    escaped(&if text.is_empty() || note.is_empty() {
+    escape(&if text.is_empty() || note.is_empty() {
         format!("{text}{note}")
     } else {
         format!("{text} ({note})")
@@ -50,19 +50,19 @@ fn cell(TableCell { text, note }: &TableCell) -> String {
 
 /// Escapes Markdown syntax. Square brackets are left readable; the `(` or `:` that would turn them
 /// into a link is escaped instead.
-fn escaped(text: &str) -> String {
+fn escape(text: &str) -> String {
     // Indented text would be a code block.
     let text = text.trim_start();
     let list_marker = list_marker(text);
     let mut safe = String::with_capacity(text.len());
-    for (at, letter) in text.char_indices() {
-        if "\\`*_<>|&#~$".contains(letter)
-            || ("(:".contains(letter) && safe.ends_with(']'))
+    for (at, c) in text.char_indices() {
+        if "\\`*_<>|&#~$".contains(c)
+            || ("(:".contains(c) && safe.ends_with(']'))
             || list_marker == Some(at)
         {
             safe.push('\\');
         }
-        safe.push(letter);
+        safe.push(c);
     }
     safe
 }

@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 
 use super::experience;
-use crate::wording::text::{joined, line, listed, shortened};
+use crate::wording::text::{format_list, join_nonempty, line, truncate_words};
 use crate::wording::{adopters, costs, labels};
-use kreisnetz_api::i18n::{Language, args, day, day_of};
-use kreisnetz_api::{Amount, CostRange, Costs, Entry, Foreign, OpenPoint, PaperData, ShowData};
+use kreisnetz_api::i18n::{Language, args, day, utc_day};
+use kreisnetz_api::{
+    Amount, CostRange, Costs, Entry, OpenPoint, PaperData, ShowData, UntrustedText,
+};
 
 /// Maximum length of a solution's short name.
-const NAME_CHARS: usize = 40;
+const NAME_CHARS_MAX: usize = 40;
 
 /// A paper in one language. All strings are plain text, which a renderer must escape.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -52,17 +54,17 @@ impl Paper {
     /// Builds the paper. With more solutions, each gets fewer quotations.
     #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
-        let names = names(data);
+        let names = short_names(data);
         let solutions: Vec<(&str, &ShowData)> = names
             .iter()
             .map(String::as_str)
             .zip(data.items.iter().map(|item| &item.shown))
             .collect();
         let (title, decision) = title_and_decision(language, &solutions);
-        let experience = experience::of(language, &solutions);
+        let experience = experience::collect_quotations(language, &solutions);
         let mut sources: Vec<String> = solutions
             .iter()
-            .map(|(_, shown)| source(language, shown))
+            .map(|(_, solution)| source(language, solution))
             .collect();
         sources.extend(experience.sources);
         let sources = language.text(
@@ -101,14 +103,14 @@ impl Paper {
 }
 
 /// Returns a short name per solution, or its reference if the name is ambiguous.
-fn names(data: &PaperData) -> Vec<String> {
-    let short = |shown: &ShowData| {
-        shortened(
-            line(&shown.entry.title)
+fn short_names(data: &PaperData) -> Vec<String> {
+    let short = |solution: &ShowData| {
+        truncate_words(
+            line(&solution.entry.title)
                 .split(": ")
                 .next()
                 .unwrap_or_default(),
-            NAME_CHARS,
+            NAME_CHARS_MAX,
         )
     };
     data.items
@@ -132,7 +134,7 @@ fn names(data: &PaperData) -> Vec<String> {
 
 /// Returns the origin of a solution. For a mirror, this makes clear that the publisher is not the
 /// maker and that the source is unverified.
-fn origin(language: Language, entry: &Entry) -> Foreign {
+fn origin(language: Language, entry: &Entry) -> UntrustedText {
     let name = &entry.publisher.name;
     entry.mirror.as_ref().map_or_else(
         || name.clone(),
@@ -147,26 +149,26 @@ fn origin(language: Language, entry: &Entry) -> Foreign {
 ///
 /// All figures come from that one source. Adding one county's one-off cost to another's yearly cost
 /// could exceed the total shown in the table.
-fn most_expensive(language: Language, shown: &ShowData) -> Option<(Foreign, &Costs)> {
-    let highest = shown.costs.five_years?.max_cents;
-    shown
+fn most_expensive(language: Language, solution: &ShowData) -> Option<(UntrustedText, &Costs)> {
+    let highest = solution.costs.five_years?.max_cents;
+    solution
         .all_adopters()
         .map(|adopter| (adopter.publisher.name.clone(), &adopter.experience.costs))
-        .chain([(origin(language, &shown.entry), &shown.costs.publisher)])
+        .chain([(origin(language, &solution.entry), &solution.costs.publisher)])
         .filter(|(_, costs)| costs.five_years.is_some_and(|sum| sum.cents == highest))
         .min_by_key(|(_, costs)| costs.five_years.map(|sum| sum.at_least))
 }
 
 fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (String, Vec<Block>) {
-    let (title, name, budget) = if let [(_, shown)] = solutions {
+    let (title, name, budget) = if let [(_, solution)] = solutions {
         let name = language.text(
             "paper-name",
-            &args!["title" => &shown.entry.title, "publisher" => &origin(language, &shown.entry)],
+            &args!["title" => &solution.entry.title, "publisher" => &origin(language, &solution.entry)],
         );
         (
             language.text("paper-title-one", &args!["name" => &name]),
             name,
-            most_expensive(language, shown),
+            most_expensive(language, solution),
         )
     } else {
         let names: Vec<&str> = solutions.iter().map(|(name, _)| *name).collect();
@@ -177,7 +179,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         )
     };
     // Incomplete amounts cannot be budgeted, so use a placeholder.
-    let figure = |amount: Option<Amount>| match amount {
+    let format_amount = |amount: Option<Amount>| match amount {
         Some(amount) if !amount.at_least => labels::euros(language, amount.cents),
         _ => language.say("paper-amount"),
     };
@@ -186,7 +188,7 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         .map_or((None, None), |(_, costs)| (costs.once, costs.year));
     let mut blocks = vec![Block::Paragraph(language.text(
         "paper-decision-text",
-        &args!["name" => name, "once" => figure(once), "year" => figure(year)],
+        &args!["name" => name, "once" => format_amount(once), "year" => format_amount(year)],
     ))];
     if let Some((source, figures)) = budget
         && let Some(sum) = figures.five_years
@@ -196,8 +198,8 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
             &args!["name" => &source, "sum" => costs::money(language, sum)],
         )));
     }
-    if let [(_, shown)] = solutions {
-        let budgeted = [once.zip(shown.costs.once), year.zip(shown.costs.year)];
+    if let [(_, solution)] = solutions {
+        let budgeted = [once.zip(solution.costs.once), year.zip(solution.costs.year)];
         if budgeted
             .iter()
             .flatten()
@@ -217,21 +219,21 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
         "paper-year",
         "paper-five-years",
     ];
-    let summaries = solutions.iter().map(|(name, shown)| {
-        joined(
+    let summaries = solutions.iter().map(|(name, solution)| {
+        join_nonempty(
             [
                 Some((*name).to_owned()),
-                shown.entry.summary.as_ref().map(line),
+                solution.entry.summary.as_ref().map(line),
             ],
             ": ",
         )
     });
     let rows = solutions
         .iter()
-        .map(|(name, shown)| row(language, name, shown));
+        .map(|(name, solution)| row(language, name, solution));
     let population = solutions
         .first()
-        .and_then(|(_, shown)| shown.costs.population);
+        .and_then(|(_, solution)| solution.costs.population);
     vec![
         Block::List(summaries.collect()),
         Block::Table(headings.map(|key| language.say(key)).into(), rows.collect()),
@@ -242,9 +244,9 @@ fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     ]
 }
 
-fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
-    let (entry, summary) = (&shown.entry, &shown.costs);
-    let no_sum = if summary.unit_prices.is_empty() {
+fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
+    let (entry, summary) = (&solution.entry, &solution.costs);
+    let missing_key = if summary.unit_prices.is_empty() {
         "not-stated"
     } else {
         "paper-by-unit"
@@ -254,7 +256,7 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
             || language.say(missing),
             |range| costs::money(language, range),
         ),
-        note: joined(
+        note: join_nonempty(
             [range.map(|range| costs::caveat(language, range)), more],
             "; ",
         ),
@@ -262,7 +264,7 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
     vec![
         TableCell {
             text: name.to_owned(),
-            note: joined(
+            note: join_nonempty(
                 [
                     Some(line(&origin(language, entry))),
                     entry.licence.as_ref().map(line),
@@ -272,7 +274,7 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
         },
         TableCell {
             text: String::new(),
-            note: adopters::in_use(language, entry.adopters, &[]),
+            note: adopters::usage_summary(language, entry.adopters, &[]),
         },
         money(
             "not-stated",
@@ -280,11 +282,11 @@ fn row(language: Language, name: &str, shown: &ShowData) -> Vec<TableCell> {
             summary.effort_days.map(|days| costs::days(language, days)),
         ),
         money(
-            no_sum,
+            missing_key,
             summary.year,
             Some(costs::unit_prices(language, &summary.unit_prices)),
         ),
-        money(no_sum, summary.five_years, None),
+        money(missing_key, summary.five_years, None),
     ]
 }
 
@@ -306,21 +308,21 @@ fn open_points(language: Language, data: &PaperData, names: &[String]) -> Vec<St
             .collect();
     }
     let mut bullets: Vec<(String, Vec<String>)> = Vec::new();
-    for (point, some) in affected {
-        let who = if some.len() == names.len() {
+    for (point, solution_names) in affected {
+        let subject = if solution_names.len() == names.len() {
             language.say("paper-all")
         } else {
-            listed(language, some, usize::MAX)
+            format_list(language, solution_names, usize::MAX)
         };
         let sentence = open_point(language, point);
-        match bullets.iter_mut().find(|(other, _)| *other == who) {
+        match bullets.iter_mut().find(|(other, _)| *other == subject) {
             Some((_, sentences)) => sentences.push(sentence),
-            None => bullets.push((who, vec![sentence])),
+            None => bullets.push((subject, vec![sentence])),
         }
     }
     bullets
         .into_iter()
-        .map(|(who, sentences)| format!("{who}: {}", sentences.join(" ")))
+        .map(|(subject, sentences)| format!("{subject}: {}", sentences.join(" ")))
         .collect()
 }
 
@@ -353,16 +355,16 @@ fn open_point(language: Language, point: OpenPoint) -> String {
     })
 }
 
-fn source(language: Language, shown: &ShowData) -> String {
-    let entry = &shown.entry;
+fn source(language: Language, solution: &ShowData) -> String {
+    let entry = &solution.entry;
     let version = entry
         .version
         .as_ref()
         .map(|version| language.text("paper-version", &args!["version" => version]));
     let args = args![
-        "ref" => joined([Some(entry.reference.clone()), version], ", "),
+        "ref" => join_nonempty([Some(entry.reference.clone()), version], ", "),
         "name" => &entry.publisher.name,
-        "day" => day_of(language, entry.updated),
+        "day" => utc_day(language, entry.updated),
         "digest" => experience::short_digest(&entry.digest),
     ];
     language.text("paper-source", &args)

@@ -9,7 +9,7 @@ use kreisnetz_api::{AdoptersData, Amount};
 #[must_use]
 pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
     let cents = |amount: Option<Amount>| Cell::cents(amount.map(|amount| amount.cents));
-    Sheet::of(
+    Sheet::from_items(
         language,
         &data.items,
         &[
@@ -40,7 +40,7 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                     .map_or(Cell::Empty, Cell::Number)
             }),
             ("heading-contact", &|item| {
-                Cell::optional(item.experience.contact.as_ref().map(labels::office))
+                Cell::optional(item.experience.contact.as_ref().map(labels::format_contact))
             }),
             ("label-operating_model", &|item| {
                 Cell::optional(adopters::operating_model(language, &item.experience))

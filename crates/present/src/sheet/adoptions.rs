@@ -1,7 +1,7 @@
 //! Table of this county's adoptions.
 
 use super::{Cell, Sheet};
-use crate::wording::text::{joined, line};
+use crate::wording::text::{join_nonempty, line};
 use crate::wording::{labels, notices};
 use kreisnetz_api::AdoptionsData;
 use kreisnetz_api::i18n::Language;
@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::Language;
 /// Builds a sheet with one row per adoption.
 #[must_use]
 pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
-    Sheet::of(
+    Sheet::from_items(
         language,
         &data.items,
         &[
@@ -30,8 +30,8 @@ pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
             ("sheet-latest", &|item| {
                 let latest = notices::provider_state(language, item)
                     .or_else(|| item.latest_version.as_ref().map(line));
-                let parts = [latest, notices::silence(language, item)];
-                Cell::text(joined(parts, ", "))
+                let parts = [latest, notices::silence_badge(language, item)];
+                Cell::text(join_nonempty(parts, ", "))
             }),
             ("column-confirm-by", &|item| {
                 item.confirm_by.map_or(Cell::Empty, Cell::Day)

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 /// Formats one record, including its CRLF.
 pub(super) fn line(cells: impl IntoIterator<Item = String>, separator: &str) -> String {
-    let cells: Vec<String> = cells.into_iter().map(|cell| quoted(&cell)).collect();
+    let cells: Vec<String> = cells.into_iter().map(|cell| escape(&cell)).collect();
     cells.join(separator) + "\r\n"
 }
 
@@ -20,7 +20,7 @@ pub(super) fn plain(value: &Value) -> String {
 }
 
 /// Escapes a cell. Both `,` and `;` trigger quoting, because the reader may split at either.
-fn quoted(cell: &str) -> String {
+fn escape(cell: &str) -> String {
     let mut text = terminal::line(cell);
     if text.trim_start().starts_with(['=', '+', '-', '@']) {
         text.insert(0, '\'');

@@ -1,11 +1,11 @@
 //! Table of search hits.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CostRange, Foreign, SearchHit};
+use kreisnetz_api::{CostRange, SearchHit, UntrustedText};
 use serde_json::{Value, json};
 
 use super::{Cell, Sheet, csv};
-use crate::wording::text::{joined, line};
+use crate::wording::text::{join_nonempty, line};
 use crate::wording::{costs, labels};
 
 /// Returns the machine-readable columns of a hit, named after the JSON fields. Without a hit, all
@@ -71,7 +71,7 @@ pub fn csv(hits: &[SearchHit]) -> String {
 pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
     let min = |range: Option<CostRange>| Cell::cents(range.map(|range| range.min_cents));
     let max = |range: Option<CostRange>| Cell::cents(range.map(|range| range.max_cents));
-    Sheet::of(
+    Sheet::from_items(
         language,
         hits,
         &[
@@ -85,10 +85,10 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             ("sheet-year-min", &|hit| min(hit.usage.costs.year)),
             ("sheet-year-max", &|hit| max(hit.usage.costs.year)),
             ("compare-used_by", &|hit| {
-                Cell::text(joined(hit.usage.used_by.iter().map(line), ", "))
+                Cell::text(join_nonempty(hit.usage.used_by.iter().map(line), ", "))
             }),
             ("heading-contact", &|hit| {
-                Cell::optional(hit.usage.contact.as_ref().map(labels::office))
+                Cell::optional(hit.usage.contact.as_ref().map(labels::format_contact))
             }),
             ("sheet-five-years-min", &|hit| {
                 min(hit.usage.costs.five_years)
@@ -129,9 +129,9 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
 }
 
 fn equivalents(hit: &SearchHit) -> String {
-    joined(hit.same_list.iter().map(|it| it.reference.clone()), "; ")
+    join_nonempty(hit.same_list.iter().map(|it| it.reference.clone()), "; ")
 }
 
-fn mirrored_from(hit: &SearchHit) -> Option<&Foreign> {
+fn mirrored_from(hit: &SearchHit) -> Option<&UntrustedText> {
     Some(&hit.entry.mirror.as_ref()?.source)
 }

@@ -2,7 +2,7 @@
 
 use super::csv;
 use kreisnetz_api::i18n::{Language, day};
-use kreisnetz_api::{Day, Foreign, terminal};
+use kreisnetz_api::{Day, UntrustedText, terminal};
 
 /// The message key of a heading, and a function that returns an item's cell.
 type Column<'a, T> = (&'a str, &'a dyn Fn(&T) -> Cell);
@@ -41,8 +41,8 @@ impl Cell {
         text.map_or(Self::Empty, Self::text)
     }
 
-    pub(super) fn foreign<'a>(text: impl Into<Option<&'a Foreign>>) -> Self {
-        Self::text(text.into().map_or("", Foreign::as_untrusted))
+    pub(super) fn foreign<'a>(text: impl Into<Option<&'a UntrustedText>>) -> Self {
+        Self::text(text.into().map_or("", UntrustedText::as_untrusted))
     }
 
     pub(super) fn cents(cents: Option<u64>) -> Self {
@@ -51,7 +51,7 @@ impl Cell {
 
     /// Formats the cell as input for a spreadsheet that uses `language`.
     #[must_use]
-    pub fn typed(&self, language: Language) -> String {
+    pub fn to_input_string(&self, language: Language) -> String {
         match (self, language) {
             (Self::Empty, _) => String::new(),
             (Self::Text(text), _) => text.clone(),
@@ -61,14 +61,18 @@ impl Cell {
             (Self::Cents(cents), Language::English) => {
                 format!("{}.{:02}", cents / 100, cents % 100)
             }
-            (Self::Day(on), Language::German) => day(language, *on),
-            (Self::Day(on), Language::English) => on.to_string(),
+            (Self::Day(date), Language::German) => day(language, *date),
+            (Self::Day(date), Language::English) => date.to_string(),
         }
     }
 }
 
 impl Sheet {
-    pub(super) fn of<T>(language: Language, items: &[T], columns: &[Column<'_, T>]) -> Self {
+    pub(super) fn from_items<T>(
+        language: Language,
+        items: &[T],
+        columns: &[Column<'_, T>],
+    ) -> Self {
         let row = |item| columns.iter().map(|(_, cell)| cell(item)).collect();
         Self {
             headings: columns.iter().map(|(key, _)| language.say(key)).collect(),
@@ -87,7 +91,7 @@ impl Sheet {
         let mut text = format!("\u{feff}{}", csv::line(self.headings.clone(), separator));
         for row in &self.rows {
             text.push_str(&csv::line(
-                row.iter().map(|cell| cell.typed(language)),
+                row.iter().map(|cell| cell.to_input_string(language)),
                 separator,
             ));
         }

@@ -2,10 +2,10 @@
 
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL};
 
-use super::text::{joined, line, listed, quoted};
+use super::text::{format_list, join_nonempty, line, quoted};
 use super::{costs, labels};
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{AdoptionCounts, Day, Experience, Foreign};
+use kreisnetz_api::{AdoptionCounts, Day, Experience, UntrustedText};
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
@@ -13,31 +13,42 @@ const NAMES_MAX: usize = 3;
 /// Summarises the adopter counts, for example "in 3 Kreisen in Betrieb, von 1 beendet". Includes
 /// the first few `names` of counties that operate the entry.
 #[must_use]
-pub fn in_use(language: Language, counts: AdoptionCounts, names: &[Foreign]) -> String {
+pub fn usage_summary(
+    language: Language,
+    counts: AdoptionCounts,
+    names: &[UntrustedText],
+) -> String {
     if counts == AdoptionCounts::default() {
         return language.say("use-none");
     }
-    let names = (!names.is_empty())
-        .then(|| format!("({})", listed(language, names.iter().map(line), NAMES_MAX)));
-    let running = joined(
-        [counted(language, "use-running", counts.running()), names],
+    let names = (!names.is_empty()).then(|| {
+        format!(
+            "({})",
+            format_list(language, names.iter().map(line), NAMES_MAX)
+        )
+    });
+    let running = join_nonempty(
+        [
+            count_phrase(language, "use-running", counts.running()),
+            names,
+        ],
         " ",
     );
-    joined([running, other_counts(language, counts)], ", ")
+    join_nonempty([running, other_counts(language, counts)], ", ")
 }
 
 /// Describes the adoptions that are unconfirmed, under way or ended.
 #[must_use]
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
     let parts = [
-        counted(language, "use-unconfirmed", counts.unconfirmed),
-        counted(language, "use-on-the-way", counts.on_the_way),
-        counted(language, "use-ended", counts.ended),
+        count_phrase(language, "use-unconfirmed", counts.unconfirmed),
+        count_phrase(language, "use-on-the-way", counts.on_the_way),
+        count_phrase(language, "use-ended", counts.ended),
     ];
-    joined(parts, ", ")
+    join_nonempty(parts, ", ")
 }
 
-fn counted(language: Language, key: &str, count: u64) -> Option<String> {
+fn count_phrase(language: Language, key: &str, count: u64) -> Option<String> {
     (count > 0).then(|| language.text(key, &args!["count" => count]))
 }
 
@@ -63,15 +74,15 @@ pub fn stage(language: Language, stage: &str, since: Option<Day>, is_current: bo
 /// Lists all stages of an adoption with their dates, and why it ended.
 #[must_use]
 pub fn timeline(language: Language, experience: &Experience) -> String {
-    let stages = experience.stages.iter().map(|one| {
+    let stages = experience.stages.iter().map(|item| {
         stage(
             language,
-            &one.stage,
-            Some(one.day),
-            Some(one) == experience.stages.last(),
+            &item.stage,
+            Some(item.day),
+            Some(item) == experience.stages.last(),
         )
     });
-    joined(stages.chain([end_reason(language, experience)]), ", ")
+    join_nonempty(stages.chain([end_reason(language, experience)]), ", ")
 }
 
 /// Describes why an adoption ended and what replaced it. Empty for an ongoing adoption.
@@ -85,7 +96,7 @@ pub fn end_reason(language: Language, experience: &Experience) -> String {
         .ended_reason
         .as_deref()
         .filter(|reason| *reason != "replaced" || successor.is_none());
-    joined(
+    join_nonempty(
         [
             reason.map(|reason| labels::inline(&ENDED_REASON, language, reason)),
             successor,
@@ -107,7 +118,7 @@ pub fn operating_model(language: Language, experience: &Experience) -> Option<St
 /// Returns an adopter's full report as lines: stages, operating model, costs, lessons and contact.
 #[must_use]
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
-    let mut lines = vec![joined(
+    let mut lines = vec![join_nonempty(
         [
             Some(timeline(language, experience)),
             operating_model(language, experience),
@@ -121,7 +132,7 @@ pub fn report(language: Language, experience: &Experience) -> Vec<String> {
             .iter()
             .map(|text| quoted(language, text, usize::MAX)),
     );
-    lines.extend(experience.contact.iter().map(labels::office));
+    lines.extend(experience.contact.iter().map(labels::format_contact));
     lines.retain(|line| !line.is_empty());
     lines
 }

@@ -1,7 +1,7 @@
 //! The rows of a comparison, shared by terminal, page and sheet.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, Sureness};
+use kreisnetz_api::{CompareData, CompareRow, CostConfidence, Entry, FactValue};
 use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 
 use super::{fields, labels, value};
@@ -96,8 +96,8 @@ impl<'a> Row<'a> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {
             (_, FactValue::Adoptions(counts)) => Some([counts.running(); 2]),
             ("five_years_range", FactValue::CostRange(sum)) => {
-                let is_firm = sum.sureness <= Sureness::Offer && !sum.at_least;
-                is_firm.then_some([sum.min_cents, sum.max_cents])
+                let is_reliable = sum.sureness <= CostConfidence::Offer && !sum.at_least;
+                is_reliable.then_some([sum.min_cents, sum.max_cents])
             }
             _ => None,
         };
@@ -138,15 +138,15 @@ mod tests {
             }))
         };
         for (cents, sureness, best) in [
-            (899, Sureness::Offer, Some(1)),
-            (900, Sureness::Settled, None),
-            (100, Sureness::PartlyEstimated, None),
+            (899, CostConfidence::Offer, Some(1)),
+            (900, CostConfidence::Settled, None),
+            (100, CostConfidence::PartlyEstimated, None),
         ] {
             let row = Row {
                 key: "five_years_range",
                 label: String::new(),
                 values: &[
-                    range(1000, 1000, Sureness::Settled),
+                    range(1000, 1000, CostConfidence::Settled),
                     range(50, cents, sureness),
                 ],
                 texts: Vec::new(),

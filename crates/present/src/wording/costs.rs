@@ -3,9 +3,9 @@
 use kreisnetz_entries::vocabulary::COST_BASIS;
 
 use super::labels;
-use super::text::{joined, listed};
-use kreisnetz_api::i18n::{Language, args, whole};
-use kreisnetz_api::{CostRange, CostSummary, Costs, StatedRange, Sureness, UnitPrice};
+use super::text::{format_list, join_nonempty};
+use kreisnetz_api::i18n::{Language, args, integer};
+use kreisnetz_api::{CostConfidence, CostRange, CostSummary, Costs, ReportedRange, UnitPrice};
 
 /// Formats an amount or range, such as "27 500 €", "mindestens 25 500 €" or "23 500–36 000 €".
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
@@ -24,28 +24,28 @@ pub fn money(language: Language, range: impl Into<CostRange>) -> String {
 
 /// Returns the label for a reliability level, such as "laut Angebot".
 #[must_use]
-pub fn sureness(language: Language, sureness: Sureness) -> String {
+pub fn sureness(language: Language, sureness: CostConfidence) -> String {
     language.say(match sureness {
-        Sureness::Settled => "sureness-settled",
-        Sureness::Offer => "sureness-offer",
-        Sureness::PartlyEstimated => "sureness-partly-estimated",
-        Sureness::Estimated => "sureness-estimated",
+        CostConfidence::Settled => "sureness-settled",
+        CostConfidence::Offer => "sureness-offer",
+        CostConfidence::PartlyEstimated => "sureness-partly-estimated",
+        CostConfidence::Estimated => "sureness-estimated",
     })
 }
 
 /// Describes the reliability of an amount and its missing components.
 pub fn caveat(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
-    joined(
+    join_nonempty(
         [
             Some(sureness(language, range.sureness)),
-            range.at_least.then(|| missing(language, range)),
+            range.at_least.then(|| missing_parts(language, range)),
         ],
         ", ",
     )
 }
 
-fn missing(language: Language, range: CostRange) -> String {
+fn missing_parts(language: Language, range: CostRange) -> String {
     let parts = [
         (range.missing.once, "cost-part-once"),
         (range.missing.year, "cost-part-year"),
@@ -55,7 +55,7 @@ fn missing(language: Language, range: CostRange) -> String {
         .into_iter()
         .filter(|(is_missing, _)| *is_missing)
         .map(|(_, key)| language.say(key));
-    match listed(language, names, usize::MAX).as_str() {
+    match format_list(language, names, usize::MAX).as_str() {
         "" => language.say("cost-incomplete"),
         parts => language.text(
             "cost-missing",
@@ -65,7 +65,7 @@ fn missing(language: Language, range: CostRange) -> String {
 }
 
 /// Formats an amount with its reliability, such as "27 500 € (zum Teil geschätzt)".
-pub fn qualified(language: Language, range: impl Into<CostRange>) -> String {
+pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> String {
     phrase(language, "cost-plain", range.into())
 }
 
@@ -82,7 +82,7 @@ fn phrase(language: Language, key: &str, range: CostRange) -> String {
 /// Formats comma-separated unit prices, such as "0,14 € je Einwohner und Jahr (laut Angebot)".
 #[must_use]
 pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
-    let one = |unit: &UnitPrice| {
+    let format_price = |unit: &UnitPrice| {
         format!(
             "{} {} ({})",
             money(language, unit.price),
@@ -90,21 +90,21 @@ pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
             sureness(language, unit.price.sureness)
         )
     };
-    joined(prices.iter().map(one), ", ")
+    join_nonempty(prices.iter().map(format_price), ", ")
 }
 
 /// Formats an effort range, such as "12–24 Personentage".
 #[must_use]
-pub fn days(language: Language, range: StatedRange) -> String {
-    let args = args!["amount" => bounds(language, range), "count" => range.max];
+pub fn days(language: Language, range: ReportedRange) -> String {
+    let args = args!["amount" => bare_range(language, range), "count" => range.max];
     language.text("cost-days", &args)
 }
 
 /// Formats a range without a unit, such as "12–24".
 #[must_use]
-pub fn bounds(language: Language, range: StatedRange) -> String {
-    let min = (range.min != range.max).then(|| whole(language, range.min));
-    joined([min, Some(whole(language, range.max))], "–")
+pub fn bare_range(language: Language, range: ReportedRange) -> String {
+    let min = (range.min != range.max).then(|| integer(language, range.min));
+    join_nonempty([min, Some(integer(language, range.max))], "–")
 }
 
 /// Formats the yearly cost for a list, such as "3 900–5 100 € im Jahr". Falls back to the unit
@@ -136,7 +136,7 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
 pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =
         [costs.year, costs.once, costs.five_years].map(|amount| amount.map(CostRange::from));
-    let effort = costs.effort_days.map(|days| StatedRange {
+    let effort = costs.effort_days.map(|days| ReportedRange {
         min: days,
         max: days,
         counties: 1,
@@ -148,7 +148,7 @@ fn lines(
     language: Language,
     [year, once, five_years]: [Option<CostRange>; 3],
     prices: &[UnitPrice],
-    effort: Option<StatedRange>,
+    effort: Option<ReportedRange>,
 ) -> Vec<String> {
     let formatted = |key, range: Option<CostRange>| range.map(|range| phrase(language, key, range));
     let prices = (!prices.is_empty()).then(|| unit_prices(language, prices));
@@ -159,7 +159,7 @@ fn lines(
         )),
         (year, prices) => year.or(prices),
     };
-    let start = joined(
+    let start = join_nonempty(
         [
             formatted("cost-once", once),
             effort.map(|range| days(language, range)),

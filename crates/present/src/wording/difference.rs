@@ -7,7 +7,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape};
 use serde_json::Value;
 
-use super::text::joined;
+use super::text::join_nonempty;
 use super::{fields, labels};
 
 /// Internal fields of a reference. Changes to them are hidden, because readers are shown the
@@ -55,7 +55,7 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
     for step in steps {
         let term = |vocabulary| format!(", {}", labels::term(vocabulary, language, step));
         let (suffix, inner) = match shape {
-            Shape::List { of, .. } => {
+            Shape::List { element: of, .. } => {
                 let index: u16 = step.strip_suffix(']')?.parse().ok()?;
                 (format!(" {}", u32::from(index) + 1), *of)
             }
@@ -66,7 +66,7 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
                 (format!(" ({step})"), TEXT)
             }
-            Shape::DateOf(vocabulary) => (term(vocabulary), Shape::FactDate),
+            Shape::DateOf(vocabulary) => (term(vocabulary), Shape::PastDate),
             Shape::ScoreOf(vocabulary) => (term(vocabulary), TEXT),
             _ if !is_reference(&shape) => return None,
             _ if step == "ref" || step == "name" => (String::new(), TEXT),
@@ -102,7 +102,7 @@ fn elide_common(texts: [String; 2]) -> [String; 2] {
     let [start, end] = [start, end].map(|same| same.saturating_sub(CONTEXT_WORDS));
     [before, after].map(|words| {
         let gap = |omitted: usize| (omitted > 0).then(|| "…".to_owned());
-        joined(
+        join_nonempty(
             [
                 gap(start),
                 Some(words[start..words.len() - end].join(" ")),
@@ -115,7 +115,7 @@ fn elide_common(texts: [String; 2]) -> [String; 2] {
 
 #[cfg(test)]
 mod tests {
-    use kreisnetz_api::Foreign;
+    use kreisnetz_api::UntrustedText;
 
     use super::*;
 
@@ -127,8 +127,8 @@ mod tests {
     ) -> Option<String> {
         let change = Difference {
             field: field.into(),
-            before: before.map(Foreign::from),
-            after: after.map(Foreign::from),
+            before: before.map(UntrustedText::from),
+            after: after.map(UntrustedText::from),
         };
         change_text(kind, &change, Language::German)
     }

@@ -3,29 +3,29 @@
 use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 
-use super::text::{joined, line, listed, quoted};
+use super::text::{format_list, join_nonempty, line, quoted};
 use super::{Fact, adopters, costs, fields, findings, labels, related};
-use kreisnetz_api::i18n::{Language, args, day_of, size};
+use kreisnetz_api::i18n::{Language, args, size, utc_day};
 use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
 
 /// Returns the byline, such as "Baustein (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 #[must_use]
-pub fn origin(language: Language, data: &ShowData) -> String {
+pub fn byline(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;
     let asset_type = asset_type(language, data).map(|label| format!("({label})"));
-    let kind = joined([Some(labels::kind(language, &entry.kind)), asset_type], " ");
-    let schema = schema::named(&entry.kind);
-    let by = if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
+    let kind = join_nonempty([Some(labels::kind(language, &entry.kind)), asset_type], " ");
+    let schema = schema::by_name(&entry.kind);
+    let key = if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
         "origin-listed"
     } else {
         "origin-by"
     };
     let parts = [
-        Some(language.text(by, &args!["kind" => kind, "name" => &entry.publisher.name])),
+        Some(language.text(key, &args!["kind" => kind, "name" => &entry.publisher.name])),
         state(language, entry),
         Some(labels::updated(language, entry.updated.day())),
     ];
-    joined(parts, ", ")
+    join_nonempty(parts, ", ")
 }
 
 /// Returns the label of an asset's type.
@@ -65,7 +65,7 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
 /// Returns warnings for an entry that is old or expired, or whose publisher is silent.
 #[must_use]
 pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<String> {
-    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let age = match entry.freshness {
         Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
         Freshness::Expired => Some(language.say("show-expired")),
@@ -79,14 +79,15 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
 /// silent.
 #[must_use]
 pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
-    let aged = entries
+    let outdated = entries
         .iter()
         .filter(|entry| !matches!(entry.freshness, Freshness::Current | Freshness::Withdrawn));
-    aged.map(|entry| {
-        let note = labels::freshness(language, entry);
-        format!("{}: {note}", terminal::line(&entry.reference))
-    })
-    .collect()
+    outdated
+        .map(|entry| {
+            let note = labels::freshness(language, entry);
+            format!("{}: {note}", terminal::line(&entry.reference))
+        })
+        .collect()
 }
 
 /// Describes the confirmed copies, such as "5 confirmed copies (3 Jan 2027)".
@@ -94,7 +95,7 @@ fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
         || language.say("show-copies-unknown"),
         |copies| {
-            let day = day_of(language, copies.checked);
+            let day = utc_day(language, copies.checked);
             language.text(
                 "show-copies",
                 &args!["count" => copies.confirmed, "day" => day],
@@ -108,7 +109,7 @@ fn copies(language: Language, data: &ShowData) -> String {
 #[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
-    let names = schema::named(kind).map_or(&[][..], |schema| schema.overview);
+    let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
     let mut facts = fields::selected(language, kind, &data.body, names);
     facts.extend(usage_and_costs(language, data));
     facts.extend(results(language, data, Some(items)));
@@ -118,7 +119,7 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     ] {
         let omitted = list.len().saturating_sub(items);
         list.truncate(items);
-        count_in_heading(&mut list, items, omitted);
+        append_count_to_headings(&mut list, items, omitted);
         facts.extend(list);
     }
     facts.extend(relative_size(language, data));
@@ -130,14 +131,14 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
         facts.push(Fact::new(
             language,
             "heading-similar",
-            listed(language, names, usize::MAX),
+            format_list(language, names, usize::MAX),
         ));
     }
     facts
 }
 
 /// Appends a count such as "1/3" to the heading of a truncated list.
-fn count_in_heading(facts: &mut [Fact], shown: usize, omitted: usize) {
+fn append_count_to_headings(facts: &mut [Fact], shown: usize, omitted: usize) {
     for fact in facts.iter_mut().filter(|_| omitted > 0) {
         fact.name.push_str(&format!(" {shown}/{}", shown + omitted));
     }
@@ -170,10 +171,10 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
     adopter
         .into_iter()
         .chain(publisher)
-        .map(|(key, who, contact)| {
+        .map(|(key, owner, contact)| {
             language.text(
                 key,
-                &args!["name" => &who.name, "office" => labels::office(contact)],
+                &args!["name" => &owner.name, "office" => labels::format_contact(contact)],
             )
         })
         .chain(
@@ -188,7 +189,7 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
 
 /// Returns all facts except the description and the reports of individual adopters.
 #[must_use]
-pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
+pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let fact = |key, text| Fact::new(language, key, text);
     let mut facts = usage_and_costs(language, data);
@@ -208,7 +209,7 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
         let as_of = mirror.as_of.map(|on| labels::updated(language, on));
         facts.push(fact(
             "compare-mirrored_from",
-            joined([Some(line(&mirror.source)), as_of], ", "),
+            join_nonempty([Some(line(&mirror.source)), as_of], ", "),
         ));
     }
     facts.extend(related::measures(language, data, true));
@@ -221,7 +222,7 @@ pub fn everything(language: Language, data: &ShowData) -> Vec<Fact> {
         let label = labels::link(language, link);
         facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
     }
-    facts.push(fact("show-signed", signed(language, data)));
+    facts.push(fact("show-signed", signature_text(language, data)));
     facts.retain(|fact| !fact.text.is_empty());
     facts
 }
@@ -259,7 +260,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     let mut facts = vec![Fact::new(
         language,
         "heading-use",
-        adopters::in_use(language, data.entry.adopters, &names),
+        adopters::usage_summary(language, data.entry.adopters, &names),
     )];
     facts.extend(
         lines
@@ -283,7 +284,7 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
             see: in_full.then(|| note.reference.clone()),
             ..fact(findings::finding(language, note, usize::MAX))
         });
-        facts.extend(findings::limits(language, note, usize::MAX).map(fact));
+        facts.extend(findings::scope(language, note, usize::MAX).map(fact));
         if in_full {
             facts.extend(findings::replies(language, note).map(fact));
         }
@@ -302,13 +303,13 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
             .evidence
             .iter()
             .map(|name| labels::evidence(language, name));
-        facts.push(fact(joined(words, ", ")));
+        facts.push(fact(join_nonempty(words, ", ")));
     }
     if is_unproven(data) {
         facts.push(fact(language.say("finding-unproven")));
     }
     if let Some(max) = max {
-        count_in_heading(&mut facts, max, notes.len().saturating_sub(max));
+        append_count_to_headings(&mut facts, max, notes.len().saturating_sub(max));
     }
     facts
 }
@@ -323,13 +324,13 @@ pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     Some(Fact::new(language, "show-files", text))
 }
 
-fn signed(language: Language, data: &ShowData) -> String {
-    let signed = &data.signed;
-    let witnesses = signed.witnesses.unwrap_or_default();
+fn signature_text(language: Language, data: &ShowData) -> String {
+    let head = &data.signed;
+    let witnesses = head.witnesses.unwrap_or_default();
     let args = args![
         "name" => &data.entry.publisher.name,
-        "seq" => signed.seq.to_string(),
-        "day" => day_of(language, signed.issued),
+        "seq" => head.seq.to_string(),
+        "day" => utc_day(language, head.issued),
         "witnesses" => witnesses,
     ];
     language.text(

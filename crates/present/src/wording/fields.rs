@@ -9,9 +9,9 @@ use kreisnetz_entries::schema::{self, Field, Shape};
 use kreisnetz_entries::vocabulary::MAINTENANCE;
 use serde_json::{Map, Value};
 
-use super::text::{capital, joined};
+use super::text::{capitalize, join_nonempty};
 use super::{Fact, adopters, findings, labels};
-use kreisnetz_api::i18n::{Args, Language, args, day, decimal_of, whole};
+use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
 /// Fields with this upper bound are years, and are formatted without thousands separators.
@@ -21,16 +21,20 @@ const YEAR_MAX: u64 = 2099;
 #[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
-    let elsewhere = schema::named(kind).map_or(&[][..], |schema| schema.shown_elsewhere);
+    let elsewhere = schema::by_name(kind).map_or(&[][..], |schema| schema.shown_elsewhere);
     for field in fields_of(kind) {
         let is_elsewhere = elsewhere.contains(&field.name);
         let texts = match (field.shape, body.get(field.name).filter(|_| !is_elsewhere)) {
             (_, None) => continue,
-            (Shape::List { of, .. }, Some(Value::Array(items))) if is_long(of) => items
-                .iter()
-                .map(|item| value(language, field.name, of, item))
-                .collect(),
-            (_, Some(given)) => vec![phrase(language, field.name, field, given)],
+            (Shape::List { element: of, .. }, Some(Value::Array(items)))
+                if may_contain_commas(of) =>
+            {
+                items
+                    .iter()
+                    .map(|item| value(language, field.name, of, item))
+                    .collect()
+            }
+            (_, Some(raw)) => vec![phrase(language, field.name, field, raw)],
         };
         facts.extend(texts.into_iter().map(|text| Fact {
             name: label(language, kind, field),
@@ -51,28 +55,28 @@ pub fn selected(
 ) -> Vec<Fact> {
     names
         .iter()
-        .filter_map(|name| one(language, kind, name, body.get(*name)?))
+        .filter_map(|name| field_fact(language, kind, name, body.get(*name)?))
         .filter(|fact| !fact.text.is_empty())
         .collect()
 }
 
 /// Formats one field. Returns `None` if `kind` has no such field.
 #[must_use]
-pub fn one(language: Language, kind: &str, name: &str, given: &Value) -> Option<Fact> {
+pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Option<Fact> {
     let field = find(kind, name)?;
     Some(Fact {
         name: label(language, kind, field),
-        text: phrase(language, name, field, given),
+        text: phrase(language, name, field, raw),
         see: None,
     })
 }
 
 /// Adjusts the `maintenance` field for display: `internal` reads as "by the county" only if a
 /// county made the asset.
-pub(super) fn maintenance(entry: &Entry, given: &Value) -> Value {
+pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
-    let mut field = given.clone();
-    if !is_county_made && given["type"] == "internal" && given["by"].is_null() {
+    let mut field = raw.clone();
+    if !is_county_made && raw["type"] == "internal" && raw["by"].is_null() {
         field["type"] = "maker".into();
     }
     field
@@ -83,13 +87,13 @@ pub(super) fn maintenance(entry: &Entry, given: &Value) -> Value {
 pub fn body(data: &ShowData) -> Map<String, Value> {
     let mut body = data.body.clone();
     body.entry("maintenance")
-        .and_modify(|given| *given = maintenance(&data.entry, given));
+        .and_modify(|raw| *raw = maintenance(&data.entry, raw));
     body
 }
 
 /// Picks the best translation for the reader, returning its language tag and untrusted text.
 #[must_use]
-pub fn translated(language: Language, texts: &Value) -> Option<(&str, &str)> {
+pub fn best_translation(language: Language, texts: &Value) -> Option<(&str, &str)> {
     let rank = |tag: &str| (tag != language.tag(), tag != "de", tag != "en");
     let (tag, text) = texts.as_object()?.iter().min_by_key(|(tag, _)| rank(tag))?;
     Some((tag, text.as_str()?))
@@ -110,7 +114,7 @@ pub(super) fn label(language: Language, kind: &str, field: &Field) -> String {
     ]
     .iter()
     .find_map(|key| language.try_text(key, &Args::default()))
-    .unwrap_or_else(|| capital(name(field, language)))
+    .unwrap_or_else(|| capitalize(name(field, language)))
 }
 
 /// Returns the field's label from the schema.
@@ -122,14 +126,14 @@ pub(super) fn name(field: &Field, language: Language) -> &'static str {
 }
 
 /// Formats a value and wraps it in the message `phrase-PATH`, if that exists.
-pub(super) fn phrase(language: Language, path: &str, field: &Field, given: &Value) -> String {
-    let text = value(language, field.name, &field.shape, given);
+pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value) -> String {
+    let text = value(language, field.name, &field.shape, raw);
     if text.is_empty() {
         return text;
     }
     let mut args = args!["value" => &text];
     // Pass the raw value too, because messages use it to select a variant.
-    match given {
+    match raw {
         Value::Number(number) => args.set("raw", number.as_u64().unwrap_or_default()),
         Value::String(word) => args.set("raw", word),
         Value::Bool(flag) => args.set("raw", flag.to_string()),
@@ -141,21 +145,21 @@ pub(super) fn phrase(language: Language, path: &str, field: &Field, given: &Valu
 }
 
 /// Whether values of this shape may contain commas.
-const fn is_long(shape: &Shape) -> bool {
+const fn may_contain_commas(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(_) | Shape::LangLine { .. })
 }
 
 /// Formats the value of the field `name` without a surrounding phrase.
-pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value) -> String {
-    match (shape, given) {
-        (Shape::List { of, .. }, Value::Array(items)) => joined(
+pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) -> String {
+    match (shape, raw) {
+        (Shape::List { element: of, .. }, Value::Array(items)) => join_nonempty(
             items.iter().map(|item| value(language, name, of, item)),
-            if is_long(of) { "; " } else { ", " },
+            if may_contain_commas(of) { "; " } else { ", " },
         ),
         (
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
             Value::Object(_),
-        ) => terminal::line(translated(language, given).map_or("", |(_, text)| text.trim())),
+        ) => terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim())),
         (Shape::Term(vocabulary), Value::String(word)) => {
             labels::inline(vocabulary, language, word)
         }
@@ -173,21 +177,23 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, given: &Value
         (Shape::Euro, Value::Number(cents)) => cents
             .as_u64()
             .map_or_else(|| cents.to_string(), |cents| labels::euros(language, cents)),
-        (Shape::Date | Shape::FactDate, _) => {
-            date(Some(given)).map_or_else(|| text(Some(given)), |on| day(language, on))
+        (Shape::Date | Shape::PastDate, _) => {
+            date(Some(raw)).map_or_else(|| text(Some(raw)), |parsed| day(language, parsed))
         }
         (Shape::Bool, Value::Bool(flag)) => language.say(if *flag { "yes" } else { "no" }),
-        (Shape::Decimal, Value::String(number)) => terminal::line(&decimal_of(language, number)),
+        (Shape::Decimal, Value::String(number)) => {
+            terminal::line(&decimal_from_str(language, number))
+        }
         (Shape::Uint { max: YEAR_MAX, .. }, Value::Number(year)) => year.to_string(),
         (Shape::Uint { .. }, Value::Number(number)) => number
             .as_u64()
-            .map_or_else(|| number.to_string(), |number| whole(language, number)),
-        (Shape::Ref(_) | Shape::RefOrUrl(_), Value::Object(_)) => reference(given),
+            .map_or_else(|| number.to_string(), |number| integer(language, number)),
+        (Shape::Ref(_) | Shape::RefOrUrl(_), Value::Object(_)) => reference(raw),
         (Shape::Org, Value::Object(map)) => map
             .get("ref")
             .map_or_else(|| text(map.get("name")), reference),
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-        (Shape::DateOf(stages), Value::Object(map)) => joined(
+        (Shape::DateOf(stages), Value::Object(map)) => join_nonempty(
             stages.values().map(|stage| {
                 Some(adopters::stage(
                     language,
@@ -222,7 +228,8 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
             map.get(key)?,
         ))
     };
-    let parts = |keys: &[&str], separator| joined(keys.iter().map(|key| part(key)), separator);
+    let parts =
+        |keys: &[&str], separator| join_nonempty(keys.iter().map(|key| part(key)), separator);
     let annotated = |main: String, note: String| {
         if note.is_empty() {
             main
@@ -234,7 +241,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
         "period" => labels::period(language, date(map.get("from")), date(map.get("until"))),
         "call" => labels::period(language, date(map.get("opens")), date(map.get("closes"))),
         "approval" => approval(language, &parts(&["body"], ""), &parts(&["date"], "")),
-        "maintenance" if map.contains_key("by") => joined(
+        "maintenance" if map.contains_key("by") => join_nonempty(
             [
                 Some(annotated(
                     parts(&["by"], ""),
@@ -248,7 +255,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
             parts(&["eur", "basis", "what"], " "),
             parts(&["confidence", "year"], ", "),
         ),
-        "metrics" => joined(
+        "metrics" => join_nonempty(
             [
                 annotated(parts(&["name"], ""), parts(&["unit"], "")),
                 parts(&["baseline", "actual", "target", "as_of"], ", "),
@@ -268,7 +275,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
                 .filter(|field| !matches!(field.shape, Shape::Signature))
                 .collect();
             formatted.sort_by_key(|field| field.name != "type");
-            joined(formatted.iter().map(|field| part(field.name)), ", ")
+            join_nonempty(formatted.iter().map(|field| part(field.name)), ", ")
         }
     }
 }
@@ -289,7 +296,7 @@ fn approval(language: Language, body: &str, day: &str) -> String {
 }
 
 fn reference(to: &Value) -> String {
-    joined([text(to.get("ref")), text(to.get("part"))], "#")
+    join_nonempty([text(to.get("ref")), text(to.get("part"))], "#")
 }
 
 fn date(value: Option<&Value>) -> Option<Day> {
@@ -310,8 +317,8 @@ mod tests {
 
     #[test]
     fn formats_fields_as_phrases() {
-        let formatted = |kind, name, given: Value| {
-            let fact = one(Language::German, kind, name, &given).unwrap();
+        let formatted = |kind, name, raw: Value| {
+            let fact = field_fact(Language::German, kind, name, &raw).unwrap();
             format!("{}: {}", fact.name, fact.text).replace('\u{a0}', " ")
         };
         assert_eq!(
@@ -354,7 +361,7 @@ mod tests {
 
     fn example(shape: &Shape) -> Value {
         match shape {
-            Shape::List { of, .. } => json!([example(of)]),
+            Shape::List { element: of, .. } => json!([example(of)]),
             Shape::Table(fields) => fields
                 .iter()
                 .map(|field| (field.name, example(&field.shape)))
@@ -362,7 +369,7 @@ mod tests {
             Shape::Term(vocabulary) => json!(vocabulary.values().next()),
             Shape::Uint { .. } | Shape::Euro => json!(7),
             Shape::Decimal => json!("7"),
-            Shape::Date | Shape::FactDate => json!("2026-03-01"),
+            Shape::Date | Shape::PastDate => json!("2026-03-01"),
             Shape::Bool => json!(true),
             _ => json!("Text"),
         }

@@ -4,13 +4,13 @@ use kreisnetz_entries::vocabulary::{AUDIENCE, CRITERION, RECOMMENDATION};
 use serde_json::{Map, Value};
 
 use super::labels;
-use super::text::{joined, line, quoted, shortened};
-use kreisnetz_api::JudgementNote;
+use super::text::{join_nonempty, line, quoted, truncate_words};
+use kreisnetz_api::JudgementInfo;
 use kreisnetz_api::i18n::{Language, args};
 
 /// Formats a finding with its author, quoting up to `max` characters.
 #[must_use]
-pub fn finding(language: Language, note: &JudgementNote, max: usize) -> String {
+pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
         ("evaluation", Some(true)) => "finding-independent",
         ("evaluation", _) => "finding-dependent",
@@ -31,17 +31,20 @@ pub fn finding(language: Language, note: &JudgementNote, max: usize) -> String {
         note.text.as_ref().map(|text| quoted(language, text, max)),
         Some(scores(language, &note.scores)),
     ];
-    joined([joined(source, ", "), joined(result, " ")], ": ")
+    join_nonempty(
+        [join_nonempty(source, ", "), join_nonempty(result, " ")],
+        ": ",
+    )
 }
 
 /// Describes the scope of a finding: an evaluation's limitations (up to `max` characters), the
 /// number of feedback responses, or a pilot's period.
 #[must_use]
-pub fn limits(language: Language, note: &JudgementNote, max: usize) -> Option<String> {
-    if let Some(limits) = &note.limits {
+pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<String> {
+    if let Some(limitations) = &note.limits {
         return Some(language.text(
             "finding-limits",
-            &args!["text" => shortened(line(limits).trim(), max)],
+            &args!["text" => truncate_words(line(limitations).trim(), max)],
         ));
     }
     if let (Some(audience), Some(count)) = (&note.audience, note.responses) {
@@ -55,7 +58,7 @@ pub fn limits(language: Language, note: &JudgementNote, max: usize) -> Option<St
 }
 
 /// Formats the publisher's replies to a finding.
-pub fn replies(language: Language, note: &JudgementNote) -> impl Iterator<Item = String> {
+pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item = String> {
     note.replies.iter().map(move |reply| {
         let args = args!["publisher" => &reply.publisher.name, "text" => &reply.text];
         language.text("show-reply", &args)
@@ -72,5 +75,5 @@ pub fn scores(language: Language, scores: &Map<String, Value>) -> String {
         ];
         Some(language.text("finding-score", &args))
     };
-    joined(CRITERION.values().map(score), ", ")
+    join_nonempty(CRITERION.values().map(score), ", ")
 }

@@ -1,6 +1,6 @@
 //! Describes foreign heads and conflicts, for the command line and the web pages.
 
-use kreisnetz_api::i18n::{Language, args, day_of};
+use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
@@ -12,8 +12,8 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     let title = args![
         "epoch" => head.epoch.to_string(),
         "seq" => head.seq.to_string(),
-        "issued" => day_of(language, head.issued),
-        "seen" => day_of(language, head.seen),
+        "issued" => utc_day(language, head.issued),
+        "seen" => utc_day(language, head.seen),
     ];
     let list = |key, slugs: &[String], count: u64| {
         let more = count.saturating_sub(slugs.len() as u64);
@@ -62,7 +62,7 @@ pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
 #[must_use]
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
     let fact = |key, head: &ConflictHead| {
-        let text = format!("{} {}", day_of(language, head.issued), head.digest);
+        let text = format!("{} {}", utc_day(language, head.issued), head.digest);
         Fact::new(language, key, text)
     };
     [

@@ -1,14 +1,14 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, args, day, day_of, pointed, whole};
-use kreisnetz_api::{Admission, ContactNote, Day, Entry, Freshness, Link, Publisher, terminal};
+use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
+use kreisnetz_api::{Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{
     REL, STAGE, STATE, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
 };
 
-use super::text::{joined, line};
+use super::text::{join_nonempty, line};
 
 /// Returns the label of an entry kind. Unknown kinds are returned as is.
 #[must_use]
@@ -54,7 +54,7 @@ pub fn admission(language: Language, admission: Admission) -> String {
 
 /// Returns the JSON name of a membership status.
 #[must_use]
-pub const fn admission_value(admission: Admission) -> &'static str {
+pub const fn admission_json_name(admission: Admission) -> &'static str {
     match admission {
         Admission::Own => "self",
         Admission::Founding => "founding",
@@ -67,7 +67,7 @@ pub const fn admission_value(admission: Admission) -> &'static str {
 /// Returns how current an entry is, such as "publisher silent since 3 Jan 2027".
 #[must_use]
 pub fn freshness(language: Language, entry: &Entry) -> String {
-    let dated = |key, at| language.text(key, &args!["day" => day_of(language, at)]);
+    let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let state = match entry.freshness {
         Freshness::Current => Some(language.say("freshness-current")),
         Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
@@ -79,7 +79,7 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
     let silence = entry
         .silent_since
         .map(|since| dated("freshness-silent", since));
-    joined([state, silence], ", ")
+    join_nonempty([state, silence], ", ")
 }
 
 /// Returns the publisher's name and AGS.
@@ -112,8 +112,8 @@ pub fn euros(language: Language, cents: u64) -> String {
 #[must_use]
 pub fn amount(language: Language, cents: u64) -> String {
     match (cents / 100, cents % 100) {
-        (euros, 0) => whole(language, euros),
-        (euros, rest) => pointed(language, euros, &format!("{rest:02}")),
+        (euros, 0) => integer(language, euros),
+        (euros, rest) => with_fraction(language, euros, &format!("{rest:02}")),
     }
 }
 
@@ -129,7 +129,7 @@ pub fn evidence(language: Language, name: &str) -> String {
 #[must_use]
 pub fn topics(language: Language, entry: &Entry, separator: &str) -> String {
     let labels = entry.topics.iter().map(|value| topic(language, value));
-    joined(labels, separator)
+    join_nonempty(labels, separator)
 }
 
 /// Returns the label of a link, falling back to its relation type.
@@ -148,8 +148,8 @@ pub fn mirror(language: Language, entry: &Entry) -> String {
 
 /// Formats the day of the last change, such as "Stand 18.12.2026".
 #[must_use]
-pub fn updated(language: Language, on: Day) -> String {
-    language.text("origin-updated", &args!["day" => day(language, on)])
+pub fn updated(language: Language, date: Day) -> String {
+    language.text("origin-updated", &args!["day" => day(language, date)])
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
@@ -203,8 +203,8 @@ pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> Strin
 
 /// Formats a contact with its email address and telephone number.
 #[must_use]
-pub fn office(contact: &ContactNote) -> String {
-    joined(
+pub fn format_contact(contact: &ContactInfo) -> String {
+    join_nonempty(
         [&contact.role, &contact.email]
             .into_iter()
             .chain(&contact.phone)
@@ -213,8 +213,8 @@ pub fn office(contact: &ContactNote) -> String {
     )
 }
 
-/// Formats an equivalent entry or URL with the reason from [`SameNote::why`](kreisnetz_api::SameNote::why).
+/// Formats an equivalent entry or URL with the reason from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
 #[must_use]
-pub fn equivalent(language: Language, why: &str, what: &str) -> String {
-    language.text(&format!("same-{why}"), &args!["what" => what])
+pub fn equivalent(language: Language, reason: &str, target: &str) -> String {
+    language.text(&format!("same-{reason}"), &args!["what" => target])
 }

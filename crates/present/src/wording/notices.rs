@@ -8,7 +8,7 @@ use kreisnetz_api::{
 };
 
 /// Maximum number of email addresses in a notice. `adopters` lists all of them.
-const MAILBOXES_MAX: usize = 20;
+const ADDRESSES_MAX: usize = 20;
 
 /// Formats an erasure, support or succession notice. Returns `None` for other inbox items.
 #[must_use]
@@ -38,9 +38,9 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if is_succession {
         return Some(sentence);
     }
-    let listed = item.other_users.iter().take(MAILBOXES_MAX);
+    let listed = item.other_users.iter().take(ADDRESSES_MAX);
     let mut mailboxes: Vec<String> = listed.map(line).collect();
-    mailboxes.extend((item.other_users.len() > MAILBOXES_MAX).then(|| "…".to_owned()));
+    mailboxes.extend((item.other_users.len() > ADDRESSES_MAX).then(|| "…".to_owned()));
     let users = if mailboxes.is_empty() {
         language.say("other-users-none")
     } else {
@@ -55,15 +55,15 @@ pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = Strin
     let is_adopted = entry.adopters != AdoptionCounts::default();
     let badges = [
         (entry.freshness != Freshness::Current).then(|| labels::freshness(language, entry)),
-        unsupported(language, hit),
-        is_adopted.then(|| adopters::in_use(language, entry.adopters, &[])),
+        unsupported_badge(language, hit),
+        is_adopted.then(|| adopters::usage_summary(language, entry.adopters, &[])),
     ];
     badges.into_iter().flatten()
 }
 
 /// Returns the badge for a hit that is discontinued or no longer maintained.
 #[must_use]
-pub fn unsupported(language: Language, hit: &SearchHit) -> Option<String> {
+pub fn unsupported_badge(language: Language, hit: &SearchHit) -> Option<String> {
     if hit.entry.state.as_deref() == Some("discontinued") {
         return Some(language.say("inbox-what-discontinued"));
     }
@@ -85,7 +85,7 @@ pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String>
 
 /// Returns the badge for an adopted entry whose publisher is silent.
 #[must_use]
-pub fn silence(language: Language, item: &AdoptionItem) -> Option<String> {
+pub fn silence_badge(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since
         .map(|_| language.say("inbox-what-publisher_silent"))
 }

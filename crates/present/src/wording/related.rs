@@ -2,10 +2,10 @@
 
 use kreisnetz_entries::vocabulary::{MEASURE_STATE, SUPPORT_FORM};
 
-use super::text::{joined, line};
+use super::text::{join_nonempty, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, decimal};
-use kreisnetz_api::{CountySize, Foreign, ShowData};
+use kreisnetz_api::{CountySize, ShowData, UntrustedText};
 
 /// Returns a strategy's measures. If `refs` is set, each is followed by the entries that implement
 /// it.
@@ -24,17 +24,21 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
         facts.push(fact(format!(
             "{} ({})",
             line(&measure.title),
-            joined(notes, ", ")
+            join_nonempty(notes, ", ")
         )));
-        for to in measure.refs.iter().filter(|_| refs) {
+        for target in measure.refs.iter().filter(|_| refs) {
             let parts = [
-                to.kind.as_ref().map(|kind| labels::kind(language, kind)),
-                to.title.as_ref().map(line),
-                to.state
+                target
+                    .kind
+                    .as_ref()
+                    .map(|kind| labels::kind(language, kind)),
+                target.title.as_ref().map(line),
+                target
+                    .state
                     .as_ref()
                     .map(|state| labels::state(language, state)),
             ];
-            facts.push(fact(format!("– {}", joined(parts, ", "))).see(&to.reference));
+            facts.push(fact(format!("– {}", join_nonempty(parts, ", "))).see(&target.reference));
         }
     }
     facts
@@ -43,31 +47,30 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
 /// Returns the offers that match a request, or the requests that match an offer.
 #[must_use]
 pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
-    let none = match data.entry.kind.as_str() {
+    let empty_key = match data.entry.kind.as_str() {
         "support-request" => "match-no-offer",
         "support-offer" => "match-no-request",
         _ => return Vec::new(),
     };
     let fact = |text| Fact::new(language, "heading-matches", text);
     if data.matches_list.is_empty() {
-        return vec![fact(language.say(none))];
+        return vec![fact(language.say(empty_key))];
     }
     data.matches_list
         .iter()
-        .map(|found| {
+        .map(|item| {
             let mut parts = vec![format!(
                 "{} ({})",
-                line(&found.title),
-                line(&found.publisher.name)
+                line(&item.title),
+                line(&item.publisher.name)
             )];
             parts.extend(
-                found
-                    .forms
+                item.forms
                     .iter()
                     .map(|form| labels::term(&SUPPORT_FORM, language, form)),
             );
-            parts.push(labels::period(language, None, found.until));
-            fact(joined(parts, ", ")).see(&found.reference)
+            parts.push(labels::period(language, None, item.until));
+            fact(join_nonempty(parts, ", ")).see(&item.reference)
         })
         .collect()
 }
@@ -78,17 +81,17 @@ pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     data.same_list
         .iter()
         .map(|note| {
-            let what = note
+            let target = note
                 .reference
                 .as_deref()
-                .or(note.url.as_ref().map(Foreign::as_untrusted))
+                .or(note.url.as_ref().map(UntrustedText::as_untrusted))
                 .unwrap_or_default();
             Fact {
                 see: note.reference.clone(),
                 ..Fact::new(
                     language,
                     "show-same",
-                    labels::equivalent(language, note.why(), what),
+                    labels::equivalent(language, note.why(), target),
                 )
             }
         })
@@ -103,12 +106,14 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
         .map(|county| {
             let parts = [
                 Some(line(&county.publisher.name)),
-                county.size.map(|its| format!("({})", size(language, its))),
+                county
+                    .size
+                    .map(|relative| format!("({})", size(language, relative))),
                 (!county.adopted.is_empty()).then(|| {
                     language.text("similar-uses", &args!["refs" => county.adopted.join(", ")])
                 }),
             ];
-            Fact::new(language, "heading-similar", joined(parts, " "))
+            Fact::new(language, "heading-similar", join_nonempty(parts, " "))
         })
         .collect()
 }
@@ -123,15 +128,15 @@ pub fn size(language: Language, size: CountySize) -> String {
 /// Compares the population and the density with another county's.
 #[must_use]
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
-    let compared = |(what, percent): (&str, u64)| {
-        let how = match percent {
+    let compared = |(metric, percent): (&str, u64)| {
+        let comparison = match percent {
             ..90 => "less",
             90..=110 => "same",
             _ => "more",
         };
         let times = decimal(language, percent.saturating_add(5) / 10);
         language.text(
-            &format!("ratio-{what}-{how}"),
+            &format!("ratio-{metric}-{comparison}"),
             &args!["percent" => percent, "times" => times],
         )
     };

@@ -1,16 +1,16 @@
 //! Text formatting helpers.
 
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Foreign, terminal};
+use kreisnetz_api::{UntrustedText, terminal};
 
 /// Sanitises untrusted text into a single line.
 #[must_use]
-pub fn line(text: &Foreign) -> String {
+pub fn line(text: &UntrustedText) -> String {
     terminal::line(text.as_untrusted())
 }
 
 /// Joins the parts that are present and not empty.
-pub fn joined<T: Into<Option<String>>>(
+pub fn join_nonempty<T: Into<Option<String>>>(
     parts: impl IntoIterator<Item = T>,
     separator: &str,
 ) -> String {
@@ -23,7 +23,11 @@ pub fn joined<T: Into<Option<String>>>(
 }
 
 /// Formats "A, B and C", or "A, B and 5 more" if there are more than `max` names.
-pub fn listed(language: Language, names: impl IntoIterator<Item = String>, max: usize) -> String {
+pub fn format_list(
+    language: Language,
+    names: impl IntoIterator<Item = String>,
+    max: usize,
+) -> String {
     let mut names: Vec<String> = names.into_iter().collect();
     if names.len() > max {
         let more = names.split_off(max.saturating_sub(1)).len();
@@ -41,7 +45,7 @@ pub fn listed(language: Language, names: impl IntoIterator<Item = String>, max: 
 
 /// Truncates `text` to `max` characters at a word boundary, appending "…".
 #[must_use]
-pub fn shortened(text: &str, max: usize) -> String {
+pub fn truncate_words(text: &str, max: usize) -> String {
     if text.chars().count() <= max {
         return text.to_owned();
     }
@@ -54,16 +58,16 @@ pub fn shortened(text: &str, max: usize) -> String {
 
 /// Quotes untrusted text, truncated to `max` characters.
 #[must_use]
-pub fn quoted(language: Language, text: &Foreign, max: usize) -> String {
+pub fn quoted(language: Language, text: &UntrustedText, max: usize) -> String {
     language.text(
         "quotation",
-        &args!["text" => shortened(line(text).trim(), max)],
+        &args!["text" => truncate_words(line(text).trim(), max)],
     )
 }
 
 /// Returns the text with its first letter in upper case.
 #[must_use]
-pub fn capital(text: &str) -> String {
+pub fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     letters
         .next()

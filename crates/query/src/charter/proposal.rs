@@ -11,7 +11,7 @@ use kreisnetz_catalog::{Chain, Terms, Trustee};
 use kreisnetz_identity::{Class, Identity, PublisherId};
 use kreisnetz_net::peer_address::Contact;
 
-use super::report::Names;
+use super::report::NameResolver;
 use kreisnetz_home::charter_file::is_founded;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
@@ -22,24 +22,24 @@ pub(super) fn propose(
     merged: Option<&Chain>,
     published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
 ) -> Result<Chain, Failure> {
-    let held = &membership.charter;
-    let mut draft = Draft {
-        terms: held.terms().clone(),
-        names: Names::new(derived, membership, merged.as_slice()),
+    let current = &membership.charter;
+    let mut draft = TermsBuilder {
+        terms: current.terms().clone(),
+        names: NameResolver::new(derived, membership, merged.as_slice()),
         membership,
     };
     if let Some(other) = merged {
-        if !is_founded(held) || !is_founded(other) {
+        if !is_founded(current) || !is_founded(other) {
             return Err(usage("charter_unfounded"));
         }
-        if held.contains(&other.digest()) || other.contains(&held.digest()) {
+        if current.contains(&other.digest()) || other.contains(&current.digest()) {
             return Err(usage("charter_same"));
         }
         draft.terms.merge(other);
     }
     // Keep blocking the entries that the rival version blocks. Nodes that accepted that version
     // have already deleted them.
-    let rival = held.rival().into_iter();
+    let rival = current.rival().into_iter();
     (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
     // Remove first, so that a county's name resolves to its old identity here and to its new one
     // below.
@@ -51,24 +51,25 @@ pub(super) fn propose(
         name.trim().clone_into(&mut terms.name);
     }
     check_trustees(&terms)?;
-    if terms == *held.terms() && merged.is_none() && held.rival().is_none() {
+    if terms == *current.terms() && merged.is_none() && current.rival().is_none() {
         return Err(usage("charter_unchanged"));
     }
-    held.propose(terms, merged)
+    current
+        .propose(terms, merged)
         .map_err(|error| usage("charter_invalid").with("why", error))
 }
 
-struct Draft<'a> {
+struct TermsBuilder<'a> {
     terms: Terms,
-    names: Names<'a>,
+    names: NameResolver<'a>,
     membership: &'a MembershipView,
 }
 
-impl Draft<'_> {
+impl TermsBuilder<'_> {
     fn remove(&mut self, request: &CharterProposal) -> Result<(), Failure> {
         for name in &request.unblock {
             if let Some((publisher, slug)) = name.split_once('/') {
-                self.drop_block_of_rival(publisher, slug)?;
+                self.unblock_rival_entry(publisher, slug)?;
                 continue;
             }
             let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
@@ -97,11 +98,11 @@ impl Draft<'_> {
         Ok(())
     }
 
-    fn drop_block_of_rival(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
+    fn unblock_rival_entry(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
         let slug = slug.parse().map_err(|_| usage("charter_permanent"))?;
         let entry = (self.names.resolve(publisher)?, slug);
-        let is_held = self.membership.charter.blocked_entries.contains(&entry);
-        if is_held || !self.terms.blocked_entries.remove(&entry) {
+        let is_current = self.membership.charter.blocked_entries.contains(&entry);
+        if is_current || !self.terms.blocked_entries.remove(&entry) {
             return Err(usage("charter_permanent"));
         }
         Ok(())
@@ -119,7 +120,7 @@ impl Draft<'_> {
             let identity = self
                 .names
                 .identity(&id)
-                .filter(|_| self.membership.is_searched(&id));
+                .filter(|_| self.membership.is_member_or_own(&id));
             identities.push(identity.ok_or_else(|| usage("charter_no_member").with("name", name))?);
         }
         for contents in &request.identities {
@@ -146,9 +147,9 @@ impl Draft<'_> {
         Ok(())
     }
 
-    fn set_addresses(&mut self, given: &[String]) -> Result<(), Failure> {
+    fn set_addresses(&mut self, inputs: &[String]) -> Result<(), Failure> {
         let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
-        for text in given {
+        for text in inputs {
             let (name, address) = (text.split_once('='))
                 .filter(|(_, address)| address.is_empty() || Contact::parse(address).is_ok())
                 .ok_or_else(|| usage("charter_address").with("value", text))?;
@@ -171,10 +172,10 @@ impl Draft<'_> {
     fn find(
         &self,
         name: &str,
-        among: impl IntoIterator<Item = PublisherId>,
+        candidates: impl IntoIterator<Item = PublisherId>,
         detail: &str,
     ) -> Result<PublisherId, Failure> {
-        let found = self.names.resolve_among(name, among)?;
+        let found = self.names.resolve_among(name, candidates)?;
         found.ok_or_else(|| usage(detail).with("name", name))
     }
 }
@@ -192,7 +193,8 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
                 .with("second", trustee.publisher()));
         }
     }
-    let (counties, laender) = spread(terms.trustees.iter().map(|it| &*it.identity));
+    let (counties, laender) =
+        count_counties_and_laender(terms.trustees.iter().map(|it| &*it.identity));
     if counties < QUORUM || laender < LAENDER_MIN {
         return Err(usage("charter_few")
             .with("need", QUORUM)
@@ -204,7 +206,9 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
 }
 
 /// Returns the number of distinct counties and Länder among `identities`.
-pub(super) fn spread<'a>(identities: impl Iterator<Item = &'a Identity>) -> (usize, usize) {
+pub(super) fn count_counties_and_laender<'a>(
+    identities: impl Iterator<Item = &'a Identity>,
+) -> (usize, usize) {
     let counties = identities.filter(|identity| identity.class() == Class::County);
     let counties: BTreeSet<_> = counties.filter_map(Identity::ags).collect();
     let laender: BTreeSet<_> = counties.iter().map(|ags| ags.land().to_owned()).collect();

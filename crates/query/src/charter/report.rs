@@ -11,16 +11,16 @@ use kreisnetz_api::{
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
 use kreisnetz_identity::{Identity, PublisherId};
 
-use crate::finding::naming_failure;
+use crate::resolve::naming_failure;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 /// Resolves publisher names using the stored identities and those embedded in charters.
-pub struct Names<'a> {
+pub struct NameResolver<'a> {
     derived: Derived,
     membership: &'a MembershipView,
 }
 
-impl<'a> Names<'a> {
+impl<'a> NameResolver<'a> {
     pub fn new(derived: &Derived, membership: &'a MembershipView, files: &[&Chain]) -> Self {
         let mut names = Self {
             derived: derived.clone(),
@@ -57,7 +57,7 @@ impl<'a> Names<'a> {
         let mut derived = self.derived.clone();
         derived.publishers.retain(|id, _| among.contains(id));
         match self.resolve_in(&derived, name) {
-            Err(failure) if failure.slug() == kreisnetz_api::failure::ErrorCode::NotFound => {
+            Err(failure) if failure.code() == kreisnetz_api::failure::ErrorCode::NotFound => {
                 Ok(None)
             }
             found => found.map(|id| among.contains(&id).then_some(id)),
@@ -120,7 +120,7 @@ impl<'a> Names<'a> {
             register.set_charter(terms);
             // A blocked entry may be a vouch.
             for author in authors {
-                let vouches = self.derived.vouches.of(&author);
+                let vouches = self.derived.vouches.by_author(&author);
                 let vouches = vouches.filter(|(slug, _)| !terms.blocks_entry(&author, slug));
                 register.set_vouches(author, vouches.map(|(_, vouch)| *vouch));
             }
@@ -169,10 +169,10 @@ impl<'a> Names<'a> {
     }
 }
 
-type Items = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
+type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
 /// The charter's lists, each with the change kinds reported for additions and removals.
-const LISTS: [([&str; 2], Items); 5] = [
+const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()
     }),

@@ -14,7 +14,7 @@ use super::{Cells, count, term, terms, texts};
 use crate::QueryView;
 
 /// Row keys for the number of measures in each state, in vocabulary order.
-const BY_STATE: [&str; 4] = [
+const MEASURE_STATE_KEYS: [&str; 4] = [
     "measures_planned",
     "measures_running",
     "measures_done",
@@ -29,7 +29,7 @@ impl QueryView {
         let theirs: BTreeSet<_> = others.iter().flat_map(|it| measure_refs(it)).collect();
         let shared = measure_refs(entry).into_iter();
         let shared = (shared.filter(|target| theirs.contains(target)))
-            .map(|(publisher, slug)| self.name_of(&publisher, &slug));
+            .map(|(publisher, slug)| self.qualified_name(&publisher, &slug));
         let approval = table(entry, "approval");
         let approved_by = approval.and_then(|approval| approval.text("body"));
         let mut cells = vec![
@@ -41,7 +41,7 @@ impl QueryView {
             ("goals", count(goals.len())),
             ("measures", count(measures.len())),
         ];
-        for (key, state) in BY_STATE.into_iter().zip(MEASURE_STATE.values()) {
+        for (key, state) in MEASURE_STATE_KEYS.into_iter().zip(MEASURE_STATE.values()) {
             cells.push((key, count(count_in_state(&measures, state))));
         }
         for topic in TOPIC.values() {
@@ -55,10 +55,10 @@ impl QueryView {
     pub(super) fn programme_cells(&self, entry: &Entry, lang: &str) -> Cells {
         let text = |name, key| table(entry, name)?.text(key);
         let number = |key| table(entry, "terms")?.uint(key);
-        let translated = |tree: &Tree| Some(LangMap::of(tree)?.best(lang)?.1.to_owned());
+        let translated = |tree: &Tree| Some(LangMap::from_tree(tree)?.best(lang)?.1.to_owned());
         let funder = text("funder", "name").map(str::to_owned).or_else(|| {
-            let reference = EntryRef::of(table(entry, "funder")?.map("ref")?)?;
-            Some(self.target_of(&reference))
+            let reference = EntryRef::from_map(table(entry, "funder")?.map("ref")?)?;
+            Some(self.target_name(&reference))
         });
         let target = table(entry, "target").and_then(|target| translated(target.get("text")?));
         let focus = entry.body().into_iter().flat_map(|it| it.items("focus"));
@@ -100,7 +100,7 @@ impl QueryView {
 fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Option<FactValue> {
     let goals: Vec<&str> = goals
         .iter()
-        .filter(|goal| goal.texts("topics").any(|of| of == topic))
+        .filter(|goal| goal.texts("topics").any(|other| other == topic))
         .filter_map(|goal| goal.text("id"))
         .collect();
     let mut measures = measures.to_vec();
@@ -110,7 +110,7 @@ fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Opti
         .into_iter()
         .chain(states.map(|state| (state, count_in_state(&measures, state))))
         .filter(|(_, count)| *count > 0);
-    FactValue::list(tallies.map(|(what, count)| Tally(what.to_owned(), count as u64)))
+    FactValue::list(tallies.map(|(category, count)| Tally(category.to_owned(), count as u64)))
 }
 
 fn count_in_state(measures: &[&TreeMap], state: &str) -> usize {
@@ -123,7 +123,7 @@ fn measure_refs(entry: &Entry) -> BTreeSet<(PublisherId, Slug)> {
     tables(entry, "measures")
         .into_iter()
         .flat_map(|measure| measure.items("refs"))
-        .filter_map(|item| EntryRef::of(item.as_map()?))
+        .filter_map(|item| EntryRef::from_map(item.as_map()?))
         .map(|to| (to.publisher(), to.slug().clone()))
         .collect()
 }

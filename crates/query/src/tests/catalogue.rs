@@ -9,7 +9,7 @@ use kreisnetz_catalog::Change;
 use kreisnetz_entries::county::{self, County, CountyType};
 use serde_json::json;
 
-use super::entries::{asset, kuubu, put, table, training};
+use super::entries::{asset, dataset, kuubu, put, training};
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use crate::QueryView;
 
@@ -48,14 +48,14 @@ fn world() -> World {
             kuubu("2.1.0"),
             put("kuubu-uelzen", &service),
             put("umfrage", &survey),
-            table("haushalt"),
+            dataset("haushalt"),
         ],
     );
     world.publish(
         LUECHOW,
         vec![
             asset("rufbus", "Rufbus für alle Dörfer", "1"),
-            table("haushalt"),
+            dataset("haushalt"),
         ],
     );
     world
@@ -74,10 +74,10 @@ pub(super) fn node() -> Change {
 }
 
 fn export(world: &World, request: CatalogueRequest) -> String {
-    String::from_utf8(world.catalogs(3).catalogue(&request).unwrap().bytes).unwrap()
+    String::from_utf8(world.view(3).catalogue(&request).unwrap().bytes).unwrap()
 }
 
-fn of(profile: &str) -> CatalogueRequest {
+fn with_profile(profile: &str) -> CatalogueRequest {
     CatalogueRequest {
         profile: Some(profile.to_owned()),
         ..CatalogueRequest::default()
@@ -99,19 +99,19 @@ fn identifiers_derive_from_publisher() {
     );
     assert!(
         turtle.contains(&format!("<urn:x-kreisnetz:{}:rufbus>", world.id(LUECHOW))),
-        "without an address, by a name"
+        "falls back to a URN without an export URL"
     );
     assert!(
         !turtle.contains("PublicService") && !turtle.contains("umfrage"),
-        "a data portal meets data only"
+        "the default profile exports only datasets"
     );
-    assert!(export(&world, of("cpsv")).contains("cpsv:PublicService"));
-    assert!(export(&world, of("full")).contains("umfrage"));
-    let assets = export(&world, of("adms"));
+    assert!(export(&world, with_profile("cpsv")).contains("cpsv:PublicService"));
+    assert!(export(&world, with_profile("full")).contains("umfrage"));
+    let assets = export(&world, with_profile("adms"));
     let status = "http://publications.europa.eu/resource/authority/dataset-status/COMPLETED";
     assert!(
         assets.contains("adms:Asset") && assets.contains(&format!("adms:status <{status}>")),
-        "a concept, not a word: {assets}"
+        "the status is a URI, not a literal: {assets}"
     );
 }
 
@@ -121,9 +121,9 @@ fn files_without_url_are_omitted_and_counted() {
     let of_luechow = |profile: &str| {
         let request = CatalogueRequest {
             publisher: vec!["luechow-dannenberg".to_owned()],
-            ..of(profile)
+            ..with_profile(profile)
         };
-        let rdf = world.catalogs(3).catalogue(&request).unwrap();
+        let rdf = world.view(3).catalogue(&request).unwrap();
         (String::from_utf8(rdf.bytes).unwrap(), rdf.left_out)
     };
     let (turtle, left_out) = of_luechow("de3");
@@ -136,16 +136,16 @@ fn files_without_url_are_omitted_and_counted() {
     assert_eq!(left_out, 1);
     assert!(
         of_luechow("full").0.contains("/haushalt\""),
-        "whoever asks for everything is told of it"
+        "the full profile includes it"
     );
-    assert!(export(&world, of("de3")).contains(
+    assert!(export(&world, with_profile("de3")).contains(
         "dcat:accessURL <https://daten.lk-uelzen.example/kreisnetz/dcat/entry/haushalt>"
     ));
 }
 
 #[test]
 fn incomplete_catalog_is_marked() {
-    let catalogs = world().catalogs(3);
+    let catalogs = world().view(3);
     let incomplete = page(&catalogs, "luechow-dannenberg", "");
     assert!(
         incomplete.contains("without a public address (1)"),
@@ -174,7 +174,7 @@ fn services_have_a_status() {
         }
         let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
         world.publish(UELZEN, vec![put("rufbus", &service)]);
-        let turtle = export(&world, of("cpsv"));
+        let turtle = export(&world, with_profile("cpsv"));
         let status = format!(
             "adms:status <http://publications.europa.eu/resource/authority/dataset-status/{code}>"
         );
@@ -185,24 +185,24 @@ fn services_have_a_status() {
 #[test]
 fn training_material_links_to_its_asset() {
     let mut world = world();
-    world.publish(UELZEN, vec![table("folien")]);
+    world.publish(UELZEN, vec![dataset("folien")]);
     let (slides, whole) = (
         world
-            .pin(UELZEN, "folien")
+            .entry_ref(UELZEN, "folien")
             .with_part(Some("haushalt.csv".to_owned())),
-        world.pin(UELZEN, "kuubu"),
+        world.entry_ref(UELZEN, "kuubu"),
     );
     world.publish(LUECHOW, vec![training("ehrenamt", &[slides, whole])]);
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
         slug: Some("ehrenamt".to_owned()),
-        ..of("de3")
+        ..with_profile("de3")
     };
     let turtle = export(&world, request);
     assert_eq!(
         turtle.matches("a dcat:Distribution").count(),
         1,
-        "an asset as a whole is no file: {turtle}"
+        "only file references become distributions: {turtle}"
     );
     assert!(
         turtle.contains(
@@ -217,17 +217,17 @@ fn training_material_links_to_its_asset() {
 fn training_without_material_is_omitted() {
     let mut world = world();
     let slides = world
-        .pin(UELZEN, "haushalt")
+        .entry_ref(UELZEN, "haushalt")
         .with_part(Some("haushalt.csv".to_owned()));
     world.publish(LUECHOW, vec![training("ehrenamt", &[slides])]);
-    assert!(export(&world, of("de3")).contains(":ehrenamt>"));
+    assert!(export(&world, with_profile("de3")).contains(":ehrenamt>"));
     world.withdraw(UELZEN, "haushalt", "mistake");
-    assert!(!export(&world, of("de3")).contains(":ehrenamt>"));
+    assert!(!export(&world, with_profile("de3")).contains(":ehrenamt>"));
 }
 
 #[test]
 fn service_has_area_and_contact_page() {
-    let turtle = export(&world(), of("cpsv"));
+    let turtle = export(&world(), with_profile("cpsv"));
     let keys = "http://dcat-ap.de/def/politicalGeocoding";
     let (of_service, _) = turtle.split_once("#channel-1> a cv:Channel").unwrap();
     let (_, of_service) = of_service.split_once("a cpsv:PublicService").unwrap();
@@ -251,7 +251,7 @@ fn filters_by_publisher_kind_and_programme() {
     let world = world();
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
-        ..of("full")
+        ..with_profile("full")
     };
     let turtle = export(&world, request);
     assert!(
@@ -262,7 +262,7 @@ fn filters_by_publisher_kind_and_programme() {
         &world,
         CatalogueRequest {
             kind: vec!["participation".to_owned()],
-            ..of("full")
+            ..with_profile("full")
         },
     );
     assert!(
@@ -278,27 +278,27 @@ fn filters_by_publisher_kind_and_programme() {
     assert_eq!(
         export(&world, funded).trim(),
         prefixes().trim(),
-        "nobody names this programme"
+        "no entry refers to this programme"
     );
-    let wrong =
-        |request: CatalogueRequest| world.catalogs(3).catalogue(&request).unwrap_err().slug();
-    assert_eq!(wrong(of("dcat")), ErrorCode::Usage);
+    let error_code =
+        |request: CatalogueRequest| world.view(3).catalogue(&request).unwrap_err().code();
+    assert_eq!(error_code(with_profile("dcat")), ErrorCode::Usage);
     assert_eq!(
-        wrong(CatalogueRequest {
+        error_code(CatalogueRequest {
             format: Some("n3".to_owned()),
             ..Default::default()
         }),
         ErrorCode::Usage
     );
     assert_eq!(
-        wrong(CatalogueRequest {
+        error_code(CatalogueRequest {
             kind: vec!["karte".to_owned()],
             ..Default::default()
         }),
         ErrorCode::Usage
     );
     assert_eq!(
-        wrong(CatalogueRequest {
+        error_code(CatalogueRequest {
             publisher: vec!["nirgendwo".to_owned()],
             ..Default::default()
         }),
@@ -322,7 +322,7 @@ fn export_is_deterministic_in_every_format() {
     ] {
         let request = CatalogueRequest {
             format: Some(format.to_owned()),
-            ..of("full")
+            ..with_profile("full")
         };
         let text = export(&world, request.clone());
         assert!(
@@ -335,7 +335,7 @@ fn export_is_deterministic_in_every_format() {
 
 /// Returns a Python interpreter with pyshacl and the validation script. Panics if either is
 /// missing.
-fn shapes() -> (PathBuf, PathBuf) {
+fn shacl_tools() -> (PathBuf, PathBuf) {
     let data = std::env::var_os("TEST_DATA_DIR").map_or_else(
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data"),
         PathBuf::from,
@@ -359,8 +359,8 @@ fn shapes() -> (PathBuf, PathBuf) {
 
 /// Validates `(name, content)` files against a profile's SHACL shapes. Returns whether they passed,
 /// and the validator's output.
-fn check(profile: &str, files: &[(String, String)]) -> (bool, String) {
-    let (python, script) = shapes();
+fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
+    let (python, script) = shacl_tools();
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in files {
         std::fs::write(folder.path().join(name), text).unwrap();
@@ -379,7 +379,7 @@ fn check(profile: &str, files: &[(String, String)]) -> (bool, String) {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn the_shapes_of_dcat_ap_de_dcat_ap_and_cpsv_ap_accept_every_format() {
+fn shapes_accept_every_format() {
     let world = world();
     let written = |profile: &str, format: &str, end: &str| {
         (
@@ -388,7 +388,7 @@ fn the_shapes_of_dcat_ap_de_dcat_ap_and_cpsv_ap_accept_every_format() {
                 &world,
                 CatalogueRequest {
                     format: Some(format.to_owned()),
-                    ..of(profile)
+                    ..with_profile(profile)
                 },
             ),
         )
@@ -411,7 +411,7 @@ fn the_shapes_of_dcat_ap_de_dcat_ap_and_cpsv_ap_accept_every_format() {
         ("eubase", vec![turtle("de3")]),
         ("cpsv", of_services),
     ] {
-        let (ok, printed) = check(shape, &files);
+        let (ok, printed) = validate(shape, &files);
         assert!(ok, "{shape}: {printed}");
         for (name, text) in files {
             let clean = |line: &str| {
@@ -432,10 +432,10 @@ fn shapes_accept_pages() {
     let assets =
         (0..101).map(|number| asset(&format!("baustein-{number:03}"), "Ein Baustein", "1"));
     world.publish(UELZEN, std::iter::once(node()).chain(assets).collect());
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     let pages = [("first.ttl", ""), ("last.ttl", "baustein-099")]
         .map(|(name, after)| (name.to_owned(), page(&catalogs, "uelzen", after)));
-    let (ok, printed) = check("de3", &pages);
+    let (ok, printed) = validate("de3", &pages);
     assert!(ok, "{printed}");
 }
 
@@ -453,7 +453,7 @@ fn paginates_long_catalogues() {
     };
     world.publish(UELZEN, std::iter::once(node()).chain(many()).collect());
     world.publish(LUECHOW, many().collect());
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     let document = "https://daten.lk-uelzen.example/kreisnetz/dcat/catalog.ttl";
     for (after, datasets, next) in [
         ("", 100, Some("baustein-099")),
@@ -464,7 +464,7 @@ fn paginates_long_catalogues() {
         assert_eq!(
             text.matches("a dcat:Dataset").count(),
             datasets,
-            "behind {after}"
+            "after {after}"
         );
         // Older versions of ckanext-dcat follow `hydra:nextPage`.
         for word in ["hydra:next", "hydra:nextPage"] {
@@ -486,11 +486,11 @@ fn paginates_long_catalogues() {
     assert_eq!(
         whole.matches("a dcat:Dataset").count(),
         250,
-        "whoever cannot name a next page leaves nothing out"
+        "no pagination without an export URL"
     );
 
     world.withdraw(UELZEN, "baustein-099", "mistake");
-    let second = page(&world.catalogs(3), "uelzen", "baustein-099");
+    let second = page(&world.view(3), "uelzen", "baustein-099");
     let has = |slug: &str| second.contains(&format!("entry/{slug}>"));
     assert!(
         has("baustein-100") && !has("baustein-098"),
@@ -512,7 +512,7 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
 const COUNTIES: usize = 12;
 
 /// A profile, a service and an asset for a county from the official list.
-fn of_county(county: &County) -> Vec<Change> {
+fn county_entries(county: &County) -> Vec<Change> {
     let level = if county.county_type() == CountyType::City {
         "city"
     } else {
@@ -546,7 +546,7 @@ fn of_county(county: &County) -> Vec<Change> {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn the_shapes_accept_the_catalogs_of_a_whole_country() {
+fn shapes_accept_whole_country() {
     let wanted = std::env::var("TEST_COUNTIES")
         .ok()
         .and_then(|count| count.parse().ok())
@@ -564,16 +564,16 @@ fn the_shapes_accept_the_catalogs_of_a_whole_country() {
     let founders: Vec<&'static str> = counties.iter().map(|(ags, _)| *ags).collect();
     let mut world = World::new(founders[0], &founders);
     for (ags, county) in &counties {
-        world.publish(ags, of_county(county));
+        world.publish(ags, county_entries(county));
     }
     for (profile, shape, class) in [
         ("de3", "de3", "a dcat:Dataset"),
         ("de3", "eubase", "a dcat:Dataset"),
         ("cpsv", "cpsv", "a cpsv:PublicService"),
     ] {
-        let text = export(&world, of(profile));
+        let text = export(&world, with_profile(profile));
         assert_eq!(text.matches(class).count(), counties.len(), "{profile}");
-        let (ok, printed) = check(shape, &[(format!("{profile}.ttl"), text)]);
+        let (ok, printed) = validate(shape, &[(format!("{profile}.ttl"), text)]);
         assert!(
             ok && printed.contains(" 0 violations, 0 warnings"),
             "{shape}: {printed}"
@@ -583,14 +583,14 @@ fn the_shapes_accept_the_catalogs_of_a_whole_country() {
 
 #[test]
 #[ignore = "needs Python and test data"]
-fn an_export_without_its_titles_is_refused_by_the_shapes() {
-    let text = export(&world(), of("de3"));
+fn shapes_reject_missing_titles() {
+    let text = export(&world(), with_profile("de3"));
     let broken: String = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("dct:title"))
         .map(|line| format!("{line}\n"))
         .collect();
     assert!(broken.len() < text.len(), "{text}");
-    let (ok, printed) = check("de3", &[("broken.ttl".to_owned(), broken)]);
+    let (ok, printed) = validate("de3", &[("broken.ttl".to_owned(), broken)]);
     assert!(!ok, "{printed}");
 }

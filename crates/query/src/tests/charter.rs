@@ -10,7 +10,7 @@ fn trustee_advice_needs_five_counties_three_laender() {
         for county in counties {
             world.publish(county, Vec::new());
         }
-        world.catalogs(0).charter_status().needs_trustees
+        world.view(0).charter_status().needs_trustees
     };
     assert!(!needs_trustees(&["08336"]));
     assert!(!needs_trustees(&["03351", "05554"]));

@@ -9,7 +9,7 @@ use super::demo;
 #[test]
 fn cell_types_survive_json() {
     let world = demo::world();
-    let view = world.catalogs(demo::DAYS);
+    let view = world.view(demo::DAYS);
     let mut compared = 0;
     for kind in Kind::ALL {
         let search = SearchRequest {

@@ -1,7 +1,7 @@
 //! Adopters' costs in all views that show them.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptersRequest, CompareRequest, ShowRequest, StatedRange};
+use kreisnetz_api::{AdoptersRequest, CompareRequest, ReportedRange, ShowRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_cli::commands;
 use kreisnetz_cli::render::screen::Screen;
@@ -14,7 +14,7 @@ fn cost(basis: &str, eur: u64, confidence: &str) -> Value {
     json!({ "what": { "de": "Betrieb" }, "basis": basis, "eur": eur, "year": 2026, "confidence": confidence })
 }
 
-fn paying(adoption: Change, costs: &Value) -> Change {
+fn with_costs(adoption: Change, costs: &Value) -> Change {
     with_field(adoption, "costs", tree(costs))
 }
 
@@ -28,10 +28,10 @@ fn world() -> World {
             super::entries::asset("hilfe", "Hilfe im Alltag", "1"),
         ],
     );
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
         COESFELD,
-        vec![paying(
+        vec![with_costs(
             adoption("nutzung", &about, "operation"),
             &json!([cost("per-year", 390_000, "actual")]),
         )],
@@ -43,7 +43,10 @@ fn world() -> World {
     ]);
     world.publish(
         LUECHOW,
-        vec![paying(adoption("nutzung", &about, "operation"), &luechow)],
+        vec![with_costs(
+            adoption("nutzung", &about, "operation"),
+            &luechow,
+        )],
     );
     world
 }
@@ -51,7 +54,7 @@ fn world() -> World {
 #[test]
 fn all_views_show_cost_range() {
     let world = world();
-    let (catalogs, now) = (world.catalogs(3), at(3));
+    let (catalogs, now) = (world.view(3), at(3));
     let screen = Screen {
         language: Language::German,
         width: 300,
@@ -80,9 +83,9 @@ fn all_views_show_cost_range() {
         })
         .unwrap();
     let texts = [
-        commands::show::text(&shown, &screen),
-        commands::search::text(&found, &screen),
-        commands::adopters::text(&adopters, &screen),
+        commands::show::render(&shown, &screen),
+        commands::search::render(&found, &screen),
+        commands::adopters::render(&adopters, &screen),
     ];
     for text in texts {
         assert!(text.contains(both), "{text}");
@@ -90,7 +93,7 @@ fn all_views_show_cost_range() {
     let stated = shown.data.stated.unwrap();
     assert_eq!(
         stated.year_cents_range,
-        Some(StatedRange {
+        Some(ReportedRange {
             min: 390_000,
             max: 510_000,
             counties: 2
@@ -98,12 +101,12 @@ fn all_views_show_cost_range() {
     );
     assert_eq!(
         stated.once_cents_range,
-        Some(StatedRange {
+        Some(ReportedRange {
             min: 400_000,
             max: 400_000,
             counties: 1
         }),
-        "the bill counts, not the estimate"
+        "actual costs override estimates"
     );
 
     let references = vec![reference, "uelzen/hilfe".to_owned()];
@@ -124,7 +127,7 @@ fn all_views_show_cost_range() {
         json!(row.cells),
         json!([{ "min": 390_000, "max": 510_000, "counties": 2 }, null])
     );
-    let text = commands::compare::text(&compared, &screen);
+    let text = commands::compare::render(&compared, &screen);
     assert!(
         text.contains("3\u{a0}900–5\u{a0}100\u{a0}€ (abgerechnet)"),
         "{text}"
@@ -134,24 +137,27 @@ fn all_views_show_cost_range() {
 #[test]
 fn costs_count_once_per_county() {
     let mut world = world();
-    let about = world.pin(UELZEN, "kuubu");
-    let dear = json!([cost("per-year", 9_900_000, "actual")]);
+    let about = world.entry_ref(UELZEN, "kuubu");
+    let expensive = json!([cost("per-year", 9_900_000, "actual")]);
     world.publish(
         DUELMEN,
-        vec![paying(adoption("nutzung", &about, "operation"), &dear)],
+        vec![with_costs(
+            adoption("nutzung", &about, "operation"),
+            &expensive,
+        )],
     );
     let again = json!([cost("per-year", 420_000, "actual")]);
     world.publish(
         COESFELD,
-        vec![paying(adoption("zweite", &about, "operation"), &again)],
+        vec![with_costs(adoption("zweite", &about, "operation"), &again)],
     );
     let stated = world
-        .catalogs(3)
-        .stated(&(world.id(UELZEN), "kuubu".parse().unwrap()))
+        .view(3)
+        .reported_costs(&(world.id(UELZEN), "kuubu".parse().unwrap()))
         .unwrap();
     assert_eq!(
         stated.year_cents_range,
-        Some(StatedRange {
+        Some(ReportedRange {
             min: 420_000,
             max: 510_000,
             counties: 2

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use jiff::civil::Date;
 use kreisnetz_catalog::Change;
-use kreisnetz_entries::draft::{Context, Draft, FilesError, Found, RefError};
+use kreisnetz_entries::draft::{Context, Draft, FileListing, FilesError, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
@@ -108,14 +108,14 @@ impl Context for Author<'_> {
         leaf.unwrap().ok_or(RefError::NotFound)?;
         Ok(self
             .world
-            .pin(&ags, reference.slug().as_str())
+            .entry_ref(&ags, reference.slug().as_str())
             .with_part(reference.part().map(str::to_owned)))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<Found, FilesError> {
-        Ok(Found {
+    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
+        Ok(FileListing {
             files: vec![ManifestFile::new(path.clone(), 1000, [1; 32], [2; 32])],
-            ..Found::default()
+            ..FileListing::default()
         })
     }
 

@@ -34,7 +34,7 @@ pub(super) fn asset(slug: &str, title: &str, version: &str) -> Change {
 }
 
 /// A dataset that is available only as a file.
-pub(super) fn table(slug: &str) -> Change {
+pub(super) fn dataset(slug: &str) -> Change {
     let description = "Die Tabelle nennt Erträge und Aufwendungen des Kreises nach Produkten und Jahren, wie beschlossen. ".repeat(3);
     let root = json!({
         "kind": "asset", "title": { "de": "Haushalt in Zahlen" }, "summary": { "de": "Erträge und Aufwendungen als Tabelle." },
@@ -164,7 +164,7 @@ pub(super) fn feedback(slug: &str, about: &EntryRef, audience: &str, ease: u64) 
         "kind": "feedback", "title": { "de": "Rückmeldung zu kuubu" }, "summary": { "de": "Erfahrungen aus der Einführung bei uns." },
         "body": { "audience": audience, "responses": 11, "ratings": { "ease": ease } },
     });
-    with(slug, &root, "about", about)
+    with_ref(slug, &root, "about", about)
 }
 
 /// A reply to an evaluation or to feedback.
@@ -173,10 +173,10 @@ pub(super) fn reply(slug: &str, to: &EntryRef, text: &str) -> Change {
         "kind": "feedback", "title": { "de": "Stellungnahme" }, "summary": { "de": "Antwort auf das, was andere gefunden haben." },
         "body": { "text": { "de": text } },
     });
-    with(slug, &root, "reply_to", to)
+    with_ref(slug, &root, "reply_to", to)
 }
 
-fn with(slug: &str, root: &Value, key: &str, to: &EntryRef) -> Change {
+fn with_ref(slug: &str, root: &Value, key: &str, to: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()
     };
@@ -188,7 +188,7 @@ fn with(slug: &str, root: &Value, key: &str, to: &EntryRef) -> Change {
 }
 
 /// An adoption with a forged `adopter` field.
-pub(super) fn adoption_of_another(slug: &str, about: &EntryRef, adopter: &str) -> Change {
+pub(super) fn forged_adoption(slug: &str, about: &EntryRef, adopter: &str) -> Change {
     with_field(
         adoption(slug, about, "operation"),
         "adopter",
@@ -250,7 +250,7 @@ pub(super) fn service_on(slug: &str, asset: &EntryRef, state: &str) -> Change {
 }
 
 /// kuubu, with a maintenance contract that references `contractor`.
-pub(super) fn kuubu_kept_up_by(contractor: &EntryRef) -> Change {
+pub(super) fn kuubu_maintained_by(contractor: &EntryRef) -> Change {
     let Change::Put { entry, .. } = kuubu("2.1.0") else {
         unreachable!()
     };
@@ -271,17 +271,17 @@ pub(super) fn kuubu_kept_up_by(contractor: &EntryRef) -> Change {
     put_tree("kuubu", root)
 }
 
-/// A strategy with one measure, implemented by `carried_by`.
+/// A strategy with one measure, which refers to `implemented_by`.
 pub(super) fn strategy_with(
     slug: &str,
     root: &Value,
     measure: &Value,
-    carried_by: &EntryRef,
+    implemented_by: &EntryRef,
 ) -> Change {
     let (Tree::Map(mut root), Tree::Map(mut measure)) = (tree(root), tree(measure)) else {
         unreachable!()
     };
-    measure.insert("refs", Tree::List(vec![carried_by.to_tree()]));
+    measure.insert("refs", Tree::List(vec![implemented_by.to_tree()]));
     let Some(Tree::Map(body)) = root.get_mut("body") else {
         unreachable!()
     };
@@ -303,7 +303,7 @@ pub(super) fn pilot_of(slug: &str, root: &Value, about: &EntryRef, measure: &Ent
 }
 
 /// A support request that has accepted `offer`.
-pub(super) fn helped_by(slug: &str, root: &Value, offer: &EntryRef) -> Change {
+pub(super) fn matched_request(slug: &str, root: &Value, offer: &EntryRef) -> Change {
     let Tree::Map(mut root) = tree(root) else {
         unreachable!()
     };

@@ -6,10 +6,10 @@ use serde_json::json;
 
 use super::entries::{asset, put, tree, with_envelope, with_field};
 use super::pages::page;
-use super::standing::{status, warnings};
+use super::status::{status, warnings};
 use super::world::{UELZEN, World, references, search};
 
-fn later(slug: &str) -> Change {
+fn with_unknown_field(slug: &str) -> Change {
     with_field(
         asset(slug, "Zeitmaschine", "1"),
         "later",
@@ -18,7 +18,7 @@ fn later(slug: &str) -> Change {
 }
 
 fn needs_upgrade(world: &World) -> bool {
-    warnings(&status(world, &world.catalogs(0), None)).contains(&"upgrade_needed")
+    warnings(&status(world, &world.view(0), None)).contains(&"upgrade_needed")
 }
 
 #[test]
@@ -28,7 +28,7 @@ fn tolerates_unknown_kinds_and_terms() {
         { "rel": "chat-room", "url": "https://forum.example/" },
         { "rel": "homepage", "url": "javascript:Verborgen" },
     ]);
-    let terms = with_envelope(later("maschine"), "state", "mothballed");
+    let terms = with_envelope(with_unknown_field("maschine"), "state", "mothballed");
     let terms = with_envelope(terms, "links", tree(&links));
     let terms = with_field(terms, "licence", "EUPL-9.0".into());
     let kind = json!({
@@ -64,9 +64,12 @@ fn tolerates_unknown_kinds_and_terms() {
 fn unreadable_entry_warns_upgrade_needed() {
     let mut world = World::with_kuubu();
     for (key, value) in [("crit", tree(&json!(["later"]))), ("v", Tree::Uint(2))] {
-        world.publish(UELZEN, vec![with_envelope(later("maschine"), key, value)]);
+        world.publish(
+            UELZEN,
+            vec![with_envelope(with_unknown_field("maschine"), key, value)],
+        );
         assert!(needs_upgrade(&world), "{key}");
-        assert!(references(&search(&world.catalogs(0), "Zeitmaschine")).is_empty());
+        assert!(references(&search(&world.view(0), "Zeitmaschine")).is_empty());
         world.withdraw(UELZEN, "maschine", "mistake");
         assert!(!needs_upgrade(&world), "{key}");
     }

@@ -1,18 +1,18 @@
 //! The staff web pages, rendered from real query results.
 //!
-//! Pages fetched through [`site::Site`] are checked against the invariants in `rules`.
+//! Pages fetched through [`site::Site`] are checked against the rules in `invariants`.
 
-mod addresses;
 mod attack;
 mod browser;
 mod contrast;
 mod hostile;
 mod html;
+mod invariants;
 mod names;
 mod routes;
-mod rules;
 mod site;
 mod states;
+mod urls;
 mod verbatim;
 
 /// Renders `path` in English, `days` after the first head.

@@ -8,7 +8,7 @@ use kreisnetz_api::{
 use kreisnetz_cli::render::screen::Screen;
 use serde_json::{Value, json};
 
-use super::entries::{county, helped_by, kuubu, pilot_of, put, strategy_with};
+use super::entries::{county, kuubu, matched_request, pilot_of, put, strategy_with};
 use super::world::{COESFELD, LUECHOW, UELZEN, World, references};
 
 fn show(world: &World, reference: &str) -> ShowData {
@@ -17,14 +17,17 @@ fn show(world: &World, reference: &str) -> ShowData {
         lang: Some("de".to_owned()),
         diff: false,
     };
-    world.catalogs(3).show(&request).unwrap().data
+    world.view(3).show(&request).unwrap().data
 }
 
 fn found(world: &World, days: u64, request: SearchRequest) -> (Vec<String>, u64) {
-    let answer = world.catalogs(days).search(&request).unwrap();
+    let response = world.view(days).search(&request).unwrap();
     (
-        references(&answer).into_iter().map(str::to_owned).collect(),
-        answer.data.hidden_expired,
+        references(&response)
+            .into_iter()
+            .map(str::to_owned)
+            .collect(),
+        response.data.hidden_expired,
     )
 }
 
@@ -63,7 +66,7 @@ fn programme(title: &str, terms: Value) -> Value {
 fn measures_link_to_entries_and_pilots() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
-    let kuubu = world.pin(UELZEN, "kuubu");
+    let kuubu = world.entry_ref(UELZEN, "kuubu");
     let strategy = base(
         "strategy",
         "Digitalisierungsstrategie",
@@ -79,7 +82,7 @@ fn measures_link_to_entries_and_pilots() {
         vec![strategy_with("strategie", &strategy, &measure, &kuubu)],
     );
     let strategy = world
-        .pin(UELZEN, "strategie")
+        .entry_ref(UELZEN, "strategie")
         .with_part(Some("m1".to_owned()));
     let pilot = base(
         "pilot",
@@ -165,7 +168,7 @@ fn matches_offers_and_requests() {
     assert_eq!(
         matches,
         [("uelzen/passt", "shadowing".to_owned())],
-        "Lüchow-Dannenberg lies in Niedersachsen"
+        "Lüchow-Dannenberg is in Niedersachsen"
     );
     let back: Vec<_> = show(&world, "uelzen/passt")
         .matches_list
@@ -181,7 +184,7 @@ fn inbox_reports_matches_and_accepted_offers() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let messages = |world: &World| -> Vec<(String, String, String)> {
         let items = world
-            .catalogs(3)
+            .view(3)
             .inbox(&InboxRequest {
                 lang: Some("de".to_owned()),
             })
@@ -201,7 +204,7 @@ fn inbox_reports_matches_and_accepted_offers() {
             })
             .collect()
     };
-    let told = |reference: &str, about: &str, state: &str| {
+    let message = |reference: &str, about: &str, state: &str| {
         (reference.to_owned(), about.to_owned(), state.to_owned())
     };
     world.publish(
@@ -211,15 +214,11 @@ fn inbox_reports_matches_and_accepted_offers() {
             put("gesucht", &request("2027-03-31")),
         ],
     );
-    assert_eq!(
-        messages(&world),
-        [],
-        "what one offers and looks for oneself is no news"
-    );
+    assert_eq!(messages(&world), [], "own offers do not match own requests");
     world.publish(LUECHOW, vec![put("suche", &request("2027-03-31"))]);
     assert_eq!(
         messages(&world),
-        [told(
+        [message(
             "luechow-dannenberg/suche",
             "coesfeld/hospitation",
             "open"
@@ -234,25 +233,25 @@ fn inbox_reports_matches_and_accepted_offers() {
     );
     let mut both = messages(&world);
     both.sort();
-    let from_uelzen = told("uelzen/angebot", "coesfeld/gesucht", "open");
+    let from_uelzen = message("uelzen/angebot", "coesfeld/gesucht", "open");
     assert_eq!(
         both,
         [
-            told("luechow-dannenberg/suche", "coesfeld/hospitation", "open"),
+            message("luechow-dannenberg/suche", "coesfeld/hospitation", "open"),
             from_uelzen.clone()
         ]
     );
 
     let mut agreed = request("2027-03-31");
     agreed["state"] = json!("agreed");
-    let taken = world.pin(COESFELD, "hospitation");
-    world.publish(LUECHOW, vec![helped_by("suche", &agreed, &taken)]);
+    let taken = world.entry_ref(COESFELD, "hospitation");
+    world.publish(LUECHOW, vec![matched_request("suche", &agreed, &taken)]);
     let mut both = messages(&world);
     both.sort();
     assert_eq!(
         both,
         [
-            told("luechow-dannenberg/suche", "coesfeld/hospitation", "agreed"),
+            message("luechow-dannenberg/suche", "coesfeld/hospitation", "agreed"),
             from_uelzen
         ]
     );
@@ -260,7 +259,7 @@ fn inbox_reports_matches_and_accepted_offers() {
     let mut closed = request("2027-03-31");
     closed["state"] = json!("closed");
     world.publish(COESFELD, vec![put("gesucht", &closed)]);
-    assert_eq!(messages(&world).len(), 1, "nobody is looked for any more");
+    assert_eq!(messages(&world).len(), 1, "a closed request has no matches");
 }
 
 #[test]
@@ -296,10 +295,10 @@ fn search_hides_and_counts_expired_entries() {
     assert_eq!(
         found(&world, 3, SearchRequest::default()),
         (Vec::new(), 4),
-        "a day later none, and it is said"
+        "a day later all are hidden and counted"
     );
     let all = world
-        .catalogs(3)
+        .view(3)
         .search(&SearchRequest {
             all: true,
             ..Default::default()
@@ -312,7 +311,7 @@ fn search_hides_and_counts_expired_entries() {
             .filter(|hit| hit.entry.freshness == Freshness::Expired)
             .count(),
         4,
-        "who asks for all is told so"
+        "--all lists them as expired"
     );
     assert_eq!(
         show(&world, "uelzen/angebot").entry.freshness,
@@ -333,7 +332,7 @@ fn facet_counts_match_where_filter() {
         ],
     );
     let all = world
-        .catalogs(3)
+        .view(3)
         .search(&SearchRequest::default())
         .unwrap()
         .data;
@@ -346,7 +345,7 @@ fn facet_counts_match_where_filter() {
                 ..Default::default()
             };
             assert_eq!(
-                world.catalogs(3).search(&request).unwrap().data.total,
+                world.view(3).search(&request).unwrap().data.total,
                 value.count,
                 "{facet:?}"
             );
@@ -365,7 +364,7 @@ fn facet_counts_match_where_filter() {
             ..Default::default()
         };
         assert_eq!(
-            world.catalogs(3).search(&request).unwrap_err().slug(),
+            world.view(3).search(&request).unwrap_err().code(),
             ErrorCode::Usage,
             "{wrong}"
         );
@@ -465,8 +464,8 @@ fn compares_strategies_by_topic() {
     let other = strategy(json!([measure("m1", "z1", "planned")]));
     world.publish(UELZEN, vec![put("a", &one), put("b", &other)]);
     let references = vec!["uelzen/a".to_owned(), "uelzen/b".to_owned()];
-    let answer = world
-        .catalogs(3)
+    let response = world
+        .view(3)
         .compare(&CompareRequest {
             references,
             only_diff: false,
@@ -474,7 +473,7 @@ fn compares_strategies_by_topic() {
         })
         .unwrap();
     let row = |key: &str| {
-        answer
+        response
             .data
             .rows
             .iter()
@@ -495,8 +494,8 @@ fn compares_strategies_by_topic() {
             json!(["goals:1"])
         ])
     );
-    assert_eq!(row("agriculture"), None, "what neither plans is no row");
-    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
+    assert_eq!(row("agriculture"), None, "unused topics have no row");
+    let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
     assert!(
         text.contains("Mobilität und Verkehr") && text.contains("Ziele 2, laufend 2, umgesetzt 1"),
         "{text}"
@@ -519,31 +518,39 @@ fn county_figures_cite_sources() {
     );
     let text = |one: &str, other: &str, is_terminal: bool| {
         let references = vec![one.to_owned(), other.to_owned()];
-        let answer = world
-            .catalogs(3)
+        let response = world
+            .view(3)
             .compare(&CompareRequest {
                 references,
                 only_diff: false,
                 lang: None,
             })
             .unwrap();
-        kreisnetz_cli::commands::compare::text(
-            &answer,
+        kreisnetz_cli::commands::compare::render(
+            &response,
             &Screen {
                 is_terminal,
                 ..screen(Language::German)
             },
         )
     };
-    let is_told = |text: &str| {
+    let cites_sources = |text: &str| {
         text.contains("© BKG (2025) dl-de/by-2-0") && text.contains("(Destatis), 2019")
     };
-    assert!(is_told(&text("uelzen/county", "coesfeld/county", true)));
+    assert!(cites_sources(&text(
+        "uelzen/county",
+        "coesfeld/county",
+        true
+    )));
     assert!(
-        !is_told(&text("uelzen/county", "coesfeld/county", false)),
-        "a program gets rows and nothing else"
+        !cites_sources(&text("uelzen/county", "coesfeld/county", false)),
+        "piped output has only rows"
     );
-    assert!(!is_told(&text("uelzen/kuubu", "coesfeld/hilfe", true)));
+    assert!(!cites_sources(&text(
+        "uelzen/kuubu",
+        "coesfeld/hilfe",
+        true
+    )));
 }
 
 #[test]
@@ -586,9 +593,9 @@ fn compares_programme_terms() {
         only_diff: false,
         lang: Some("de".to_owned()),
     };
-    let answer = world.catalogs(3).compare(&request).unwrap();
+    let response = world.view(3).compare(&request).unwrap();
     let row = |key: &str| {
-        answer
+        response
             .data
             .rows
             .iter()
@@ -612,7 +619,7 @@ fn compares_programme_terms() {
         ]
     );
     assert_eq!(row("max_cents")[4], Value::Null);
-    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
+    let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
     assert!(text.contains("1\u{a0}000\u{a0}000\u{a0}€"), "{text}");
     assert!(text.contains("keine Angabe"), "{text}");
 }
@@ -651,8 +658,8 @@ fn show_is_localised() {
             lang: Some(language.tag().to_owned()),
             diff: false,
         };
-        kreisnetz_cli::commands::show::text(
-            &world.catalogs(3).show(&request).unwrap(),
+        kreisnetz_cli::commands::show::render(
+            &world.view(3).show(&request).unwrap(),
             &screen(language),
         )
     };
@@ -700,14 +707,14 @@ fn field_comparison_needs_same_kind() {
     world.publish(UELZEN, entries);
     let compare = |names: [&str; 2]| {
         let references = names.iter().map(|name| format!("uelzen/{name}")).collect();
-        world.catalogs(3).compare(&CompareRequest {
+        world.view(3).compare(&CompareRequest {
             references,
             only_diff: false,
             lang: None,
         })
     };
-    let answer = compare(["a", "b"]).unwrap();
-    let differs: Vec<_> = answer
+    let response = compare(["a", "b"]).unwrap();
+    let differs: Vec<_> = response
         .data
         .rows
         .iter()
@@ -715,10 +722,10 @@ fn field_comparison_needs_same_kind() {
         .map(|row| row.key.as_str())
         .collect();
     assert_eq!(differs, ["valid_until"]);
-    let text = kreisnetz_cli::commands::compare::text(&answer, &screen(Language::German));
+    let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
     assert!(
         text.contains("30.06.2027") && text.contains("Beratung") && text.contains("Formen"),
         "{text}"
     );
-    assert_eq!(compare(["a", "c"]).unwrap_err().slug(), ErrorCode::Usage);
+    assert_eq!(compare(["a", "c"]).unwrap_err().code(), ErrorCode::Usage);
 }

@@ -1,15 +1,15 @@
 //! Proof files and witness statements.
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{DigitsState, FileState, ShowRequest};
-use kreisnetz_catalog::{Proof, ProvenClaim, Sight};
-use kreisnetz_store::WitnessKept;
+use kreisnetz_api::{CheckDigitsMatch, ProofState, ShowRequest};
+use kreisnetz_catalog::{HeadRelation, Proof, ProvenClaim};
+use kreisnetz_store::WitnessOutcome;
 
 use super::world::{COESFELD, DAY, DUELMEN, LUECHOW, START, UELZEN, World};
 use crate::StoppedNode;
 use crate::proof_report;
 use kreisnetz_home::config::Config;
-use kreisnetz_replica::storage::{WitnessTaken, keep_witness};
+use kreisnetz_replica::storage::{WitnessResult, store_witness};
 
 /// Coesfeld's node in a network of three, with Uelzen's kuubu stored.
 fn world() -> World {
@@ -18,9 +18,9 @@ fn world() -> World {
     world
 }
 
-fn brought(world: &mut World, bytes: &[u8]) -> WitnessTaken {
-    let catalogs = world.catalogs(9);
-    keep_witness(
+fn receive_witness(world: &mut World, bytes: &[u8]) -> WitnessResult {
+    let catalogs = world.view(9);
+    store_witness(
         &mut world.store,
         &catalogs.derived,
         &catalogs.membership,
@@ -34,57 +34,51 @@ fn witnesses(world: &World) -> Option<u64> {
         reference: "uelzen/kuubu".to_owned(),
         ..Default::default()
     };
-    world
-        .catalogs(9)
-        .show(&request)
-        .unwrap()
-        .data
-        .signed
-        .witnesses
+    world.view(9).show(&request).unwrap().data.signed.witnesses
 }
 
 #[test]
 fn member_witness_is_counted_and_included() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
-    let word = world.word(LUECHOW, UELZEN, 2);
+    let statement = world.witness(LUECHOW, UELZEN, 2);
     assert_eq!(
-        brought(&mut world, &word.encode()),
-        WitnessTaken::Kept(WitnessKept::New)
+        receive_witness(&mut world, &statement.encode()),
+        WitnessResult::Accepted(WitnessOutcome::Stored)
     );
     assert_eq!(
-        brought(&mut world, &word.encode()),
-        WitnessTaken::Kept(WitnessKept::Held)
+        receive_witness(&mut world, &statement.encode()),
+        WitnessResult::Accepted(WitnessOutcome::NotPreferred)
     );
     assert_eq!(witnesses(&world), Some(1));
     let report = Proof::verify(
-        &world.catalogs(9).proof("uelzen/kuubu").unwrap(),
+        &world.view(9).proof("uelzen/kuubu").unwrap(),
         Some(world.charter.network()),
     )
     .unwrap();
     assert!(matches!(report.claim, ProvenClaim::Entry { .. }));
     assert_eq!(report.witnessed_since(), Some(START.plus(2 * DAY)));
-    assert_eq!(report.witnesses[0].sight, Sight::This);
+    assert_eq!(report.witnesses[0].relation, HeadRelation::Same);
 }
 
 #[test]
 fn ignores_irrelevant_witnesses() {
     let mut world = world();
     for ags in [DUELMEN, COESFELD] {
-        let word = world.word(ags, UELZEN, 2);
+        let statement = world.witness(ags, UELZEN, 2);
         assert_eq!(
-            brought(&mut world, &word.encode()),
-            WitnessTaken::Irrelevant,
+            receive_witness(&mut world, &statement.encode()),
+            WitnessResult::Irrelevant,
             "{ags}"
         );
     }
     let mut elsewhere = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     elsewhere.publish(UELZEN, Vec::new());
-    let word = elsewhere.word(LUECHOW, UELZEN, 2);
+    let statement = elsewhere.witness(LUECHOW, UELZEN, 2);
     let mut empty = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     assert_eq!(
-        brought(&mut empty, &word.encode()),
-        WitnessTaken::Irrelevant,
+        receive_witness(&mut empty, &statement.encode()),
+        WitnessResult::Irrelevant,
         "a catalog that is not held"
     );
     assert_eq!(witnesses(&world), Some(0));
@@ -94,27 +88,30 @@ fn ignores_irrelevant_witnesses() {
 fn rejects_invalid_and_ignores_unknown_witness() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
-    let good = elsewhere.word(LUECHOW, UELZEN, 2).encode();
-    let unknown = brought(&mut world, &good);
-    assert_eq!(unknown, WitnessTaken::Irrelevant);
-    world.word(LUECHOW, UELZEN, 2);
+    let good = elsewhere.witness(LUECHOW, UELZEN, 2).encode();
+    let unknown = receive_witness(&mut world, &good);
+    assert_eq!(unknown, WitnessResult::Irrelevant);
+    world.witness(LUECHOW, UELZEN, 2);
     let mut bad = good.clone();
     *bad.last_mut().unwrap() ^= 1;
-    assert!(matches!(brought(&mut world, &bad), WitnessTaken::Bad(_)));
+    assert!(matches!(
+        receive_witness(&mut world, &bad),
+        WitnessResult::Invalid(_)
+    ));
     assert_eq!(
-        brought(&mut world, &good),
-        WitnessTaken::Kept(WitnessKept::New)
+        receive_witness(&mut world, &good),
+        WitnessResult::Accepted(WitnessOutcome::Stored)
     );
 }
 
 #[test]
 fn ignores_witness_of_earlier_head() {
     let mut world = world();
-    let word = world.word(LUECHOW, UELZEN, 0);
-    brought(&mut world, &word.encode());
+    let statement = world.witness(LUECHOW, UELZEN, 0);
+    receive_witness(&mut world, &statement.encode());
     world.publish(UELZEN, Vec::new());
     assert_eq!(witnesses(&world), Some(0));
-    let report = Proof::verify(&world.catalogs(9).proof("uelzen/kuubu").unwrap(), None).unwrap();
+    let report = Proof::verify(&world.view(9).proof("uelzen/kuubu").unwrap(), None).unwrap();
     assert_eq!(report.witnesses, []);
 }
 
@@ -122,7 +119,7 @@ fn ignores_witness_of_earlier_head() {
 fn proves_withdrawal_and_absence() {
     let mut world = world();
     world.withdraw(UELZEN, "kuubu", "recall");
-    let catalogs = world.catalogs(9);
+    let catalogs = world.view(9);
     let claim = |reference: &str| {
         Proof::verify(&catalogs.proof(reference).unwrap(), None)
             .unwrap()
@@ -134,18 +131,18 @@ fn proves_withdrawal_and_absence() {
     ));
     assert_eq!(claim("03360/nichts"), ProvenClaim::Absent);
     assert_eq!(
-        catalogs.proof("uelzen/kuubu@2.1.0").unwrap_err().slug(),
+        catalogs.proof("uelzen/kuubu@2.1.0").unwrap_err().code(),
         ErrorCode::Withdrawn
     );
     assert_eq!(
         catalogs
             .proof("luechow-dannenberg/kuubu")
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::NotFound
     );
     assert_eq!(
-        catalogs.proof("uelzen/KUUBU").unwrap_err().slug(),
+        catalogs.proof("uelzen/KUUBU").unwrap_err().code(),
         ErrorCode::Usage
     );
 }
@@ -153,7 +150,7 @@ fn proves_withdrawal_and_absence() {
 #[test]
 fn wrong_check_digits_invalidate_proof() {
     let world = world();
-    let catalogs = world.catalogs(9);
+    let catalogs = world.view(9);
     let bytes = catalogs.proof("uelzen/kuubu").unwrap();
     let digits = |ags| world.id(ags).check_digits().to_string().replace(' ', "");
     let verify = |digits: Option<&str>| proof_report::verify("kuubu.proof", &bytes, digits, "de");
@@ -161,15 +158,18 @@ fn wrong_check_digits_invalidate_proof() {
         let file = verify(digits);
         (file.state, file.digits)
     };
-    assert_eq!(compared(None), (FileState::Valid, DigitsState::Unchecked));
+    assert_eq!(
+        compared(None),
+        (ProofState::Valid, CheckDigitsMatch::Unchecked)
+    );
     let [own, others] = [UELZEN, LUECHOW].map(digits);
     assert_eq!(
         compared(Some(own.as_str())),
-        (FileState::Valid, DigitsState::Same)
+        (ProofState::Valid, CheckDigitsMatch::Same)
     );
     assert_eq!(
         compared(Some(others.as_str())),
-        (FileState::Invalid, DigitsState::Different)
+        (ProofState::Invalid, CheckDigitsMatch::Different)
     );
     assert_eq!(verify(None).shown.unwrap().reference, "uelzen/kuubu");
 }
@@ -177,11 +177,11 @@ fn wrong_check_digits_invalidate_proof() {
 #[tokio::test]
 async fn replaced_keys_are_marked_and_uncounted() {
     let mut world = world();
-    let word = world.word(LUECHOW, UELZEN, 2);
-    brought(&mut world, &word.encode());
-    let bytes = world.catalogs(9).proof("uelzen/kuubu").unwrap();
+    let statement = world.witness(LUECHOW, UELZEN, 2);
+    receive_witness(&mut world, &statement.encode());
+    let bytes = world.view(9).proof("uelzen/kuubu").unwrap();
     let superseded = async |world: &World| {
-        let (_kept, home) = world.killed();
+        let (_kept, home) = world.crashed_home();
         let node = StoppedNode::open(&home, &Config::default(), START).unwrap();
         let mut shown = proof_report::verify("x", &bytes, None, "en").shown.unwrap();
         crate::mark_superseded(&mut shown, async |request| node.query(&request))

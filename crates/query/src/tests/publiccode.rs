@@ -3,7 +3,7 @@
 use kreisnetz_api::PubliccodeRequest;
 use serde_json::json;
 
-use super::entries::{kuubu_kept_up_by, put};
+use super::entries::{kuubu_maintained_by, put};
 use super::world::{COESFELD, UELZEN, World};
 
 #[test]
@@ -14,10 +14,10 @@ fn names_referenced_contractor() {
         "state": "active", "body": { "type": "company", "seat": UELZEN },
     });
     world.publish(UELZEN, vec![put("softwarehaus-heide", &actor)]);
-    let contractor = world.pin(UELZEN, "softwarehaus-heide");
-    world.publish(UELZEN, vec![kuubu_kept_up_by(&contractor)]);
+    let contractor = world.entry_ref(UELZEN, "softwarehaus-heide");
+    world.publish(UELZEN, vec![kuubu_maintained_by(&contractor)]);
     let written = world
-        .catalogs(3)
+        .view(3)
         .publiccode(&PubliccodeRequest {
             reference: "uelzen/kuubu".to_owned(),
             native: false,

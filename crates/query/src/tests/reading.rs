@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Admission, AdoptersRequest, AdoptionsRequest, Foreign, Freshness, SearchRequest, ShowRequest,
-    Source,
+    Admission, AdoptersRequest, AdoptionsRequest, Freshness, SearchRequest, ShowRequest, Source,
+    UntrustedText,
 };
 use kreisnetz_catalog::{Leaf, merkle_root, parse_head};
 use serde_json::json;
@@ -16,7 +16,7 @@ use crate::QueryView;
 fn show(
     catalogs: &QueryView,
     reference: &str,
-) -> Result<kreisnetz_api::Answer<kreisnetz_api::ShowData>, Failure> {
+) -> Result<kreisnetz_api::ApiResponse<kreisnetz_api::ShowData>, Failure> {
     catalogs.show(&ShowRequest {
         reference: reference.to_owned(),
         lang: Some("de".to_owned()),
@@ -42,19 +42,23 @@ fn confirmed(catalogs: &QueryView) -> u64 {
 #[test]
 fn search_matches_word_forms() {
     let world = World::with_kuubu();
-    let answer = search(&world.catalogs(3), "Ehrenamt");
+    let response = search(&world.view(3), "Ehrenamt");
     assert_eq!(
-        (references(&answer), answer.data.total, answer.data.catalogs),
+        (
+            references(&response),
+            response.data.total,
+            response.data.catalogs
+        ),
         (vec!["uelzen/kuubu"], 1, 1)
     );
-    let hit = &answer.data.items[0];
+    let hit = &response.data.items[0];
     assert_eq!(
         (hit.rank, hit.entry.updated, hit.entry.freshness),
         (1, at(0), Freshness::Current)
     );
     assert_eq!(hit.entry.publisher.admission, Admission::Founding);
-    assert_eq!(answer.data.facets["topic"][0].value, "community");
-    assert!(references(&search(&world.catalogs(3), "Wohngeld")).is_empty());
+    assert_eq!(response.data.facets["topic"][0].value, "community");
+    assert!(references(&search(&world.view(3), "Wohngeld")).is_empty());
 }
 
 #[test]
@@ -66,7 +70,7 @@ fn finds_actor_with_former_ags() {
     });
     world.publish(UELZEN, vec![put("fahrverein", &actor)]);
     assert_eq!(
-        references(&search(&world.catalogs(3), "Fahrverein")),
+        references(&search(&world.view(3), "Fahrverein")),
         ["uelzen/fahrverein"]
     );
 }
@@ -78,15 +82,15 @@ fn filters_narrow_results_and_are_echoed() {
         COESFELD,
         vec![asset("hilfe", "Hilfe für Nachbarn im Alltag", "1")],
     );
-    let catalogs = world.catalogs(3);
-    let ask = |request: SearchRequest| {
+    let catalogs = world.view(3);
+    let query = |request: SearchRequest| {
         catalogs
             .search(&request)
-            .map(|answer| references(&answer).join(" "))
+            .map(|response| references(&response).join(" "))
     };
     let list = |text: &str| vec![text.to_owned()];
     assert_eq!(
-        ask(SearchRequest {
+        query(SearchRequest {
             publisher: list("Uelzen"),
             ..Default::default()
         })
@@ -94,7 +98,7 @@ fn filters_narrow_results_and_are_echoed() {
         "uelzen/kuubu"
     );
     assert_eq!(
-        ask(SearchRequest {
+        query(SearchRequest {
             land: list("NW"),
             ..Default::default()
         })
@@ -102,7 +106,7 @@ fn filters_narrow_results_and_are_echoed() {
         "coesfeld/hilfe"
     );
     assert_eq!(
-        ask(SearchRequest {
+        query(SearchRequest {
             licence: list("permissive"),
             ..Default::default()
         })
@@ -110,7 +114,7 @@ fn filters_narrow_results_and_are_echoed() {
         ""
     );
     assert_eq!(
-        ask(SearchRequest {
+        query(SearchRequest {
             licence: list("copyleft"),
             limit: Some(1),
             offset: 1,
@@ -120,7 +124,7 @@ fn filters_narrow_results_and_are_echoed() {
         "uelzen/kuubu"
     );
     assert_eq!(
-        ask(SearchRequest {
+        query(SearchRequest {
             kind: list("service"),
             ..Default::default()
         })
@@ -146,23 +150,26 @@ fn filters_narrow_results_and_are_echoed() {
         },
     ];
     for request in wrong {
-        assert_eq!(ask(request).unwrap_err().slug(), ErrorCode::Usage);
+        assert_eq!(query(request).unwrap_err().code(), ErrorCode::Usage);
     }
-    let answer = catalogs
+    let response = catalogs
         .search(&SearchRequest {
             publisher: list("03360"),
             ..Default::default()
         })
         .unwrap();
-    assert_eq!(answer.data.filters["publisher"], json!(["uelzen"]));
+    assert_eq!(response.data.filters["publisher"], json!(["uelzen"]));
 }
 
 #[test]
 fn show_returns_fields_and_head() {
     let world = World::with_kuubu();
-    let answer = show(&world.catalogs(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
-    let data = &answer.data;
-    assert_eq!((answer.source, answer.warnings.len()), (Source::Node, 0));
+    let response = show(&world.view(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
+    let data = &response.data;
+    assert_eq!(
+        (response.source, response.warnings.len()),
+        (Source::Node, 0)
+    );
     assert_eq!(data.entry.reference, "uelzen/kuubu");
     assert_eq!(
         data.entry.title.as_untrusted(),
@@ -174,14 +181,14 @@ fn show_returns_fields_and_head() {
         (data.signed.epoch, data.signed.seq, data.signed.issued),
         (1, 1, at(0))
     );
-    assert_eq!(data.versions[0].version, Some(Foreign::from("2.1.0")));
+    assert_eq!(data.versions[0].version, Some(UntrustedText::from("2.1.0")));
     for reference in [
         "uelzen/kuubu@1",
         "03360/kuubu",
         "uel/kuubu",
         &format!("{}/kuubu", world.id(UELZEN)),
     ] {
-        assert!(show(&world.catalogs(3), reference).is_ok(), "{reference}");
+        assert!(show(&world.view(3), reference).is_ok(), "{reference}");
     }
 }
 
@@ -189,8 +196,8 @@ fn show_returns_fields_and_head() {
 fn bad_references_give_specific_errors() {
     let mut world = World::with_kuubu();
     let slug =
-        |catalogs: &QueryView, reference: &str| show(catalogs, reference).unwrap_err().slug();
-    let catalogs = world.catalogs(3);
+        |catalogs: &QueryView, reference: &str| show(catalogs, reference).unwrap_err().code();
+    let catalogs = world.view(3);
     assert_eq!(slug(&catalogs, "uelzen/kubu"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "uelzen/kuubu@3.0"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "uelzen/kuubu@2"), ErrorCode::NotFound);
@@ -201,17 +208,17 @@ fn bad_references_give_specific_errors() {
     assert_eq!(slug(&catalogs, "a/b/c"), ErrorCode::Usage);
     let nearest = show(&catalogs, "uelsen/kuubu").unwrap_err();
     assert_eq!(
-        (nearest.slug(), nearest.context()["nearest"].as_str()),
+        (nearest.code(), nearest.context()["nearest"].as_str()),
         (ErrorCode::NotFound, "uelzen")
     );
 
     world.withdraw(UELZEN, "kuubu", "replaced");
-    let withdrawn = show(&world.catalogs(3), "uelzen/kuubu").unwrap_err();
+    let withdrawn = show(&world.view(3), "uelzen/kuubu").unwrap_err();
     assert_eq!(
-        (withdrawn.slug(), withdrawn.context()["reason"].as_str()),
+        (withdrawn.code(), withdrawn.context()["reason"].as_str()),
         (ErrorCode::Withdrawn, "replaced")
     );
-    assert!(references(&search(&world.catalogs(3), "Ehrenamt")).is_empty());
+    assert!(references(&search(&world.view(3), "Ehrenamt")).is_empty());
 }
 
 #[test]
@@ -221,12 +228,12 @@ fn non_member_resolves_only_by_id() {
         LUECHOW,
         vec![asset("eigenes", "Ehrenamt in Lüchow-Dannenberg", "1")],
     );
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
     assert_eq!(
         show(&catalogs, "luechow-dannenberg/eigenes")
             .unwrap_err()
-            .slug(),
+            .code(),
         ErrorCode::NotAdmitted
     );
     let shown = show(&catalogs, &format!("{}/eigenes", world.id(LUECHOW))).unwrap();
@@ -237,10 +244,10 @@ fn non_member_resolves_only_by_id() {
 fn county_and_municipality_count_once() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "rollout")]);
     world.publish(DUELMEN, vec![adoption("b", &about, "operation")]);
-    let data = adopters(&world.catalogs(3), false);
+    let data = adopters(&world.view(3), false);
     assert_eq!(
         (
             data.counts.confirmed,
@@ -255,27 +262,25 @@ fn county_and_municipality_count_once() {
     );
 
     world.publish(DUELMEN, vec![adoption("b", &about, "ended")]);
-    let data = adopters(&world.catalogs(3), false);
+    let data = adopters(&world.view(3), false);
     assert_eq!(
         (data.counts.confirmed, data.counts.on_the_way),
         (0, 1),
-        "an end lowers the count at once"
+        "ending an adoption lowers the count immediately"
     );
 }
 
 #[test]
 fn confirmation_lasts_twelve_months() {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
     // Confirmed on 2026-11-01, 19 days before the first head.
-    assert_eq!(confirmed(&world.catalogs(365 - 19)), 1);
+    assert_eq!(confirmed(&world.view(365 - 19)), 1);
     assert_eq!(
         (
-            confirmed(&world.catalogs(365 - 18)),
-            adopters(&world.catalogs(365 - 18), false)
-                .counts
-                .unconfirmed
+            confirmed(&world.view(365 - 18)),
+            adopters(&world.view(365 - 18), false).counts.unconfirmed
         ),
         (0, 1)
     );
@@ -284,22 +289,19 @@ fn confirmation_lasts_twelve_months() {
 #[test]
 fn ignores_own_unadmitted_and_invalid_adoptions() {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
     world.publish(LUECHOW, vec![adoption("fremd", &about, "operation")]);
-    assert_eq!(
-        adopters(&world.catalogs(3), true).counts,
-        Default::default()
-    );
+    assert_eq!(adopters(&world.view(3), true).counts, Default::default());
     let broken = put(
         "kaputt",
         &json!({ "kind": "adoption", "title": { "de": "ohne alles" }, "body": { "stage": "operation" } }),
     );
     world.publish(COESFELD, vec![broken]);
-    assert_eq!(confirmed(&world.catalogs(3)), 0);
+    assert_eq!(confirmed(&world.view(3)), 0);
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     assert_eq!(
-        confirmed(&world.catalogs(3)),
+        confirmed(&world.view(3)),
         1,
         "the same adoption by a member counts"
     );
@@ -319,7 +321,7 @@ fn search_matches_county_name_ags_and_reference() {
         "uelzen/kuubu",
     ] {
         assert_eq!(
-            references(&search(&world.catalogs(3), words)),
+            references(&search(&world.view(3), words)),
             ["uelzen/kuubu"],
             "{words}"
         );
@@ -333,22 +335,25 @@ fn facets_accept_labels_and_reject_unknown_values() {
         COESFELD,
         vec![asset("hilfe", "Hilfe für Nachbarn im Alltag", "1")],
     );
-    let catalogs = world.catalogs(3);
-    let ask = |facets: &[&str]| {
+    let catalogs = world.view(3);
+    let query = |facets: &[&str]| {
         let facet = facets.iter().map(|text| (*text).to_owned()).collect();
         catalogs
             .search(&SearchRequest {
                 facet,
                 ..Default::default()
             })
-            .map(|answer| references(&answer).join(" "))
+            .map(|response| references(&response).join(" "))
     };
     let both = "coesfeld/hilfe uelzen/kuubu";
-    assert_eq!(ask(&["topic=mobility,community"]).unwrap(), both);
-    assert_eq!(ask(&["land=NI"]).unwrap(), "uelzen/kuubu");
-    assert_eq!(ask(&["land=NI", "land=Nordrhein-Westfalen"]).unwrap(), both);
+    assert_eq!(query(&["topic=mobility,community"]).unwrap(), both);
+    assert_eq!(query(&["land=NI"]).unwrap(), "uelzen/kuubu");
     assert_eq!(
-        ask(&[
+        query(&["land=NI", "land=Nordrhein-Westfalen"]).unwrap(),
+        both
+    );
+    assert_eq!(
+        query(&[
             "kind=Baustein",
             "topic=Gemeinschaft und Ehrenamt",
             "publisher=Kreis Coesfeld"
@@ -358,14 +363,14 @@ fn facets_accept_labels_and_reject_unknown_values() {
     );
     assert_eq!(
         (
-            ask(&["licence=copyleft"]).unwrap().as_str(),
-            ask(&["licence-family=copyleft"]).unwrap().as_str()
+            query(&["licence=copyleft"]).unwrap().as_str(),
+            query(&["licence-family=copyleft"]).unwrap().as_str()
         ),
         (both, both)
     );
-    let wrong = ask(&["topic=mobilty"]).unwrap_err();
+    let wrong = query(&["topic=mobilty"]).unwrap_err();
     assert_eq!(
-        (wrong.slug(), wrong.context()["nearest"].as_str()),
+        (wrong.code(), wrong.context()["nearest"].as_str()),
         (ErrorCode::Usage, "mobility")
     );
     for wrong in [
@@ -375,26 +380,26 @@ fn facets_accept_labels_and_reject_unknown_values() {
         "licence=no licence",
         "publisher=nowhere",
     ] {
-        assert!(ask(&[wrong]).is_err(), "{wrong}");
+        assert!(query(&[wrong]).is_err(), "{wrong}");
     }
     let typed = SearchRequest {
         kind: vec!["Baustein".into()],
         topic: vec!["Kinder".into(), " Jugend und Familie".into()],
         ..Default::default()
     };
-    let answer = catalogs.search(&typed).unwrap();
+    let response = catalogs.search(&typed).unwrap();
     assert_eq!(
-        answer.data.filters["kind"],
+        response.data.filters["kind"],
         json!(["asset"]),
-        "JSON keeps its words"
+        "JSON uses canonical values"
     );
-    assert_eq!(answer.data.total, 0);
+    assert_eq!(response.data.total, 0);
 }
 
 #[test]
 fn search_reports_corrections_and_unknown_words() {
-    let catalogs = World::with_kuubu().catalogs(3);
-    let told = |words: &str| {
+    let catalogs = World::with_kuubu().view(3);
+    let summarise = |words: &str| {
         let data = search(&catalogs, words).data;
         let searched: Vec<_> = data
             .words
@@ -404,11 +409,11 @@ fn search_reports_corrections_and_unknown_words() {
         (data.total, searched.join(" "), data.not_found.join(" "))
     };
     assert_eq!(
-        told("Fähigketen"),
+        summarise("Fähigketen"),
         (1, "Fähigkeiten".to_owned(), String::new())
     );
     assert_eq!(
-        told("Portal Hilfe Quxolibrax"),
+        summarise("Portal Hilfe Quxolibrax"),
         (1, "Portal Hilfe".to_owned(), "Quxolibrax".to_owned())
     );
 }
@@ -416,18 +421,18 @@ fn search_reports_corrections_and_unknown_words() {
 #[test]
 fn filters_by_adopters() {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     let used = SearchRequest {
         adopted_by: Some("05558".to_owned()),
         min_adopters: Some(1),
         ..Default::default()
     };
-    let answer = catalogs.search(&used).unwrap();
-    assert_eq!(references(&answer), ["uelzen/kuubu"]);
-    assert_eq!(answer.data.items[0].entry.adopters.confirmed, 1);
-    assert!(!answer.data.facets.contains_key("adopted_by"));
+    let response = catalogs.search(&used).unwrap();
+    assert_eq!(references(&response), ["uelzen/kuubu"]);
+    assert_eq!(response.data.items[0].entry.adopters.confirmed, 1);
+    assert!(!response.data.facets.contains_key("adopted_by"));
     let more = SearchRequest {
         min_adopters: Some(2),
         ..Default::default()
@@ -444,16 +449,16 @@ fn filters_by_adopters() {
             .map(|of| (of.value.as_str(), of.count))
             .collect::<Vec<_>>(),
         [("1", 1)],
-        "as many as the flag finds"
+        "the facet count matches the filter"
     );
 }
 
 #[test]
 fn ended_adoptions_listed_only_with_all() {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "ended")]);
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     assert_eq!(
         (
             adopters(&catalogs, false).items.len(),
@@ -475,14 +480,14 @@ fn ended_adoptions_listed_only_with_all() {
 #[test]
 fn adoptions_report_costs_and_updates() {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     let list = |world: &World, newer| {
         let request = AdoptionsRequest {
             newer,
             ..Default::default()
         };
-        world.catalogs(3).adoptions(&request).unwrap().data.items
+        world.view(3).adoptions(&request).unwrap().data.items
     };
     let item = &list(&world, false)[0];
     assert_eq!(
@@ -521,7 +526,7 @@ fn adoptions_report_costs_and_updates() {
         ..Default::default()
     };
     assert_eq!(
-        world.catalogs(3).adoptions(&stage).unwrap_err().slug(),
+        world.view(3).adoptions(&stage).unwrap_err().code(),
         ErrorCode::Usage
     );
 }
@@ -529,12 +534,7 @@ fn adoptions_report_costs_and_updates() {
 #[test]
 fn silent_publishers_are_found_and_marked() {
     let world = World::with_kuubu();
-    let first = |days| {
-        search(&world.catalogs(days), "Ehrenamt")
-            .data
-            .items
-            .remove(0)
-    };
+    let first = |days| search(&world.view(days), "Ehrenamt").data.items.remove(0);
     let (before, after) = (first(30), first(31));
     assert_eq!(before.entry.silent_since, None);
     assert_eq!(after.entry.silent_since, Some(at(0)));
@@ -546,16 +546,16 @@ fn silent_publishers_are_found_and_marked() {
 fn warns_that_node_may_be_offline() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![super::entries::kuubu("2.1.0")]);
-    let is_qualified = |world: &World| {
-        let warnings = search(&world.catalogs(40), "Ehrenamt").warnings;
+    let warns = |world: &World| {
+        let warnings = search(&world.view(40), "Ehrenamt").warnings;
         warnings
             .iter()
             .any(|warning| warning.slug == "out_of_touch")
     };
-    assert!(is_qualified(&world));
+    assert!(warns(&world));
     let recently = super::world::START.plus(38 * super::world::DAY);
     world.publish_at(LUECHOW, Vec::new(), recently);
-    assert!(!is_qualified(&world));
+    assert!(!warns(&world));
 }
 
 #[test]
@@ -563,7 +563,7 @@ fn flags_long_unchanged_entries() {
     let mut world = World::with_kuubu();
     let recently = super::world::START.plus(399 * super::world::DAY);
     world.publish_at(UELZEN, Vec::new(), recently);
-    let entry = search(&world.catalogs(400), "Ehrenamt")
+    let entry = search(&world.view(400), "Ehrenamt")
         .data
         .items
         .remove(0)
@@ -582,7 +582,7 @@ fn errors_are_localised() {
         .collect::<Vec<_>>()
         .join(" ");
     let refused = world
-        .catalogs(3)
+        .view(3)
         .search(&SearchRequest {
             q,
             ..Default::default()
@@ -593,7 +593,7 @@ fn errors_are_localised() {
         "Die Anfrage hat 17 Wörter; gesucht wird mit höchstens 16"
     );
     world.withdraw(UELZEN, "kuubu", "replaced");
-    let withdrawn = show(&world.catalogs(3), "uelzen/kuubu").unwrap_err();
+    let withdrawn = show(&world.view(3), "uelzen/kuubu").unwrap_err();
     assert_eq!(
         withdrawn.message(Language::German),
         "uelzen/kuubu wurde vom Anbieter zurückgezogen: ersetzt"
@@ -601,7 +601,7 @@ fn errors_are_localised() {
     assert_eq!(
         withdrawn.context()["reason"],
         "replaced",
-        "programs get the code"
+        "the context is not localised"
     );
 }
 
@@ -617,7 +617,7 @@ fn invalid_entry_is_shown_but_not_searched() {
         &json!({ "kind": "something-new", "title": { "de": "Ehrenamt mit Plan" } }),
     );
     world.publish(UELZEN, vec![broken, later]);
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     let found = search(&catalogs, "Ehrenamt");
     let mut found = references(&found);
     found.sort_unstable();
@@ -651,7 +651,7 @@ fn raw_leaves_reproduce_head_root() {
     let mut world = World::with_kuubu();
     world.withdraw(UELZEN, "kuubu", "mistake");
     world.publish(UELZEN, vec![asset("anderes", "Ein anderer Baustein", "1")]);
-    let catalogs = world.catalogs(3);
+    let catalogs = world.view(3);
     let head = parse_head(&catalogs.head_bytes("uelzen").unwrap()).unwrap();
     let leaves: Vec<Leaf> =
         kreisnetz_canonical::decode(&catalogs.leaves_cbor("uelzen").unwrap(), 4096).unwrap();
@@ -669,7 +669,7 @@ fn raw_leaves_reproduce_head_root() {
         entry
     );
     assert_eq!(
-        catalogs.head_bytes("coesfeld").unwrap_err().slug(),
+        catalogs.head_bytes("coesfeld").unwrap_err().code(),
         ErrorCode::NotFound,
         "it has published nothing"
     );
@@ -679,7 +679,7 @@ fn raw_leaves_reproduce_head_root() {
 fn publishers_are_listed_by_standing() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![kuubu("1")]);
-    let publishers = world.catalogs(0).publishers();
+    let publishers = world.view(0).publishers();
     let slugs: Vec<_> = publishers
         .iter()
         .map(|publisher| publisher.slug.as_str())

@@ -8,20 +8,20 @@ use kreisnetz_api::{
 use kreisnetz_identity::Timestamp;
 
 use super::entries::{adoption, asset, kuubu};
-use super::standing::{running, status, warnings};
+use super::status::{running, status, warnings};
 use super::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World, at, references, search};
 use kreisnetz_home::system::clock::midnight;
 
 fn publisher(world: &World, county: &str) -> PublisherData {
     let county = county.to_owned();
     let answer = world
-        .catalogs(3)
-        .publisher_shown(&PublisherRequest { county });
+        .view(3)
+        .describe_publisher(&PublisherRequest { county });
     answer.unwrap().data
 }
 
 fn inbox(world: &World) -> Vec<InboxItem> {
-    let answer = world.catalogs(20).inbox(&InboxRequest::default());
+    let answer = world.view(20).inbox(&InboxRequest::default());
     answer.unwrap().data.items
 }
 
@@ -41,12 +41,12 @@ fn conflict_is_reported_without_hiding_entries() {
     assert_eq!((note.epoch, note.seq), (1, 2));
     assert!(note.heads[0].digest < note.heads[1].digest);
 
-    let catalogs = world.catalogs(1);
+    let catalogs = world.view(1);
     assert_eq!(references(&search(&catalogs, "Ehrenamt")).len(), 2);
     assert!(warnings(&status(&world, &catalogs, Some(&running()))).is_empty());
     let bytes = |county| catalogs.conflict_bytes(county);
     assert_eq!(bytes("uelzen").unwrap(), conflict.encode());
-    assert_eq!(bytes("coesfeld").unwrap_err().slug(), ErrorCode::NotFound);
+    assert_eq!(bytes("coesfeld").unwrap_err().code(), ErrorCode::NotFound);
 }
 
 #[test]
@@ -54,9 +54,9 @@ fn new_epoch_clears_conflict_and_dates() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
-    let mut running = world.catalogs(3).derived.publishers[&id].clone();
+    let mut running = world.view(3).derived.publishers[&id].clone();
     world.recover(UELZEN, 3);
-    let restarted = world.catalogs(3).derived.publishers[&id].clone();
+    let restarted = world.view(3).derived.publishers[&id].clone();
     running.set_head(restarted.head.clone().unwrap(), 0);
     running.set_conflict(conflict);
     for known in [running, restarted] {
@@ -73,13 +73,7 @@ fn recovery_preserves_entry_age() {
             reference: "uelzen/kuubu".to_owned(),
             ..ShowRequest::default()
         };
-        world
-            .catalogs(20)
-            .show(&request)
-            .unwrap()
-            .data
-            .entry
-            .updated
+        world.view(20).show(&request).unwrap().data.entry.updated
     };
     world.recover(UELZEN, 10);
     assert_eq!(updated(&world), midnight(at(0).day().date()));
@@ -91,9 +85,12 @@ fn recovery_preserves_entry_age() {
 fn recovery_preserves_message_ids() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("alt", "Alter Baustein", "1")]);
-    let (about, old) = (world.pin(UELZEN, "kuubu"), world.pin(UELZEN, "alt"));
+    let (about, old) = (
+        world.entry_ref(UELZEN, "kuubu"),
+        world.entry_ref(UELZEN, "alt"),
+    );
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
-    let own = world.pin(COESFELD, "hilfe");
+    let own = world.entry_ref(COESFELD, "hilfe");
     let adopted = |slug, about| adoption(slug, about, "operation");
     world.publish(COESFELD, vec![adopted("a", &about), adopted("b", &old)]);
     world.publish(UELZEN, vec![kuubu("2.2.0"), adopted("c", &own)]);
@@ -123,7 +120,7 @@ fn watch_reports_only_real_changes() {
     };
     world.recover(UELZEN, 10);
     world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
-    let events = world.catalogs(20).events(&request).unwrap().data.items;
+    let events = world.view(20).events(&request).unwrap().data.items;
     let events: Vec<_> = events
         .iter()
         .map(|item| (item.event, &*item.reference))
@@ -135,11 +132,11 @@ fn watch_reports_only_real_changes() {
 fn foreign_head_warns_until_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
-    world.steal(
+    world.receive_foreign_head(
         vec![asset("falle", "Falle", "1")],
         Timestamp::from_seconds(u64::MAX),
     );
-    let alarmed = status(&world, &world.catalogs(0), Some(&running()));
+    let alarmed = status(&world, &world.view(0), Some(&running()));
     assert_eq!(
         (alarmed.state, warnings(&alarmed)),
         (NodeState::Degraded, vec!["foreign_head"])
@@ -147,11 +144,11 @@ fn foreign_head_warns_until_acknowledged() {
     let head = &alarmed.keys.foreign_heads.listed[0];
     assert_eq!((head.seq, head.seen, head.merged), (2, at(0), true));
     assert_eq!(head.changed, ["falle"]);
-    let stopped = status(&world, &world.catalogs(0), None);
+    let stopped = status(&world, &world.view(0), None);
     assert_eq!(warnings(&stopped), ["stopped", "foreign_head"]);
 
-    assert!(world.store.acknowledge(1).unwrap());
-    assert!(warnings(&status(&world, &world.catalogs(0), Some(&running()))).is_empty());
+    assert!(world.store.acknowledge_alarm(1).unwrap());
+    assert!(warnings(&status(&world, &world.view(0), Some(&running()))).is_empty());
 }
 
 #[test]
@@ -159,7 +156,7 @@ fn higher_own_epoch_means_moved() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, Vec::new());
     world.recover(COESFELD, 0);
-    let moved = status(&world, &world.catalogs(0), Some(&running()));
+    let moved = status(&world, &world.view(0), Some(&running()));
     assert_eq!(
         (moved.state, warnings(&moved)),
         (NodeState::NotReady, vec!["moved"])

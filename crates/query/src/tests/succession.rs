@@ -1,7 +1,7 @@
 //! References across mergers, splits and new identities.
 
 use kreisnetz_api::{
-    AdoptionsRequest, InboxKind, InboxRequest, PendingStanding, ShowData, ShowRequest,
+    AdoptionsRequest, InboxKind, InboxRequest, PendingStatus, ShowData, ShowRequest,
 };
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
@@ -9,7 +9,7 @@ use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::entries::{adoption, asset, county, evaluation, kuubu, with_envelope, with_field};
-use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_AGAIN, World, references, search};
+use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search};
 
 const CELLE: &str = "03351";
 
@@ -36,7 +36,7 @@ fn continuing(change: Change, old: &EntryRef) -> Change {
 fn adopted(members: &[&'static str]) -> (World, EntryRef) {
     let mut world = World::new(COESFELD, &[members, &[COESFELD, LUECHOW, CELLE]].concat());
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
-    let old = world.pin(UELZEN, "kuubu");
+    let old = world.entry_ref(UELZEN, "kuubu");
     let own = vec![
         adoption("nutzung", &old, "operation"),
         evaluation("bericht", &[&old], "interim"),
@@ -57,7 +57,7 @@ fn merged() -> (World, EntryRef) {
 }
 
 fn target(world: &World, reference: &EntryRef) -> PublisherId {
-    world.catalogs(9).derived.resolve(reference).0
+    world.view(9).derived.resolve(reference).0
 }
 
 fn show(world: &World, reference: &str) -> ShowData {
@@ -65,11 +65,11 @@ fn show(world: &World, reference: &str) -> ShowData {
         reference: reference.to_owned(),
         ..ShowRequest::default()
     };
-    world.catalogs(9).show(&request).unwrap().data
+    world.view(9).show(&request).unwrap().data
 }
 
 fn inbox(world: &World) -> Vec<InboxKind> {
-    let inbox = world.catalogs(9).inbox(&InboxRequest::default()).unwrap();
+    let inbox = world.view(9).inbox(&InboxRequest::default()).unwrap();
     inbox.data.items.iter().map(|item| item.what).collect()
 }
 
@@ -88,7 +88,7 @@ fn adoptions_and_evaluations_follow_a_merger() {
         "uelzen/kuubu"
     );
 
-    let catalogs = world.catalogs(9);
+    let catalogs = world.view(9);
     assert_eq!(
         references(&search(&catalogs, "kuubu")),
         ["luechow-dannenberg/portal", "coesfeld/bericht"]
@@ -141,7 +141,7 @@ fn both_counties_must_agree() {
             ],
         );
         assert_eq!(target(&world, &old), world.id(UELZEN));
-        assert!(references(&search(&world.catalogs(9), "kuubu")).contains(&"uelzen/kuubu"));
+        assert!(references(&search(&world.view(9), "kuubu")).contains(&"uelzen/kuubu"));
         assert_eq!(
             show(&world, "luechow-dannenberg/kuubu")
                 .entry
@@ -170,7 +170,7 @@ fn former_member_has_no_successor() {
 #[test]
 fn chains_are_followed_and_cycles_end() {
     let (mut world, old) = merged();
-    let middle = world.pin(LUECHOW, "portal");
+    let middle = world.entry_ref(LUECHOW, "portal");
     world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[CELLE])]);
     world.publish(
         CELLE,
@@ -181,11 +181,11 @@ fn chains_are_followed_and_cycles_end() {
     );
     assert_eq!(target(&world, &old), world.id(CELLE));
     assert_eq!(
-        references(&search(&world.catalogs(9), "kuubu")),
+        references(&search(&world.view(9), "kuubu")),
         ["celle/kuubu", "coesfeld/bericht"]
     );
 
-    let last = world.pin(CELLE, "kuubu");
+    let last = world.entry_ref(CELLE, "kuubu");
     world.publish(
         UELZEN,
         vec![
@@ -226,30 +226,30 @@ fn merger_adds_no_adopters_or_independence() {
     assert_eq!(own.unwrap().independent, Some(false));
 
     world.publish(CELLE, vec![asset("rufbus", "Rufbus", "1")]);
-    let used = adoption("rufbus", &world.pin(CELLE, "rufbus"), "operation");
+    let used = adoption("rufbus", &world.entry_ref(CELLE, "rufbus"), "operation");
     world.publish(UELZEN, vec![used.clone()]);
     world.publish(
         LUECHOW,
-        vec![continuing(used, &world.pin(UELZEN, "rufbus"))],
+        vec![continuing(used, &world.entry_ref(UELZEN, "rufbus"))],
     );
     assert_eq!(show(&world, "celle/rufbus").entry.adopters.confirmed, 1);
 }
 
 #[test]
 fn references_follow_a_new_identity() {
-    let (mut world, _) = adopted(&[UELZEN_AGAIN]);
-    world.publish(UELZEN_AGAIN, vec![asset("rufbus", "Rufbus", "1")]);
+    let (mut world, _) = adopted(&[UELZEN_RIVAL]);
+    world.publish(UELZEN_RIVAL, vec![asset("rufbus", "Rufbus", "1")]);
     assert_eq!(inbox(&world), [InboxKind::Unavailable]);
-    world.withdraw(UELZEN_AGAIN, "rufbus", "mistake");
-    world.publish(UELZEN_AGAIN, vec![kuubu("2.1.0")]);
+    world.withdraw(UELZEN_RIVAL, "rufbus", "mistake");
+    world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     let shown = show(&world, &format!("{}/kuubu", world.id(UELZEN)));
-    assert_eq!(shown.entry.publisher.id, world.id(UELZEN_AGAIN).to_string());
+    assert_eq!(shown.entry.publisher.id, world.id(UELZEN_RIVAL).to_string());
     assert_eq!(
         (shown.entry.adopters.confirmed, shown.entry.evaluations),
         (1, 1)
     );
     assert_eq!(
-        references(&search(&world.catalogs(9), "kuubu")),
+        references(&search(&world.view(9), "kuubu")),
         ["uelzen/kuubu", "coesfeld/bericht"]
     );
     assert_eq!(inbox(&world), [InboxKind::NewIdentity]);
@@ -257,26 +257,26 @@ fn references_follow_a_new_identity() {
 
 #[test]
 fn claimed_ags_used_only_for_unknown_publisher() {
-    let (mut world, old) = adopted(&[UELZEN_AGAIN]);
-    for ags in [UELZEN_AGAIN, CELLE] {
+    let (mut world, old) = adopted(&[UELZEN_RIVAL]);
+    for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
     }
     let forged = old.clone().with_ags(CELLE.parse().ok());
-    assert_eq!(target(&world, &forged), world.id(UELZEN_AGAIN));
+    assert_eq!(target(&world, &forged), world.id(UELZEN_RIVAL));
 
     let unknown = PublisherId::from_bytes([9; 32]);
     let partner = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
     assert_eq!(target(&world, &partner), unknown);
     assert_eq!(
         target(&world, &partner.with_ags(UELZEN.parse().ok())),
-        world.id(UELZEN_AGAIN)
+        world.id(UELZEN_RIVAL)
     );
 }
 
 #[test]
 fn disputed_ags_does_not_redirect() {
-    let (mut world, old) = adopted(&[UELZEN, UELZEN_AGAIN]);
-    world.publish(UELZEN_AGAIN, vec![kuubu("2.1.0")]);
+    let (mut world, old) = adopted(&[UELZEN, UELZEN_RIVAL]);
+    world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));
     let unknown = PublisherId::from_bytes([9; 32]);
     let third = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
@@ -289,26 +289,26 @@ fn disputed_ags_does_not_redirect() {
             asset("rufbus", "Rufbus", "1"),
         ],
     );
-    let rufbus = world.pin(CELLE, "rufbus");
+    let rufbus = world.entry_ref(CELLE, "rufbus");
     let copy = continuing(asset("rufbus", "Rufbus", "1"), &rufbus);
-    world.publish(UELZEN_AGAIN, vec![lineage(UELZEN, &[CELLE], &[]), copy]);
+    world.publish(UELZEN_RIVAL, vec![lineage(UELZEN, &[CELLE], &[]), copy]);
     assert_eq!(target(&world, &rufbus), world.id(CELLE));
 }
 
 #[test]
 fn no_vouch_advice_for_replaced_identity() {
-    let members = [UELZEN_AGAIN, COESFELD];
+    let members = [UELZEN_RIVAL, COESFELD];
     // In the last case, the local node is the new identity and not yet admitted.
     for (own, members, standing) in [
-        (COESFELD, &members[..], PendingStanding::Replaced),
-        (UELZEN_AGAIN, &members[..], PendingStanding::Replaced),
-        (UELZEN_AGAIN, &members[1..], PendingStanding::Lapsed),
+        (COESFELD, &members[..], PendingStatus::Replaced),
+        (UELZEN_RIVAL, &members[..], PendingStatus::Replaced),
+        (UELZEN_RIVAL, &members[1..], PendingStatus::Lapsed),
     ] {
         let mut world = World::new(own, members);
-        for ags in [UELZEN, UELZEN_AGAIN, COESFELD] {
+        for ags in [UELZEN, UELZEN_RIVAL, COESFELD] {
             world.publish(ags, Vec::new());
         }
-        let catalogs = world.catalogs(1);
+        let catalogs = world.view(1);
         let items = catalogs.pending().data.items;
         let old = items
             .iter()
@@ -316,6 +316,6 @@ fn no_vouch_advice_for_replaced_identity() {
             .unwrap();
         assert_eq!((old.standing, &old.next), (standing, &None));
         let pending = catalogs.members(catalogs.own().unwrap()).pending;
-        assert_eq!(pending == 0, standing == PendingStanding::Replaced);
+        assert_eq!(pending == 0, standing == PendingStatus::Replaced);
     }
 }

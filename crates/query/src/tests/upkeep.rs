@@ -17,7 +17,7 @@ const MAILBOX: &str = "digital@kreis.example";
 fn adopted(own: &'static str, entry: Change) -> World {
     let mut world = World::new(own, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![entry]);
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     for ags in [COESFELD, LUECHOW] {
         world.publish(ags, vec![adoption("nutzung", &about, "rollout")]);
     }
@@ -36,19 +36,19 @@ fn maintained_for_200_days() -> Change {
     )
 }
 
-fn signs_of_life(world: &mut World, counties: &[&str], day: u64) {
+fn renew_heads(world: &mut World, counties: &[&str], day: u64) {
     for ags in counties {
         world.publish_at(ags, Vec::new(), START.plus(day * DAY));
     }
 }
 
 fn inbox(world: &World, day: u64) -> Vec<InboxItem> {
-    let catalogs = world.catalogs(day);
+    let catalogs = world.view(day);
     catalogs.inbox(&InboxRequest::default()).unwrap().data.items
 }
 
-fn failing(world: &World, day: u64) -> Vec<String> {
-    let (catalogs, mut checks) = (world.catalogs(day), Checks::new(Language::English));
+fn failing_checks(world: &World, day: u64) -> Vec<String> {
+    let (catalogs, mut checks) = (world.view(day), Checks::new(Language::English));
     catalogs.check_upkeep(&mut checks, catalogs.own().unwrap());
     checks
         .finish(false)
@@ -59,14 +59,14 @@ fn failing(world: &World, day: u64) -> Vec<String> {
 
 /// Asserts that inbox, adoptions, watch, status, news page and feed all report this one notice.
 #[track_caller]
-fn assert_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
+fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     let items = inbox(world, day);
     assert_eq!(
         items.iter().map(|item| item.what).collect::<Vec<_>>(),
         [what]
     );
     assert_eq!(items[0].other_users, [MAILBOX.into()]);
-    let catalogs = world.catalogs(day);
+    let catalogs = world.view(day);
     let adoptions = catalogs
         .adoptions(&AdoptionsRequest::default())
         .unwrap()
@@ -78,14 +78,14 @@ fn assert_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     );
     let events = catalogs.events(&EventsRequest::default()).unwrap().data;
     assert_eq!(events.notices[0].notice.as_ref().unwrap().id, items[0].id);
-    assert_eq!(failing(world, day), ["support_ending"]);
+    assert_eq!(failing_checks(world, day), ["support_ending"]);
     for path in ["/new", "/new.atom"] {
         let page = page(world, day, path);
         assert!(page.contains(words) && page.contains(MAILBOX), "{page}");
     }
 }
 
-fn is_called_proven(world: &World, day: u64) -> bool {
+fn is_listed_as_proven(world: &World, day: u64) -> bool {
     let start = page(world, day, "/");
     let (_, lists) = start
         .split_once("Proven in counties like ours")
@@ -100,7 +100,7 @@ fn discontinuation_is_not_a_new_version() {
         UELZEN,
         vec![with_envelope(kuubu("1.4.0"), "state", "discontinued")],
     );
-    assert_everywhere(&world, 3, InboxKind::Discontinued, "has discontinued");
+    assert_notice_everywhere(&world, 3, InboxKind::Discontinued, "has discontinued");
 }
 
 #[test]
@@ -121,57 +121,57 @@ fn same_version_change_is_revision() {
 fn maintenance_end_is_announced_twice() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
-    assert_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
-    world.read(&world.catalogs(20).read_ids("all").unwrap());
-    signs_of_life(&mut world, &[UELZEN], 199);
-    assert!(inbox(&world, 200).is_empty() && failing(&world, 200).is_empty());
-    assert_everywhere(&world, 201, InboxKind::MaintenanceEnded, "ended on");
+    assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
+    world.mark_read(&world.view(20).read_ids_after("all").unwrap());
+    renew_heads(&mut world, &[UELZEN], 199);
+    assert!(inbox(&world, 200).is_empty() && failing_checks(&world, 200).is_empty());
+    assert_notice_everywhere(&world, 201, InboxKind::MaintenanceEnded, "ended on");
 }
 
 #[test]
 fn reports_silence_unless_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
-    signs_of_life(&mut world, &[LUECHOW], 28);
+    renew_heads(&mut world, &[LUECHOW], 28);
     assert!(inbox(&world, 30).is_empty());
-    assert_everywhere(&world, 31, InboxKind::PublisherSilent, "has been silent");
-    signs_of_life(&mut world, &[UELZEN], 32);
+    assert_notice_everywhere(&world, 31, InboxKind::PublisherSilent, "has been silent");
+    renew_heads(&mut world, &[UELZEN], 32);
     assert!(inbox(&world, 32).is_empty());
 }
 
 #[test]
 fn unsupported_entry_is_not_proven() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("nutzung", &about, "operation")]);
-    assert!(is_called_proven(&world, 200));
-    assert!(!is_called_proven(&world, 201));
+    assert!(is_listed_as_proven(&world, 200));
+    assert!(!is_listed_as_proven(&world, 201));
     world.publish(
         UELZEN,
         vec![with_envelope(kuubu("1.4.0"), "state", "discontinued")],
     );
-    assert!(!is_called_proven(&world, 3));
+    assert!(!is_listed_as_proven(&world, 3));
 }
 
 #[test]
 fn confirmation_defers_reminder_for_one_year() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
-    assert!(failing(&world, 365).is_empty());
-    assert_eq!(failing(&world, 366), ["entries_old"]);
+    assert!(failing_checks(&world, 365).is_empty());
+    assert_eq!(failing_checks(&world, 366), ["entries_old"]);
     let profile = county(UELZEN, 92_000, "very-rural-weak");
     let profile = with_field(profile, "confirmed_on", Tree::from("2027-11-21"));
     let profile = with_envelope(profile, "modified", "2027-11-21");
     world.publish_at(UELZEN, vec![profile], START.plus(366 * DAY));
-    assert!(failing(&world, 366).is_empty() && failing(&world, 732).is_empty());
-    assert_eq!(failing(&world, 733), ["entries_old"]);
+    assert!(failing_checks(&world, 366).is_empty() && failing_checks(&world, 732).is_empty());
+    assert_eq!(failing_checks(&world, 733), ["entries_old"]);
 }
 
 #[test]
 fn reconfirmation_creates_no_message() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
-    let operation = adoption("nutzung", &world.pin(UELZEN, "kuubu"), "operation");
+    let operation = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
     world.publish(COESFELD, vec![operation.clone()]);
-    world.read(&world.catalogs(3).read_ids("all").unwrap());
+    world.mark_read(&world.view(3).read_ids_after("all").unwrap());
     let confirmed = with_field(operation, "confirmed_on", Tree::from("2027-11-21"));
     let confirmed = with_envelope(confirmed, "modified", "2027-11-21");
     world.publish_at(COESFELD, vec![confirmed], START.plus(366 * DAY));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_api::{Answer, Moment, SearchData, SearchRequest, Source};
+use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest, Source};
 use kreisnetz_catalog::{
     Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
     VerifiedWitness, seen_root,
@@ -32,7 +32,7 @@ pub(super) const UELZEN: &str = "03360";
 pub(super) const COESFELD: &str = "05558";
 pub(super) const LUECHOW: &str = "03354";
 /// A second identity claiming Uelzen's AGS, with a different key.
-pub(super) const UELZEN_AGAIN: &str = "03360b";
+pub(super) const UELZEN_RIVAL: &str = "03360b";
 /// A municipality of Uelzen.
 pub(super) const BEVENSEN: &str = "03360025";
 /// A municipality of Coesfeld.
@@ -53,7 +53,7 @@ impl World {
     /// Creates the node of `own` in a network whose only members are `founders`.
     pub(super) fn new(own: &'static str, founders: &[&'static str]) -> Self {
         let mut publishers = BTreeMap::new();
-        for ags in [UELZEN, UELZEN_AGAIN, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
+        for ags in [UELZEN, UELZEN_RIVAL, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
             .iter()
             .chain(founders)
             .copied()
@@ -68,7 +68,9 @@ impl World {
         let home = Home::new(folder.path());
         let mut store = Store::create(&home.store(), network()).unwrap();
         store.put_identity(publishers[own].identity()).unwrap();
-        store.set_own(&publishers[own].publisher()).unwrap();
+        store
+            .set_own_publisher(&publishers[own].publisher())
+            .unwrap();
         std::fs::create_dir_all(home.keys()).unwrap();
         home.write_signer(&publishers[own]).unwrap();
         std::fs::write(home.charter(), charter.encode()).unwrap();
@@ -112,7 +114,7 @@ impl World {
                 seen,
             };
             kreisnetz_store::publish(&mut self.store, signer, publication).unwrap();
-            self.keep_adopted();
+            self.pin_adopted();
         } else {
             self.store.put_identity(signer.identity()).unwrap();
             let update = self.sign_next(ags, changes, issued);
@@ -129,7 +131,7 @@ impl World {
     }
 
     fn sign_next(&self, ags: &str, changes: Vec<Change>, issued: Timestamp) -> VerifiedUpdate {
-        let revision = Revision::after(self.head(ags).as_ref(), &self.leaves(ags), changes, 0);
+        let revision = Revision::next(self.head(ags).as_ref(), &self.leaves(ags), changes, 0);
         self.sign(ags, revision.unwrap(), issued)
     }
 
@@ -143,11 +145,11 @@ impl World {
 
     /// Simulates key theft: receives a head of our own catalog that was signed elsewhere with the
     /// current key.
-    pub(super) fn steal(&mut self, changes: Vec<Change>, issued: Timestamp) {
+    pub(super) fn receive_foreign_head(&mut self, changes: Vec<Change>, issued: Timestamp) {
         let update = self.sign_next(self.own, changes, issued);
         let delta = Delta {
             head: update.head().clone(),
-            since: Since::Nothing,
+            since: Since::Start,
             leaves: update.leaves().to_vec(),
             entries: update.entries().values().cloned().collect(),
         };
@@ -168,14 +170,14 @@ impl World {
     }
 
     /// Pins the adopted versions in the store, as the storage thread does.
-    fn keep_adopted(&mut self) {
+    fn pin_adopted(&mut self) {
         let derived = derive(self.store.reader()).unwrap();
         let adopted = derived
-            .ledger
-            .by(self.id(self.own))
-            .map(|(_, it)| (it.named.0, it.named.1.clone(), it.about_digest))
+            .adoptions
+            .by_adopter(self.id(self.own))
+            .map(|(_, it)| (it.target.0, it.target.1.clone(), it.about_digest))
             .collect();
-        self.store.keep_entries(&adopted).unwrap();
+        self.store.set_pinned(&adopted).unwrap();
     }
 
     pub(super) fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
@@ -183,9 +185,9 @@ impl World {
     }
 
     /// Marks inbox messages as read, as the running node would.
-    pub(super) fn read(&mut self, ids: &[String]) {
+    pub(super) fn mark_read(&mut self, ids: &[String]) {
         self.store
-            .remember(crate::READ_MEMORY, &serde_json::to_vec(ids).unwrap())
+            .put_peer_state(crate::READ_IDS_KEY, &serde_json::to_vec(ids).unwrap())
             .unwrap();
     }
 
@@ -194,24 +196,25 @@ impl World {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
         rival.seen_root = Digest::of(b"elsewhere");
-        let conflict = Conflict::of(&newest, &sign_head(&rival, &self.publishers[ags])).unwrap();
+        let conflict =
+            Conflict::between(&newest, &sign_head(&rival, &self.publishers[ags])).unwrap();
         assert!(self.store.put_conflict(&conflict).unwrap());
         conflict
     }
 
     /// Creates a witness statement by `ags` for the latest head of `about`. Stores only the
     /// identity of `ags`.
-    pub(super) fn word(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
+    pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();
-        let item = FrontierItem::of(&self.head(about).unwrap());
+        let item = FrontierItem::from_head(&self.head(about).unwrap());
         let mut head = Head::first(signer, START.plus(days * DAY));
         head.seen_root = seen_root(&[item]);
-        VerifiedWitness::of(sign_head(&head, signer), &[item], &item.publisher).unwrap()
+        VerifiedWitness::from_frontier(sign_head(&head, signer), &[item], &item.publisher).unwrap()
     }
 
     /// Returns a reference to the entry's current version.
-    pub(super) fn pin(&self, ags: &str, slug: &str) -> EntryRef {
+    pub(super) fn entry_ref(&self, ags: &str, slug: &str) -> EntryRef {
         let leaf = self
             .store
             .reader()
@@ -228,12 +231,12 @@ impl World {
     }
 
     /// Returns the running node's query view, `days` after the first head.
-    pub(super) fn catalogs(&self, days: u64) -> QueryView {
+    pub(super) fn view(&self, days: u64) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
         let mut derived = derive(&reader).unwrap();
         let (own, charter) = (self.id(self.own), Arc::clone(&self.charter));
-        let membership = kreisnetz_replica::storage::membership_of(
+        let membership = kreisnetz_replica::storage::compute_membership(
             own,
             charter,
             Default::default(),
@@ -243,7 +246,7 @@ impl World {
             index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
         QueryView {
             reader,
-            index: IndexView::of_stopped(searcher),
+            index: IndexView::from_searcher(searcher),
             blobs: self.home().blobs().into(),
             derived: Arc::new(derived),
             membership: Arc::new(membership),
@@ -254,7 +257,7 @@ impl World {
     }
 
     /// Returns a copy of the home as it would be left by killing the process now.
-    pub(super) fn killed(&self) -> (TempDir, Home) {
+    pub(super) fn crashed_home(&self) -> (TempDir, Home) {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         std::fs::create_dir_all(home.keys()).unwrap();
@@ -266,7 +269,7 @@ impl World {
 }
 
 /// Searches for `words` without filters.
-pub(super) fn search(catalogs: &QueryView, words: &str) -> Answer<SearchData> {
+pub(super) fn search(catalogs: &QueryView, words: &str) -> ApiResponse<SearchData> {
     catalogs
         .search(&SearchRequest {
             q: words.to_owned(),
@@ -275,8 +278,8 @@ pub(super) fn search(catalogs: &QueryView, words: &str) -> Answer<SearchData> {
         .unwrap()
 }
 
-pub(super) fn references(answer: &Answer<SearchData>) -> Vec<&str> {
-    answer
+pub(super) fn references(response: &ApiResponse<SearchData>) -> Vec<&str> {
+    response
         .data
         .items
         .iter()

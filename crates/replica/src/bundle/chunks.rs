@@ -19,11 +19,11 @@ const CHUNK_BYTES: usize = 64 * 1024;
 /// Channel capacity. A full channel applies backpressure to the sender.
 const CHUNKS_MAX: usize = 8;
 /// Idle timeout for sending or receiving a chunk.
-const IDLE_MAX: Duration = Duration::from_secs(120);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Creates a bounded channel of chunks.
 #[must_use]
-pub fn queue() -> (mpsc::Sender<Chunk>, mpsc::Receiver<Chunk>) {
+pub fn channel() -> (mpsc::Sender<Chunk>, mpsc::Receiver<Chunk>) {
     mpsc::channel(CHUNKS_MAX)
 }
 
@@ -58,11 +58,14 @@ impl ChunkReader {
 impl Read for ChunkReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         while self.current.is_empty() {
-            match self.runtime.block_on(timeout(IDLE_MAX, self.chunks.recv())) {
+            match self
+                .runtime
+                .block_on(timeout(IDLE_TIMEOUT, self.chunks.recv()))
+            {
                 Ok(Some(Ok(chunk))) => self.current = chunk,
                 Ok(Some(Err(failure))) => return Err(io::Error::other(failure)),
                 Ok(None) => return Ok(0),
-                Err(_) => return Err(io::Error::other(late())),
+                Err(_) => return Err(io::Error::other(timed_out())),
             }
         }
         let length = buffer.len().min(self.current.len());
@@ -86,7 +89,7 @@ impl ChunkWriter {
     pub fn fail(self, failure: Failure) {
         let _ = self
             .runtime
-            .block_on(timeout(IDLE_MAX, self.chunks.send(Err(failure))));
+            .block_on(timeout(IDLE_TIMEOUT, self.chunks.send(Err(failure))));
     }
 }
 
@@ -109,25 +112,25 @@ impl Write for ChunkWriter {
         ));
         match self
             .runtime
-            .block_on(timeout(IDLE_MAX, self.chunks.send(Ok(chunk))))
+            .block_on(timeout(IDLE_TIMEOUT, self.chunks.send(Ok(chunk))))
         {
             Ok(Ok(())) => Ok(()),
             Ok(Err(_)) => Err(io::ErrorKind::BrokenPipe.into()),
-            Err(_) => Err(io::Error::other(late())),
+            Err(_) => Err(io::Error::other(timed_out())),
         }
     }
 }
 
-fn late() -> Failure {
-    Failure::new(ErrorCode::Timeout).with("seconds", IDLE_MAX.as_secs())
+fn timed_out() -> Failure {
+    Failure::new(ErrorCode::Timeout).with("seconds", IDLE_TIMEOUT.as_secs())
 }
 
-/// Extracts the `Failure` wrapped in `error`, or creates an internal error with `what` as context.
+/// Extracts the `Failure` wrapped in `error`, or creates an internal error with `context` as context.
 #[must_use]
-pub fn failure_of(error: io::Error, what: &str) -> Failure {
+pub fn into_failure(error: io::Error, context: &str) -> Failure {
     match error.downcast::<Failure>() {
         Ok(failure) => failure,
-        Err(error) => Failure::internal(format!("{what}: {error}")),
+        Err(error) => Failure::internal(format!("{context}: {error}")),
     }
 }
 
@@ -138,7 +141,7 @@ mod tests {
 
     #[tokio::test]
     async fn delivers_data_then_error() {
-        let (sender, chunks) = queue();
+        let (sender, chunks) = channel();
         let (mut writer, mut reader) = (ChunkWriter::new(sender), ChunkReader::new(chunks));
         let writing = tokio::task::spawn_blocking(move || {
             let written: Vec<u8> = (0..1_000_000_u32).map(|number| number as u8).collect();
@@ -150,18 +153,18 @@ mod tests {
         let reading = tokio::task::spawn_blocking(move || {
             let mut bytes = Vec::new();
             let error = reader.read_to_end(&mut bytes).unwrap_err();
-            (bytes, failure_of(error, "reading"))
+            (bytes, into_failure(error, "reading"))
         });
         let (read, failure) = reading.await.unwrap();
         assert_eq!(
-            (read, failure.slug()),
+            (read, failure.code()),
             (writing.await.unwrap(), ErrorCode::StoreDamaged)
         );
     }
 
     #[tokio::test]
     async fn write_fails_without_reader() {
-        let (sender, chunks) = queue();
+        let (sender, chunks) = channel();
         drop(chunks);
         let mut writer = ChunkWriter::new(sender);
         let written =

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Moment, Skipped, Source};
+use kreisnetz_api::{Moment, SkippedPublisher, Source};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
 use kreisnetz_identity::{Digest, PublisherId};
@@ -14,7 +14,7 @@ use tokio::sync::mpsc;
 
 use crate::bundle::chunks::{self, Chunk, ChunkWriter};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::panics::catching;
+use kreisnetz_home::system::panics::catch_silently;
 
 /// The contents of a bundle, known before it is written.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
@@ -29,7 +29,7 @@ pub struct ExportPlan {
     /// Number of catalogs.
     pub catalogs: u64,
     /// Requested publishers for which this node has no catalog.
-    pub skipped: Vec<Skipped>,
+    pub skipped: Vec<SkippedPublisher>,
 }
 
 /// An export in progress.
@@ -44,34 +44,34 @@ pub struct Export {
     pub as_of: Moment,
 }
 
-/// Starts an export on a blocking thread. `held` is dropped when the export ends.
+/// Starts an export on a blocking thread. `guard` is dropped when the export ends.
 pub fn start_export(
     reader: Reader,
     charter: Arc<Chain>,
     plan: ExportPlan,
     source: Source,
     as_of: Moment,
-    held: impl Send + 'static,
+    guard: impl Send + 'static,
 ) -> Export {
-    let (sender, chunks) = chunks::queue();
+    let (sender, chunks) = chunks::channel();
     let mut writer = ChunkWriter::new(sender);
     let (publishers, snapshot) = (plan.publishers.clone(), plan.snapshot);
     tokio::task::spawn_blocking(move || {
         let written =
-            catching(|| write_bundle(&reader, &charter, &publishers, snapshot, &mut writer));
+            catch_silently(|| write_bundle(&reader, &charter, &publishers, snapshot, &mut writer));
         match written.unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged))) {
             Ok(totals) => tracing::info!(
                 event = "exported",
                 catalogs = totals.catalogs,
                 bytes = totals.bytes,
-                "a bundle was written"
+                "exported bundle"
             ),
             Err(failure) => {
-                tracing::warn!(event = "export_failed", %failure, "a bundle was not finished");
+                tracing::warn!(event = "export_failed", %failure, "bundle export failed");
                 writer.fail(failure);
             }
         }
-        drop(held);
+        drop(guard);
     });
     Export {
         plan,
@@ -94,15 +94,15 @@ pub fn write_bundle(
     snapshot: Option<Digest>,
     mut target: impl Write,
 ) -> Result<Totals, Failure> {
-    let target_failed = |error| chunks::failure_of(error, "writing the bundle");
-    let mut writer = Writer::begin(&mut target, reader.network()).map_err(target_failed)?;
-    writer.charter(charter).map_err(target_failed)?;
+    let target_failed = |error| chunks::into_failure(error, "writing the bundle");
+    let mut writer = Writer::new(&mut target, reader.network()).map_err(target_failed)?;
+    writer.write_charter(charter).map_err(target_failed)?;
     for publisher in publishers {
         let identity = reader.identity(publisher).map_err(read_failure)?;
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
         let catalog = match &snapshot {
             Some(head) => reader.snapshot(&identity, head),
-            None => reader.delta_of(&identity, Since::Nothing),
+            None => reader.delta_with_identity(&identity, Since::Start),
         };
         // The publisher may have been blocked since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
@@ -110,7 +110,7 @@ pub fn write_bundle(
         };
         let (head, leaves) = (catalog.head().clone(), catalog.leaves().to_vec());
         writer
-            .catalog(&identity, &head, &leaves, catalog)
+            .write_catalog(&identity, &head, &leaves, catalog)
             .map_err(write_failure)?;
     }
     writer.finish().map_err(target_failed)
@@ -118,7 +118,7 @@ pub fn write_bundle(
 
 fn write_failure(error: WriteError<ReadError>) -> Failure {
     match error {
-        WriteError::Target(error) => chunks::failure_of(error, "writing the bundle"),
+        WriteError::Io(error) => chunks::into_failure(error, "writing the bundle"),
         WriteError::Entry(error) => read_failure(error),
         WriteError::Order => Failure::internal("the catalogs of a bundle are not sorted"),
     }

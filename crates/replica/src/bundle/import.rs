@@ -9,65 +9,68 @@ use std::io::Read;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ImportData, ImportEnd};
-use kreisnetz_bundle::{Body, Ending, OpenError, Opening, Part, ReadError, Reader, Refusal};
-use kreisnetz_catalog::{BadCatalog, Chain, Head, Leaf, Ranked};
+use kreisnetz_api::{BundleIntegrity, ImportData};
+use kreisnetz_bundle::{
+    Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader, Refusal,
+};
+use kreisnetz_catalog::{CatalogError, Chain, Head, Leaf, Ranked};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::Reader as StoreReader;
 
 use crate::bundle::{chunks, summary};
 use crate::derived::{Derived, MembershipView};
-use crate::storage::{Import, Imported};
+use crate::storage::{ImportOutcome, ImportPart};
 use kreisnetz_home::store::read_failure;
 
 /// Size in entry bytes at which a batch is stored. Each batch is one transaction.
-const LOT_BYTES: u64 = 8 * 1024 * 1024;
+const BATCH_BYTES: u64 = 8 * 1024 * 1024;
 /// Maximum number of catalogs per batch.
-const LOT_CATALOGS: usize = 64;
+const BATCH_CATALOGS: usize = 64;
 
 /// Stores verified parts of a bundle and returns the outcome of each.
-pub(crate) type Deliver<'a> = dyn FnMut(Vec<Import>) -> Result<Vec<Imported>, Failure> + 'a;
+pub(crate) type StoreBatch<'a> =
+    dyn FnMut(Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> + 'a;
 
 /// Details of a queued catalog, kept to report its outcome.
 struct Pending {
     identity: Arc<Identity>,
     entries: u64,
     /// The outcome that a dry run reports.
-    expected: Imported,
+    expected: ImportOutcome,
 }
 
 /// An import in progress.
-pub struct Importing<'a> {
+pub struct Importer<'a> {
     store: &'a StoreReader,
     derived: &'a Derived,
     membership: &'a MembershipView,
-    deliver: Option<&'a mut Deliver<'a>>,
+    store_batch: Option<&'a mut StoreBatch<'a>>,
     /// In check mode, the charter that would be in force after the import.
     charter: Option<Chain>,
-    lot: Vec<(Import, Pending)>,
-    lot_bytes: u64,
+    batch: Vec<(ImportPart, Pending)>,
+    batch_bytes: u64,
     data: ImportData,
 }
 
-impl<'a> Importing<'a> {
-    /// Starts an import. If `deliver` is `None`, the bundle is only checked.
+impl<'a> Importer<'a> {
+    /// Starts an import. If `store_batch` is `None`, the bundle is only checked.
     pub fn new(
         store: &'a StoreReader,
         (derived, membership): (&'a Derived, &'a MembershipView),
-        deliver: Option<&'a mut Deliver<'a>>,
+        store_batch: Option<&'a mut StoreBatch<'a>>,
     ) -> Self {
         let data = ImportData {
-            check: deliver.is_none(),
+            check: store_batch.is_none(),
             ..ImportData::default()
         };
         Self {
             store,
             derived,
             membership,
-            deliver,
+            store_batch,
             charter: None,
-            lot: Vec::new(),
-            lot_bytes: 0,
+            batch: Vec::new(),
+            batch_bytes: 0,
             data,
         }
     }
@@ -104,50 +107,50 @@ impl<'a> Importing<'a> {
             );
         }
         let read = self.read(&mut reader);
-        self.hand_on()?;
+        self.flush()?;
         self.data.end = match read? {
-            Ending::Whole => ImportEnd::Whole,
-            Ending::CutOff => ImportEnd::CutOff,
-            Ending::Altered => ImportEnd::Altered,
+            Integrity::Intact => BundleIntegrity::Whole,
+            Integrity::Truncated => BundleIntegrity::CutOff,
+            Integrity::Altered => BundleIntegrity::Altered,
         };
         self.data.bytes = reader.bytes();
         Ok(self.data)
     }
 
-    fn read<R: Read>(&mut self, reader: &mut Reader<R>) -> Result<Ending, Failure> {
+    fn read<R: Read>(&mut self, reader: &mut Reader<R>) -> Result<Integrity, Failure> {
         loop {
             match reader.next_part().map_err(source_failure)? {
-                Part::Catalog(opening) => self.catalog(reader, &opening)?,
+                Part::Catalog(opening) => self.import_catalog(reader, &opening)?,
                 Part::Refused(refused) => {
-                    self.refuse(refused.publisher, None, refused.refusal.code())
+                    self.reject(refused.publisher, None, refused.refusal.code())
                 }
                 Part::End(ending) => return Ok(ending),
             }
         }
     }
 
-    fn catalog<R: Read>(
+    fn import_catalog<R: Read>(
         &mut self,
         reader: &mut Reader<R>,
-        opening: &Opening,
+        opening: &CatalogHeader,
     ) -> Result<(), Failure> {
         let publisher = Some(opening.publisher);
         let (identity, head) = match opening.verify(self.store.network()) {
             Ok((identity, head)) => (Arc::new(identity), head),
             Err(refusal) => {
-                self.refuse(publisher, None, refusal.code());
+                self.reject(publisher, None, refusal.code());
                 return Ok(());
             }
         };
         let is_own = opening.publisher == self.membership.own;
         let membership = self.membership.admission.membership(&opening.publisher);
         if !is_own && !membership.is_member() {
-            self.refuse(publisher, Some(&identity), Refusal::Unadmitted.code());
+            self.reject(publisher, Some(&identity), Refusal::NotAdmitted.code());
             return Ok(());
         }
         let known = self.derived.publisher(&opening.publisher);
         let held = known.and_then(|known| known.head.as_ref());
-        let mut expected = Imported::Stored(head.clone());
+        let mut expected = ImportOutcome::Stored(head.clone());
         if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
             let is_lower = held.rank() > head.rank();
             // A lower-ranked head of our own in the current epoch may be a fork that needs merging.
@@ -162,20 +165,20 @@ impl<'a> Importing<'a> {
                     return Ok(());
                 }
             }
-            expected = Imported::Held;
+            expected = ImportOutcome::AlreadyStored;
         }
-        self.body(reader, identity, head, expected)
+        self.import_body(reader, identity, head, expected)
     }
 
-    fn body<R: Read>(
+    fn import_body<R: Read>(
         &mut self,
         reader: &mut Reader<R>,
         identity: Arc<Identity>,
         head: Verified<Head>,
-        expected: Imported,
+        expected: ImportOutcome,
     ) -> Result<(), Failure> {
         let (publisher, bytes) = (head.publisher, head.bytes);
-        let held = self.store.held(&publisher).map_err(read_failure)?;
+        let held = self.store.catalog(&publisher).map_err(read_failure)?;
         let mut blocked = self.store.blocked_slugs(&publisher).map_err(read_failure)?;
         let named = self
             .charter
@@ -186,14 +189,14 @@ impl<'a> Importing<'a> {
                 .filter(|(id, _)| *id == publisher)
                 .map(|(_, slug)| slug.clone()),
         );
-        let verified = match reader.body(head).map_err(source_failure)? {
-            Body::Whole(delta) => {
-                let absent = self.data.check.then(|| &delta.absent() - &blocked);
+        let verified = match reader.read_body(head).map_err(source_failure)? {
+            Body::Complete(delta) => {
+                let absent = self.data.check.then(|| &delta.absent_slugs() - &blocked);
                 let own = (publisher == self.membership.own).then(|| delta.clone());
-                let held_entry = |digest: &_| self.store.entry(digest).ok().flatten();
+                let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
                 let update = match absent.and_then(|mut absent| absent.pop_first()) {
-                    Some(slug) => Err(BadCatalog::Missing(slug)),
-                    None => delta.verify_without(held.tree(), &blocked, held_entry),
+                    Some(slug) => Err(CatalogError::MissingEntry(slug)),
+                    None => delta.verify_excluding(held.tree(), &blocked, stored_entry),
                 };
                 update.map(|update| (update, own)).map_err(Refusal::Catalog)
             }
@@ -202,7 +205,7 @@ impl<'a> Importing<'a> {
         let (update, own) = match verified {
             Ok(verified) => verified,
             Err(refusal) => {
-                self.refuse(Some(publisher), Some(&identity), refusal.code());
+                self.reject(Some(publisher), Some(&identity), refusal.code());
                 return Ok(());
             }
         };
@@ -211,48 +214,48 @@ impl<'a> Importing<'a> {
             entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
             expected,
         };
-        let part = own.map_or(Import::Catalog { identity, update }, Import::Own);
-        self.lot.push((part, pending));
-        self.lot_bytes += bytes;
-        if self.lot_bytes >= LOT_BYTES || self.lot.len() >= LOT_CATALOGS {
-            self.hand_on()?;
+        let part = own.map_or(ImportPart::Catalog { identity, update }, ImportPart::Own);
+        self.batch.push((part, pending));
+        self.batch_bytes += bytes;
+        if self.batch_bytes >= BATCH_BYTES || self.batch.len() >= BATCH_CATALOGS {
+            self.flush()?;
         }
         Ok(())
     }
 
-    fn hand_on(&mut self) -> Result<(), Failure> {
-        let (lot, pending): (Vec<_>, Vec<_>) = self.lot.drain(..).unzip();
-        self.lot_bytes = 0;
-        if lot.is_empty() {
+    fn flush(&mut self) -> Result<(), Failure> {
+        let (batch, pending): (Vec<_>, Vec<_>) = self.batch.drain(..).unzip();
+        self.batch_bytes = 0;
+        if batch.is_empty() {
             return Ok(());
         }
-        let outcomes = match &mut self.deliver {
-            Some(deliver) => deliver(lot)?,
+        let outcomes = match &mut self.store_batch {
+            Some(store_batch) => store_batch(batch)?,
             None => pending.iter().map(|part| part.expected.clone()).collect(),
         };
         for (part, outcome) in pending.into_iter().zip(outcomes) {
             match outcome {
-                Imported::Stored(head) => {
+                ImportOutcome::Stored(head) => {
                     self.data.catalogs.stored += 1;
                     self.data.entries += part.entries;
                     let stored = summary::stored(&part.identity, self.membership, &head);
                     self.data.stored.push(stored);
                 }
-                Imported::Held => self.data.catalogs.held += 1,
-                Imported::Refused(code) => {
-                    self.refuse(Some(part.identity.publisher()), Some(&part.identity), code);
+                ImportOutcome::AlreadyStored => self.data.catalogs.held += 1,
+                ImportOutcome::Rejected(code) => {
+                    self.reject(Some(part.identity.publisher()), Some(&part.identity), code);
                 }
             }
         }
         Ok(())
     }
 
-    fn refuse(&mut self, id: Option<PublisherId>, identity: Option<&Identity>, reason: &str) {
+    fn reject(&mut self, id: Option<PublisherId>, identity: Option<&Identity>, reason: &str) {
         tracing::warn!(
             event = "import_refused",
             publisher = id.map(|id| id.to_string()).unwrap_or_default(),
             reason,
-            "a catalog of a bundle was not taken"
+            "rejected a catalog from a bundle"
         );
         self.data.catalogs.refused += 1;
         let refused = summary::refused(id, identity, self.membership, reason);
@@ -264,10 +267,10 @@ fn open_failure(error: OpenError) -> Failure {
     match error {
         OpenError::NotABundle => Failure::new(ErrorCode::ImportInvalid).detail("bundle"),
         OpenError::NewerVersion => Failure::new(ErrorCode::ImportInvalid).detail("bundle_newer"),
-        OpenError::Source(error) => chunks::failure_of(error, "reading the bundle"),
+        OpenError::Source(error) => chunks::into_failure(error, "reading the bundle"),
     }
 }
 
 fn source_failure(error: ReadError) -> Failure {
-    chunks::failure_of(error.0, "reading the bundle")
+    chunks::into_failure(error.0, "reading the bundle")
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{ImportOld, ImportRefused, ImportStored, Publisher};
+use kreisnetz_api::{OutdatedCatalog, Publisher, RejectedCatalog, StoredCatalog};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_identity::{Identity, PublisherId};
 
@@ -13,8 +13,8 @@ pub(super) fn stored(
     identity: &Identity,
     membership: &MembershipView,
     head: &Head,
-) -> ImportStored {
-    ImportStored {
+) -> StoredCatalog {
+    StoredCatalog {
         publisher: publisher(identity, membership),
         seq: head.seq,
     }
@@ -25,8 +25,8 @@ pub(super) fn old(
     membership: &MembershipView,
     offered: Position,
     held: Position,
-) -> ImportOld {
-    ImportOld {
+) -> OutdatedCatalog {
+    OutdatedCatalog {
         publisher: publisher(identity, membership),
         epoch: offered.epoch,
         seq: offered.seq,
@@ -40,8 +40,8 @@ pub(super) fn refused(
     identity: Option<&Identity>,
     membership: &MembershipView,
     reason: &str,
-) -> ImportRefused {
-    ImportRefused {
+) -> RejectedCatalog {
+    RejectedCatalog {
         publisher: identity.map(|identity| publisher(identity, membership)),
         id: id.map(|id| id.to_string()),
         reason: reason.to_owned(),

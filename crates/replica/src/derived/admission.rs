@@ -61,8 +61,8 @@ impl Derived {
         let mut register = Register::new(charter);
         register.set_policy(policy);
         for (id, known) in &self.publishers {
-            register.set_identity(*id, Profile::of(&known.identity));
-            register.set_vouches(*id, self.vouches.of(id).map(|(_, vouch)| *vouch));
+            register.set_identity(*id, Profile::from_identity(&known.identity));
+            register.set_vouches(*id, self.vouches.by_author(id).map(|(_, vouch)| *vouch));
         }
         register
     }

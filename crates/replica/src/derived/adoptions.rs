@@ -32,10 +32,10 @@ pub struct Adoption {
     /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
     pub modified: Option<Date>,
     /// The adopted entry as named in the reference. After a merger or an identity change, the
-    /// reference resolves to a different entry, and the ledger indexes the adoption under that one.
-    pub named: Subject,
+    /// reference resolves to a different entry, and the adoption is indexed under that one.
+    pub target: Subject,
     /// The AGS given in the reference.
-    pub named_ags: Option<Ags>,
+    pub target_ags: Option<Ags>,
     /// Sequence number of the provider's head that contained the adopted entry.
     pub about_seq: u64,
     /// Digest of the adopted entry.
@@ -59,7 +59,7 @@ pub enum AdoptionClass {
     /// In operation, but not confirmed within 12 months.
     Unconfirmed,
     /// Any stage from initial interest to rollout.
-    OnTheWay,
+    InProgress,
     /// No longer in use.
     Ended,
 }
@@ -68,7 +68,7 @@ impl Adoption {
     /// Extracts the adoption and its subject from an entry. Returns `None` if the entry is not an
     /// adoption, or if it refers to one of `adopter`'s own entries.
     #[must_use]
-    pub fn of(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
+    pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
         let about = view.about();
         if about.publisher() == adopter {
@@ -83,15 +83,15 @@ impl Adoption {
             slug: entry.slug().clone(),
             rev,
             modified: entry.modified(),
-            named: (about.publisher(), about.slug().clone()),
-            named_ags: about.ags(),
+            target: (about.publisher(), about.slug().clone()),
+            target_ags: about.ags(),
             about_seq: about.seq(),
             about_digest: about.digest(),
             version: view.version().map(str::to_owned),
             stage: view.stage().to_owned(),
             since,
             confirmed_on: view.confirmed_on(),
-            effort: Effort::of_adoption(&view),
+            effort: Effort::from_adoption(&view),
         };
         Some(((about.publisher(), about.slug().clone()), adoption))
     }
@@ -105,8 +105,8 @@ impl Adoption {
     /// sequence number it refers to is at least that of the recall.
     #[must_use]
     pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
-        let began = day_of(Timestamp::from_seconds(recall.epoch));
-        let may_be_current = self.about_seq < recall.seq && self.modified >= Some(began);
+        let epoch_start = day_of(Timestamp::from_seconds(recall.epoch));
+        let may_be_current = self.about_seq < recall.seq && self.modified >= Some(epoch_start);
         (may_be_current, self.about_seq, self.about_digest)
     }
 
@@ -122,21 +122,21 @@ impl Adoption {
             "operation" if self.confirmed_on.is_some_and(is_fresh) => AdoptionClass::Confirmed,
             "operation" => AdoptionClass::Unconfirmed,
             "ended" => AdoptionClass::Ended,
-            _ => AdoptionClass::OnTheWay,
+            _ => AdoptionClass::InProgress,
         }
     }
 }
 
 /// All live adoptions, indexed by adopted entry.
 #[derive(Clone, Debug, Default)]
-pub struct Ledger {
+pub struct AdoptionIndex {
     by_subject: BTreeMap<Subject, Vec<Adoption>>,
     by_entry: BTreeMap<Subject, Subject>,
 }
 
-impl Ledger {
+impl AdoptionIndex {
     /// Inserts or replaces an adoption. Returns the subjects whose adopters changed.
-    pub fn put(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
+    pub fn insert(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
         let entry = (adoption.adopter, adoption.slug.clone());
         let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
         self.by_subject
@@ -172,7 +172,7 @@ impl Ledger {
     /// Returns the adoptions of `subject`, keeping only the most recently changed one per
     /// publisher.
     #[must_use]
-    pub fn of(&self, subject: &Subject) -> Vec<&Adoption> {
+    pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
         for adoption in self.by_subject.get(subject).into_iter().flatten() {
             let known = newest.entry(adoption.adopter).or_insert(adoption);
@@ -187,13 +187,13 @@ impl Ledger {
 
     /// Returns the subject of an adoption entry.
     #[must_use]
-    pub fn about(&self, adoption: &Subject) -> Option<&Subject> {
+    pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)
     }
 
     /// Whether `entry` is a live adoption.
     #[must_use]
-    pub fn knows(&self, entry: &Subject) -> bool {
+    pub fn contains(&self, entry: &Subject) -> bool {
         self.by_entry.contains_key(entry)
     }
 
@@ -203,16 +203,16 @@ impl Ledger {
     }
 
     /// Returns a publisher's adoptions with their subjects, ordered by adoption slug.
-    pub fn by(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
+    pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.by_entry
             .iter()
-            .filter(move |((who, _), _)| *who == adopter)
-            .filter_map(|((who, slug), subject)| {
+            .filter(move |((author, _), _)| *author == adopter)
+            .filter_map(|((author, slug), subject)| {
                 let adoption = self
                     .by_subject
                     .get(subject)?
                     .iter()
-                    .find(|adoption| adoption.adopter == *who && adoption.slug == *slug)?;
+                    .find(|adoption| adoption.adopter == *author && adoption.slug == *slug)?;
                 Some((subject, adoption))
             })
     }
@@ -239,8 +239,8 @@ mod tests {
             rev,
             modified: None,
             version: None,
-            named: kuubu(),
-            named_ags: None,
+            target: kuubu(),
+            target_ags: None,
             about_seq: 1,
             about_digest: Digest::default(),
             stage: stage.to_owned(),
@@ -276,43 +276,43 @@ mod tests {
 
     #[test]
     fn latest_adoption_per_county_wins() {
-        let mut ledger = Ledger::default();
-        ledger.put(kuubu(), adoption("a", 3, "rollout"));
-        ledger.put(kuubu(), adoption("b", 5, "ended"));
-        let stages: Vec<_> = ledger
-            .of(&kuubu())
+        let mut index = AdoptionIndex::default();
+        index.insert(kuubu(), adoption("a", 3, "rollout"));
+        index.insert(kuubu(), adoption("b", 5, "ended"));
+        let stages: Vec<_> = index
+            .for_subject(&kuubu())
             .iter()
             .map(|adoption| adoption.stage.as_str())
             .collect();
         assert_eq!(stages, ["ended"]);
-        ledger.remove(&(COESFELD, "b".parse().unwrap()));
-        assert_eq!(ledger.of(&kuubu())[0].stage, "rollout");
+        index.remove(&(COESFELD, "b".parse().unwrap()));
+        assert_eq!(index.for_subject(&kuubu())[0].stage, "rollout");
     }
 
     #[test]
     fn modified_date_breaks_rev_ties() {
-        let mut ledger = Ledger::default();
+        let mut index = AdoptionIndex::default();
         for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
             let mut adoption = adoption(slug, 1, "rollout");
             adoption.modified = Some(date(2026, 1, day));
-            ledger.put(kuubu(), adoption);
+            index.insert(kuubu(), adoption);
         }
-        assert_eq!(ledger.of(&kuubu())[0].slug.as_str(), "b");
+        assert_eq!(index.for_subject(&kuubu())[0].slug.as_str(), "b");
     }
 
     #[test]
     fn retargeted_adoption_leaves_old_subject() {
-        let mut ledger = Ledger::default();
+        let mut index = AdoptionIndex::default();
         let other = (UELZEN, "marktplatz".parse().unwrap());
-        ledger.put(kuubu(), adoption("a", 3, "rollout"));
+        index.insert(kuubu(), adoption("a", 3, "rollout"));
         assert_eq!(
-            ledger.put(other.clone(), adoption("a", 4, "rollout")),
+            index.insert(other.clone(), adoption("a", 4, "rollout")),
             [kuubu(), other.clone()]
         );
-        assert!(ledger.of(&kuubu()).is_empty());
+        assert!(index.for_subject(&kuubu()).is_empty());
         assert_eq!(
-            ledger
-                .by(COESFELD)
+            index
+                .by_adopter(COESFELD)
                 .map(|(subject, _)| subject.clone())
                 .collect::<Vec<_>>(),
             [other]
@@ -332,7 +332,7 @@ mod tests {
         );
         assert_eq!(
             adoption("a", 1, "interest").class(date(2026, 11, 23)),
-            AdoptionClass::OnTheWay
+            AdoptionClass::InProgress
         );
     }
 }

@@ -25,7 +25,7 @@ pub struct Audit {
 }
 
 impl Audit {
-    pub fn after(previous: Option<&Self>, holders: BTreeSet<PublisherId>, at: Timestamp) -> Self {
+    pub fn new(previous: Option<&Self>, holders: BTreeSet<PublisherId>, at: Timestamp) -> Self {
         let began = previous.and_then(|previous| previous.low_since);
         let low_since = (holders.len() < COPIES_MIN).then(|| began.unwrap_or(at).min(at));
         Self {
@@ -47,7 +47,10 @@ impl Audit {
         membership: &MembershipView,
         now: Timestamp,
     ) -> Option<usize> {
-        let members = self.holders.iter().filter(|id| membership.is_searched(id));
+        let members = self
+            .holders
+            .iter()
+            .filter(|id| membership.is_member_or_own(id));
         let distinct: BTreeSet<_> = members
             .map(|id| {
                 let ags = derived.publisher(id).and_then(|known| known.identity.ags());
@@ -72,7 +75,7 @@ pub fn encode(audits: &Audits) -> Vec<u8> {
 
 /// Reads the stored audits. Unreadable records are treated as missing, so those audits run again.
 pub fn read(reader: &Reader, publisher: &PublisherId) -> Audits {
-    let bytes = reader.memory(&key(publisher)).ok().flatten();
+    let bytes = reader.peer_state(&key(publisher)).ok().flatten();
     let list: Option<Vec<(Digest, Audit)>> =
         bytes.and_then(|bytes| kreisnetz_canonical::decode(&bytes, bytes.len()).ok());
     list.into_iter().flatten().collect()

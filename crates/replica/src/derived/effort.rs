@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use kreisnetz_api::{Amount, Costs, MissingCosts, Sureness, UnitPrice};
+use kreisnetz_api::{Amount, CostConfidence, Costs, MissingCosts, UnitPrice};
 use kreisnetz_entries::entry::{AdoptionView, Cost};
 
 const ONE_OFF: &str = "one-off";
@@ -27,8 +27,8 @@ impl Effort {
     /// invoice are not added up. Among equally certain recurring lines, only the latest year
     /// counts.
     #[must_use]
-    pub fn of(costs: &[Cost<'_>], days: Option<u64>) -> Self {
-        let lines: Vec<Line<'_>> = costs.iter().filter_map(Line::of).collect();
+    pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
+        let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
         let total = |basis: &str| {
             lines
                 .iter()
@@ -49,7 +49,7 @@ impl Effort {
     /// Computes an adopter's costs. The latest invoiced year replaces all recurring costs of
     /// earlier years, regardless of item name.
     #[must_use]
-    pub fn of_adoption(adoption: &AdoptionView<'_>) -> Self {
+    pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
         let is_yearly = |cost: &Cost<'_>| cost.basis() != Some(ONE_OFF);
         let billed = costs
@@ -58,7 +58,7 @@ impl Effort {
             .filter_map(Cost::year)
             .max();
         costs.retain(|cost| !is_yearly(cost) || cost.year() >= billed);
-        Self::of(&costs, adoption.effort_days())
+        Self::from_costs(&costs, adoption.effort_days())
     }
 
     /// Returns the one-off costs in cents.
@@ -83,15 +83,15 @@ impl Effort {
         let scaled = per_inhabitant
             .zip(population)
             .map(|(price, people)| rounded(times(price, people), EURO));
-        let lacks_units =
+        let missing_units =
             per_user.or(per_site).is_some() || (per_inhabitant.is_some() && population.is_none());
         let mut missing = MissingCosts {
-            units: lacks_units,
+            units: missing_units,
             ..MissingCosts::default()
         };
         let year = sum([self.year, scaled], missing);
         missing.once = self.once.is_none();
-        missing.year = year.is_none() && !lacks_units;
+        missing.year = year.is_none() && !missing_units;
         let five_years = sum([self.once, year.map(|year| times(year, 5))], missing);
         let unit_prices = PER_UNIT
             .into_iter()
@@ -112,7 +112,7 @@ impl Effort {
     }
 }
 
-struct Line<'a> {
+struct CostLine<'a> {
     /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
     item: String,
     basis: &'a str,
@@ -121,13 +121,13 @@ struct Line<'a> {
     amount: Amount,
 }
 
-impl<'a> Line<'a> {
-    fn of(cost: &Cost<'a>) -> Option<Self> {
+impl<'a> CostLine<'a> {
+    fn from_cost(cost: &Cost<'a>) -> Option<Self> {
         let (basis, year) = (cost.basis()?, cost.year()?);
         let sureness = match cost.confidence()? {
-            "actual" => Sureness::Settled,
-            "offer" => Sureness::Offer,
-            _ => Sureness::Estimated,
+            "actual" => CostConfidence::Settled,
+            "offer" => CostConfidence::Offer,
+            _ => CostConfidence::Estimated,
         };
         let (_, what) = cost.what()?.best("de")?;
         Some(Self {
@@ -161,9 +161,9 @@ fn sum(parts: [Option<Amount>; 2], missing: MissingCosts) -> Option<Amount> {
 fn plus(a: Amount, b: Amount) -> Amount {
     Amount {
         cents: a.cents.saturating_add(b.cents),
-        sureness: a.sureness.and(b.sureness),
+        sureness: a.sureness.combine(b.sureness),
         at_least: a.at_least || b.at_least,
-        missing: a.missing.or(b.missing),
+        missing: a.missing.union(b.missing),
     }
 }
 

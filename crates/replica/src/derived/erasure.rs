@@ -38,7 +38,7 @@ impl MembershipView {
     /// Returns the member that replaces a non-member: the only member with the same AGS. Its
     /// erasures and blocks also apply to the non-member's entries with the same slugs.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
-        if self.is_searched(publisher) {
+        if self.is_member_or_own(publisher) {
             return None;
         }
         match self
@@ -85,7 +85,7 @@ impl MembershipView {
     pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
         if self.blocks_catalog(&subject.0) {
             let publisher = name.split('/').next().unwrap_or(name);
-            Err(self.refusal(&subject.0, publisher))
+            Err(self.admission_failure(&subject.0, publisher))
         } else if self.blocks(subject) {
             Err(Failure::new(ErrorCode::Blocked)
                 .detail("entry")

@@ -23,8 +23,8 @@ pub fn evidence(
     subject: &Subject,
     confirmed: u64,
 ) -> Vec<&'static str> {
-    let judged = derived.judged(subject, membership);
-    let is = |kind: Kind, state: &str, independent: bool| {
+    let judged = derived.counted_judgements(subject, membership);
+    let has_judgement = |kind: Kind, state: &str, independent: bool| {
         judged.iter().any(|(_, judgement)| {
             judgement.kind == kind
                 && judgement.state.as_deref() == Some(state)
@@ -33,12 +33,12 @@ pub fn evidence(
     };
     let found = [
         (derived.is_operated(subject), OPERATED),
-        (is(Kind::Pilot, "completed", false), PILOTED),
+        (has_judgement(Kind::Pilot, "completed", false), PILOTED),
         (confirmed > 0, ADOPTED),
-        (is(Kind::Evaluation, "final", true), EVALUATED),
+        (has_judgement(Kind::Evaluation, "final", true), EVALUATED),
     ];
     found
         .into_iter()
-        .filter_map(|(holds, name)| holds.then_some(name))
+        .filter_map(|(applies, name)| applies.then_some(name))
         .collect()
 }

@@ -22,7 +22,7 @@ pub enum Client {
 }
 
 impl Client {
-    fn of(view: &EvaluationView<'_>) -> Option<Self> {
+    fn from_evaluation(view: &EvaluationView<'_>) -> Option<Self> {
         let named = || {
             view.commissioned_by_name()
                 .map(|name| Self::Named(name.to_owned()))
@@ -62,7 +62,7 @@ impl Judgement {
     /// Extracts the judgement from an entry. Returns `None` for other kinds, and for a service that
     /// is not in operation or uses none of its author's assets.
     #[must_use]
-    pub fn of(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
+    pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
         let reply_to = feedback.and_then(|view| view.reply_to());
         let is_reply = reply_to.is_some();
@@ -81,7 +81,7 @@ impl Judgement {
             kind,
             state: entry.state().map(str::to_owned),
             audience: feedback.and_then(|view| view.audience()).map(str::to_owned),
-            client: evaluation.and_then(|view| Client::of(&view)),
+            client: evaluation.and_then(|view| Client::from_evaluation(&view)),
             about: pins.iter().map(subject).collect(),
             pins,
             is_reply,
@@ -118,7 +118,7 @@ pub struct Judgements {
 
 impl Judgements {
     /// Inserts or replaces a judgement. Returns the affected subjects.
-    pub fn put(&mut self, judgement: Judgement) -> Vec<Subject> {
+    pub fn insert(&mut self, judgement: Judgement) -> Vec<Subject> {
         let entry = judgement.entry();
         let mut changed: BTreeSet<Subject> = self.remove(&entry).into_iter().collect();
         for subject in &judgement.about {
@@ -151,7 +151,7 @@ impl Judgements {
     /// Returns the judgements about `subject`. For feedback, keeps only the most recently changed
     /// one per publisher and audience.
     #[must_use]
-    pub fn of(&self, subject: &Subject) -> Vec<&Judgement> {
+    pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self
             .by_subject
             .get(subject)
@@ -186,7 +186,7 @@ impl Judgements {
     }
 
     /// Returns all judgements by `author`.
-    pub fn by(&self, author: PublisherId) -> impl Iterator<Item = &Judgement> {
+    pub fn by_author(&self, author: PublisherId) -> impl Iterator<Item = &Judgement> {
         self.by_entry
             .values()
             .filter(move |judgement| judgement.author == author)
@@ -229,11 +229,11 @@ mod tests {
     #[test]
     fn latest_feedback_per_audience_wins() {
         let mut judgements = Judgements::default();
-        judgements.put(feedback("a", 3, "volunteers"));
-        judgements.put(feedback("b", 5, "volunteers"));
-        judgements.put(feedback("c", 4, "staff"));
+        judgements.insert(feedback("a", 3, "volunteers"));
+        judgements.insert(feedback("b", 5, "volunteers"));
+        judgements.insert(feedback("c", 4, "staff"));
         let slugs: Vec<_> = judgements
-            .of(&kuubu())
+            .for_subject(&kuubu())
             .iter()
             .map(|it| it.slug.to_string())
             .collect();
@@ -243,23 +243,23 @@ mod tests {
             [kuubu()]
         );
         assert_eq!(
-            judgements.of(&kuubu()).len(),
+            judgements.for_subject(&kuubu()).len(),
             2,
-            "the earlier one speaks again"
+            "the earlier feedback counts again"
         );
     }
 
     #[test]
     fn retargeted_judgement_leaves_old_subject() {
         let mut judgements = Judgements::default();
-        judgements.put(feedback("a", 3, "volunteers"));
+        judgements.insert(feedback("a", 3, "volunteers"));
         let other: Subject = (UELZEN, "marktplatz".parse().unwrap());
-        let turned = Judgement {
+        let retargeted = Judgement {
             about: vec![other.clone()],
             ..feedback("a", 4, "volunteers")
         };
-        assert_eq!(judgements.put(turned), [kuubu(), other.clone()]);
-        assert!(judgements.of(&kuubu()).is_empty());
+        assert_eq!(judgements.insert(retargeted), [kuubu(), other.clone()]);
+        assert!(judgements.for_subject(&kuubu()).is_empty());
         assert_eq!(judgements.subjects().collect::<Vec<_>>(), [&other]);
     }
 }

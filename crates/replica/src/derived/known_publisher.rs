@@ -15,7 +15,7 @@ use kreisnetz_entries::naming::{Claim, short_id};
 use kreisnetz_entries::text;
 use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified};
 
-use super::{Postdated, Received};
+use super::{ArrivalTimes, Postdated};
 use kreisnetz_home::system::clock::day_of;
 
 /// Maximum number of heads whose dates are kept for one publisher.
@@ -42,7 +42,7 @@ pub struct KnownPublisher {
     /// Issue times of the most recent heads of the current epoch, by `seq`.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
     /// Arrival times of the heads received since startup.
-    pub received: Arc<Received>,
+    pub received: Arc<ArrivalTimes>,
     pub(crate) postdated: Option<Postdated>,
     /// Whether this publisher is a member that shares its AGS with another member.
     pub is_disputed: bool,
@@ -82,14 +82,14 @@ impl KnownPublisher {
         if issued.len() > ISSUED_MAX {
             issued.pop_first();
         }
-        Arc::make_mut(&mut self.received).note(head.position(), received_unix_ms);
+        Arc::make_mut(&mut self.received).record(head.position(), received_unix_ms);
         self.head = Some(head);
     }
 
     /// Records a conflict if it belongs to the current epoch and takes precedence over the known
     /// one.
     pub fn set_conflict(&mut self, conflict: Conflict) {
-        let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.replaces(known));
+        let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
             self.conflict = Some(Arc::new(conflict));
         }
@@ -106,11 +106,11 @@ impl KnownPublisher {
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
             .as_ref()
-            .map(|head| self.corrected(head.seq, head.issued))
+            .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
     /// Returns `claimed`, or the time of receipt if head `seq` was postdated.
-    pub fn corrected(&self, seq: u64, claimed: Timestamp) -> Timestamp {
+    pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
             postdated.correct(epoch, seq, claimed)
@@ -140,7 +140,7 @@ impl KnownPublisher {
     /// Returns the claims made in the publisher's inception.
     #[must_use]
     pub fn claim(&self) -> Claim<'_> {
-        Claim::of(&self.identity)
+        Claim::from_identity(&self.identity)
     }
 
     /// Returns the slug for human-readable references.
@@ -185,18 +185,18 @@ impl KnownPublisher {
     /// Returns the name to display. See [`Claim::name`].
     #[must_use]
     pub fn name(&self) -> Cow<'_, str> {
-        self.marked(self.claim().name()).into()
+        self.with_dispute_marker(self.claim().name()).into()
     }
 
     /// Returns the name with a county's designation. See [`Claim::full_name`].
     #[must_use]
     pub fn full_name(&self) -> String {
-        self.marked(self.claim().full_name())
+        self.with_dispute_marker(self.claim().full_name())
     }
 
     /// Appends the dispute marker if the publisher is disputed. The marker is part of the name so
     /// that no output can omit it. It is bilingual because names are not translated.
-    fn marked(&self, name: String) -> String {
+    fn with_dispute_marker(&self, name: String) -> String {
         if !self.is_disputed {
             return name;
         }
@@ -207,9 +207,9 @@ impl KnownPublisher {
     /// Whether `name` matches this publisher's slug, self-chosen name or official name, optionally
     /// with a prefix such as "Landkreis".
     #[must_use]
-    pub fn is_named(&self, name: &str) -> bool {
-        let wanted = text::slug_of(name);
-        let bare = wanted
+    pub fn matches_name(&self, name: &str) -> bool {
+        let input = text::slugify(name);
+        let bare = input
             .split_once('-')
             .filter(|(office, _)| OFFICES.contains(office))
             .map(|(_, county)| county);
@@ -220,8 +220,8 @@ impl KnownPublisher {
             claim.full_name(),
             self.stable_slug(),
         ];
-        (names.iter().map(|name| text::slug_of(name)))
-            .any(|own| own == wanted || bare == Some(own.as_str()))
+        (names.iter().map(|name| text::slugify(name)))
+            .any(|own| own == input || bare == Some(own.as_str()))
     }
 
     /// Returns when an entry last changed: the issue time of head `rev`, or else the date stated in
@@ -230,7 +230,7 @@ impl KnownPublisher {
     /// A recovery resets every entry to `rev` 1 even if it is unchanged, so the stated date takes
     /// precedence in that case.
     #[must_use]
-    pub fn updated(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
+    pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
             let day = entry?.modified()?.to_zoned(TimeZone::UTC).ok()?;
             u64::try_from(day.timestamp().as_second())
@@ -243,7 +243,7 @@ impl KnownPublisher {
             .filter(|_| !is_recovered)
             .or_else(stated)
             .or(signed)
-            .map(|claimed| self.corrected(rev, claimed))
+            .map(|claimed| self.corrected_time(rev, claimed))
             .or_else(|| self.last_signed())
             .unwrap_or_default()
     }
@@ -277,6 +277,6 @@ impl KnownPublisher {
     /// Returns the publisher's frontier item, if it has a head.
     #[must_use]
     pub fn frontier_item(&self) -> Option<FrontierItem> {
-        self.head.as_ref().map(FrontierItem::of)
+        self.head.as_ref().map(FrontierItem::from_head)
     }
 }

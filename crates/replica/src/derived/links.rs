@@ -2,20 +2,20 @@
 //! an explicit reference.
 
 use kreisnetz_entries::entry::AssetView;
-use kreisnetz_interop::publiccode::place;
+use kreisnetz_interop::publiccode::normalise_url;
 
 use super::Subject;
 
 /// Returns all link keys of an asset.
-pub fn of(asset: &AssetView<'_>) -> Vec<String> {
+pub fn asset_keys(asset: &AssetView<'_>) -> Vec<String> {
     let named = asset
         .same_as()
         .into_iter()
-        .map(|to| claiming(&(to.publisher(), to.slug().clone())));
-    let addresses = asset.same_as_urls().into_iter().filter_map(claiming_source);
+        .map(|to| same_as_key(&(to.publisher(), to.slug().clone())));
+    let addresses = asset.same_as_urls().into_iter().filter_map(same_as_url_key);
     asset
         .repository()
-        .and_then(source)
+        .and_then(source_key)
         .into_iter()
         .chain(named)
         .chain(addresses)
@@ -23,58 +23,58 @@ pub fn of(asset: &AssetView<'_>) -> Vec<String> {
 }
 
 /// Returns the key for assets whose source code is at `url`.
-pub fn source(url: &str) -> Option<String> {
-    address(url).map(|address| format!("source {address}"))
+pub fn source_key(url: &str) -> Option<String> {
+    repository_url(url).map(|address| format!("source {address}"))
 }
 
 /// Returns the key for assets that declare themselves the same as this entry.
-pub fn claiming((publisher, slug): &Subject) -> String {
+pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
 /// Returns the key for entries funded by this programme.
-pub(crate) fn funded_by((publisher, slug): &Subject) -> String {
+pub(crate) fn funding_key((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
 /// Returns the key for assets that declare themselves the same as the project at `url`.
-pub fn claiming_source(url: &str) -> Option<String> {
-    address(url).map(|address| format!("same {address}"))
+pub fn same_as_url_key(url: &str) -> Option<String> {
+    repository_url(url).map(|address| format!("same {address}"))
 }
 
 /// Normalises a repository URL. Returns `None` for a bare host, which does not identify a project.
-fn address(url: &str) -> Option<String> {
-    Some(place(url)).filter(|place| place.contains('/'))
+fn repository_url(url: &str) -> Option<String> {
+    Some(normalise_url(url)).filter(|place| place.contains('/'))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::address;
+    use super::repository_url;
 
     #[test]
     fn normalises_repository_urls() {
-        let written = [
+        let urls = [
             "https://gitlab.opencode.de/uelzen/kuubu",
             "http://gitlab.opencode.de/uelzen/kuubu/",
             "https://GitLab.openCode.de/uelzen/kuubu.git",
             "https://gitlab.opencode.de/uelzen/kuubu.git/#readme",
         ];
-        for url in written {
+        for url in urls {
             assert_eq!(
-                address(url).as_deref(),
+                repository_url(url).as_deref(),
                 Some("gitlab.opencode.de/uelzen/kuubu"),
                 "{url}"
             );
         }
         assert_ne!(
-            address("https://gitlab.opencode.de/uelzen/Kuubu"),
-            address(written[0]),
-            "paths are told apart by their letters"
+            repository_url("https://gitlab.opencode.de/uelzen/Kuubu"),
+            repository_url(urls[0]),
+            "paths are case-sensitive"
         );
         assert_eq!(
-            address("https://gitlab.opencode.de/"),
+            repository_url("https://gitlab.opencode.de/"),
             None,
-            "a host is no repository"
+            "a bare host is not a repository"
         );
     }
 }

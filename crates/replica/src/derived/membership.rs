@@ -39,14 +39,14 @@ impl MembershipView {
 
     /// Returns the initial view, based only on the charter.
     #[must_use]
-    pub fn founded(own: PublisherId, charter: Arc<Chain>) -> Self {
+    pub fn from_charter(own: PublisherId, charter: Arc<Chain>) -> Self {
         let register = Arc::new(Register::new(&charter));
         Self::new(own, charter, register)
     }
 
-    /// Whether a publisher's catalog is included in searches. True for members and for ourselves.
+    /// Whether a publisher is a member or our own. Only these catalogs are included in searches.
     #[must_use]
-    pub fn is_searched(&self, id: &PublisherId) -> bool {
+    pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
     }
 
@@ -59,7 +59,7 @@ impl MembershipView {
     /// Returns the error for a blocked or unadmitted publisher. `slug` is the name shown in the
     /// error.
     #[must_use]
-    pub fn refusal(&self, id: &PublisherId, slug: &str) -> Failure {
+    pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
         let failure = if self.charter.blocked.contains(id) {
             Failure::new(ErrorCode::Blocked).detail("charter")
         } else if self.is_blocked(id) {
@@ -75,7 +75,7 @@ impl MembershipView {
     /// poll `status`.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
-            .get_or_init(|| self.register.sole_supports(&self.own))
+            .get_or_init(|| self.register.critical_vouchers(&self.own))
     }
 
     /// Converts a publisher to its API representation.

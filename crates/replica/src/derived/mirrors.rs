@@ -9,7 +9,7 @@ use kreisnetz_catalog::SILENT_AFTER_SECONDS;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_store::Reader;
 
-use super::follow::conforming;
+use super::update::readable_entry;
 use super::{Derived, MembershipView, Repository, Subject};
 use kreisnetz_home::system::clock::day_of;
 
@@ -22,17 +22,17 @@ pub fn superseded_by(
     membership: &MembershipView,
     today: Date,
 ) -> Result<Option<Subject>, Failure> {
-    let Some(repository) = Repository::of(mirror) else {
+    let Some(repository) = Repository::from_entry(mirror) else {
         return Ok(None);
     };
     let mut originals = Vec::new();
-    for subject in derived.originals.naming(repository) {
-        if membership.is_searched(&subject.0)
+    for subject in derived.originals.entries_for(repository) {
+        if membership.is_member_or_own(&subject.0)
             && let Some(known) = derived.publisher(&subject.0)
             && known
                 .last_signed()
                 .is_some_and(|signed| day_of(signed.plus(SILENT_AFTER_SECONDS)) > today)
-            && let Some((_, entry)) = conforming(known, &subject, reader)?
+            && let Some((_, entry)) = readable_entry(known, &subject, reader)?
         {
             originals.push((entry.issued(), subject));
         }

@@ -12,7 +12,7 @@ use super::{Derived, KnownPublisher, MembershipView};
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum NamingError {
     /// No publisher matches.
-    #[error("no publisher is called so")]
+    #[error("no publisher has this name")]
     Unknown {
         /// The most similar slug in the official county list.
         nearest: Option<String>,
@@ -21,7 +21,7 @@ pub enum NamingError {
     #[error("the county {slug} has no catalog here")]
     NoCatalog { slug: String },
     /// Several publishers match.
-    #[error("several publishers are called so")]
+    #[error("several publishers have this name")]
     Ambiguous {
         /// One name per matching publisher, in a form that [`MembershipView::resolve`] accepts.
         slugs: Vec<String>,
@@ -31,7 +31,7 @@ pub enum NamingError {
 impl NamingError {
     /// Builds an `Ambiguous` error that lists the candidates in the shortest form that
     /// distinguishes them.
-    pub fn among<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
+    pub fn ambiguous<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
         let forms: [fn(&KnownPublisher) -> String; 2] =
             [KnownPublisher::slug, KnownPublisher::slug_with_id];
         let slugs = (forms.into_iter())
@@ -65,12 +65,12 @@ impl MembershipView {
         {
             return Ok((*id, known));
         }
-        let (ags, slug) = (county::official_key(name), text::slug_of(name));
-        let found = self.preferred(derived, |known| {
+        let (ags, slug) = (county::parse_ags(name), text::slugify(name));
+        let found = self.find_preferring_members(derived, |known| {
             ags.is_some() && known.identity.ags() == ags || has_slug(known, &slug)
         });
         if !found.is_empty() {
-            return one_of(found);
+            return exactly_one(found);
         }
         match county::find(name) {
             Ok(county) => {
@@ -78,50 +78,50 @@ impl MembershipView {
                     known.identity.class() == Class::County
                         && known.identity.ags() == Some(county.ags())
                 };
-                let found = self.preferred(derived, claims);
+                let found = self.find_preferring_members(derived, claims);
                 if found.is_empty() {
                     Err(NamingError::NoCatalog {
                         slug: county.slug().to_owned(),
                     })
                 } else {
-                    one_of(found)
+                    exactly_one(found)
                 }
             }
             Err(CountyError::Ambiguous { slugs }) => Err(NamingError::Ambiguous {
                 slugs: slugs.into_iter().map(str::to_owned).collect(),
             }),
             Err(CountyError::NotFound { nearest }) => {
-                let found = self.preferred(derived, |known| {
-                    declares(derived, known, name) || known.claim().is_short_name(name)
+                let found = self.find_preferring_members(derived, |known| {
+                    declares_predecessor(derived, known, name) || known.claim().is_short_name(name)
                 });
                 if found.is_empty() {
                     Err(NamingError::Unknown {
                         nearest: nearest.map(str::to_owned),
                     })
                 } else {
-                    one_of(found)
+                    exactly_one(found)
                 }
             }
         }
     }
 
-    fn preferred<'d>(
+    fn find_preferring_members<'d>(
         &self,
         derived: &'d Derived,
-        is_meant: impl Fn(&KnownPublisher) -> bool,
+        predicate: impl Fn(&KnownPublisher) -> bool,
     ) -> Vec<(PublisherId, &'d KnownPublisher)> {
         let found: Vec<_> = derived
             .publishers
             .iter()
-            .filter(|(_, known)| is_meant(known))
+            .filter(|(_, known)| predicate(known))
             .map(|(id, known)| (*id, known))
             .collect();
-        let searched: Vec<_> = found
+        let members: Vec<_> = found
             .iter()
             .copied()
-            .filter(|(id, _)| self.is_searched(id))
+            .filter(|(id, _)| self.is_member_or_own(id))
             .collect();
-        if searched.is_empty() { found } else { searched }
+        if members.is_empty() { found } else { members }
     }
 }
 
@@ -132,17 +132,19 @@ fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
 
 /// Whether `known` declares the AGS `name` as a predecessor. Used to resolve an AGS that is not in
 /// the official list.
-fn declares(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
+fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
     let publisher = known.identity.publisher();
     let mut former = derived.succession.predecessors(&publisher);
-    county::official_key(name).is_some_and(|ags| former.any(|former| former == ags.county()))
+    county::parse_ags(name).is_some_and(|ags| former.any(|former| former == ags.county()))
 }
 
-fn one_of(
+fn exactly_one(
     mut found: Vec<(PublisherId, &KnownPublisher)>,
 ) -> Result<(PublisherId, &KnownPublisher), NamingError> {
     if found.len() > 1 {
-        return Err(NamingError::among(found.iter().map(|(_, known)| *known)));
+        return Err(NamingError::ambiguous(
+            found.iter().map(|(_, known)| *known),
+        ));
     }
     found.pop().ok_or(NamingError::Unknown { nearest: None })
 }

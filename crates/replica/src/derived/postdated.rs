@@ -7,7 +7,7 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use kreisnetz_home::system::clock::MADE;
+use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
@@ -23,10 +23,10 @@ pub(crate) struct Postdated {
 impl Postdated {
     /// Creates the record for a postdated head. Returns `None` if the head's date is plausible, or
     /// if the local clock is certainly wrong.
-    pub(crate) fn of(head: &Head, received: Timestamp) -> Option<Self> {
+    pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
-        (is_ahead && received >= MADE).then_some(Self {
+        (is_ahead && received >= EARLIEST_PLAUSIBLE).then_some(Self {
             epoch,
             seq,
             received,

@@ -20,8 +20,8 @@ pub fn in_use<'d>(
     subject: &Subject,
 ) -> Option<&'d Adoption> {
     derived
-        .ledger
-        .of(subject)
+        .adoptions
+        .for_subject(subject)
         .into_iter()
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }

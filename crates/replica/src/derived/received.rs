@@ -9,11 +9,11 @@ pub const RECEIVED_MAX: usize = 64;
 
 /// Times at which a publisher's most recent heads were stored, in Unix milliseconds.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Received(BTreeMap<Position, u64>);
+pub struct ArrivalTimes(BTreeMap<Position, u64>);
 
-impl Received {
+impl ArrivalTimes {
     /// Records when a head was stored. Evicts the lowest position if full.
-    pub fn note(&mut self, position: Position, unix_ms: u64) {
+    pub fn record(&mut self, position: Position, unix_ms: u64) {
         self.0.insert(position, unix_ms);
         if self.0.len() > RECEIVED_MAX {
             self.0.pop_first();
@@ -34,10 +34,10 @@ mod tests {
 
     #[test]
     fn evicts_oldest_head() {
-        let mut received = Received::default();
+        let mut received = ArrivalTimes::default();
         let at = |seq| Position { epoch: 1, seq };
         for seq in 1..=RECEIVED_MAX as u64 + 1 {
-            received.note(at(seq), 1_000 + seq);
+            received.record(at(seq), 1_000 + seq);
         }
         assert_eq!(
             (

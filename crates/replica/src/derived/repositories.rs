@@ -19,8 +19,8 @@ pub struct Repository(Digest);
 
 impl Repository {
     /// Returns `None` for a bare host. URLs are case-insensitive, as on GitHub and GitLab.
-    pub fn at(url: &str) -> Option<Self> {
-        links::source(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
+    pub fn from_url(url: &str) -> Option<Self> {
+        links::source_key(&url.to_lowercase()).map(|link| Self(Digest::of(link.as_bytes())))
     }
 
     /// Returns the digest of the normalised address.
@@ -28,17 +28,17 @@ impl Repository {
         self.0
     }
 
-    pub fn of(entry: &Entry) -> Option<Self> {
-        Self::at(entry.asset()?.repository()?)
+    pub fn from_entry(entry: &Entry) -> Option<Self> {
+        Self::from_url(entry.asset()?.repository()?)
     }
 }
 
 /// Maps between assets and repositories. Copy-on-write per catalog.
 #[derive(Clone, Debug, Default)]
-pub struct Repositories(BTreeMap<PublisherId, Arc<Catalog>>);
+pub struct Repositories(BTreeMap<PublisherId, Arc<CatalogRepositories>>);
 
 #[derive(Clone, Debug, Default)]
-struct Catalog {
+struct CatalogRepositories {
     by_slug: BTreeMap<Slug, Repository>,
     /// Sorted, so that all nodes consider the same entries.
     by_repository: BTreeMap<Repository, Vec<Slug>>,
@@ -47,7 +47,7 @@ struct Catalog {
 impl Repositories {
     /// Sets or clears the repository of an entry.
     pub(super) fn set(&mut self, subject: &Subject, repository: Option<Repository>) {
-        if self.of(subject) == repository {
+        if self.get(subject) == repository {
             return;
         }
         let (publisher, slug) = subject;
@@ -67,12 +67,12 @@ impl Repositories {
         }
     }
 
-    pub fn of(&self, (publisher, slug): &Subject) -> Option<Repository> {
+    pub fn get(&self, (publisher, slug): &Subject) -> Option<Repository> {
         self.0.get(publisher)?.by_slug.get(slug).copied()
     }
 
     /// Returns the entries that reference `repository`, up to the per-publisher limit.
-    pub fn naming(&self, repository: Repository) -> impl Iterator<Item = Subject> {
+    pub fn entries_for(&self, repository: Repository) -> impl Iterator<Item = Subject> {
         self.0.iter().flat_map(move |(publisher, catalog)| {
             let slugs = catalog.by_repository.get(&repository).into_iter().flatten();
             slugs

@@ -10,12 +10,12 @@ use kreisnetz_identity::{Ags, Class, PublisherId, Timestamp, Verified};
 
 use super::succession::Resolver;
 use super::{
-    Adoption, AdoptionClass, Client, Judgement, Judgements, KnownPublisher, Ledger, MembershipView,
-    Repositories, Subject, Succession, Vouches,
+    Adoption, AdoptionClass, AdoptionIndex, Client, Judgement, Judgements, KnownPublisher,
+    MembershipView, Repositories, Subject, Succession, Vouches,
 };
 
 /// Active members sign weekly, so a connected node always has a head younger than this.
-const IN_TOUCH_SECONDS: u64 = 9 * 24 * 60 * 60;
+const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 
 /// State derived from the store. Each change replaces the entire value, so readers see a consistent
 /// snapshot.
@@ -23,7 +23,7 @@ const IN_TOUCH_SECONDS: u64 = 9 * 24 * 60 * 60;
 pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
     /// All live adoptions.
-    pub ledger: Ledger,
+    pub adoptions: AdoptionIndex,
     /// All live judgements.
     pub judgements: Judgements,
     /// All live vouches.
@@ -33,7 +33,7 @@ pub struct Derived {
     /// All other live assets that have a repository, including invalid ones.
     pub originals: Repositories,
     /// Live entries that need a newer version of the program.
-    pub left_out: BTreeSet<Subject>,
+    pub unsupported: BTreeSet<Subject>,
     /// Predecessors, successors and `continues`.
     pub succession: Succession,
     /// Members' entries that have been continued by a successor's entry.
@@ -55,17 +55,13 @@ impl Derived {
     /// Returns the date of the newest head from any other member, if even that head is stale. In
     /// that case this node may have been offline and cannot tell which members are silent.
     #[must_use]
-    pub fn out_of_touch_since(
-        &self,
-        membership: &MembershipView,
-        now: Timestamp,
-    ) -> Option<Timestamp> {
+    pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
             .iter()
-            .filter(|(id, _)| **id != membership.own && membership.is_searched(id))
+            .filter(|(id, _)| **id != membership.own && membership.is_member_or_own(id))
             .filter_map(|(_, known)| known.last_signed())
             .max()
-            .filter(|newest| now.since(*newest) > IN_TOUCH_SECONDS)
+            .filter(|newest| now.since(*newest) > STALE_AFTER_SECONDS)
     }
 
     /// Returns the frontier items of all publishers except `own`, ordered by id. This is the input
@@ -79,13 +75,13 @@ impl Derived {
 
     /// Returns the mirrors that `original` may supersede.
     pub(crate) fn mirrors_of(&self, original: &Subject) -> impl Iterator<Item = Subject> {
-        let repository = self.originals.of(original).into_iter();
-        repository.flat_map(|repository| self.mirrors.naming(repository))
+        let repository = self.originals.get(original).into_iter();
+        repository.flat_map(|repository| self.mirrors.entries_for(repository))
     }
 
     /// Returns every AGS that is declared as a predecessor.
     #[must_use]
-    pub fn former_keys(&self) -> BTreeSet<Ags> {
+    pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
         publishers
             .flat_map(|publisher| self.succession.predecessors(publisher))
@@ -110,7 +106,7 @@ impl Derived {
 
     /// Like [`Self::resolve`], for an entry of a known publisher.
     #[must_use]
-    pub fn follow(&self, subject: &Subject) -> Subject {
+    pub fn resolve_subject(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
         (publisher, slug.clone())
     }
@@ -128,8 +124,8 @@ impl Derived {
     }
 
     /// Returns the targets of all `continues` fields, whether or not their publishers agree.
-    pub(crate) fn claimed(&self) -> impl Iterator<Item = Subject> {
-        self.succession.claims().map(|named| {
+    pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
+        self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
             (publisher, named.slug().clone())
         })
@@ -143,7 +139,9 @@ impl Derived {
 
     /// Re-resolves the subjects of all adoptions and judgements. Returns the entries to reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
-        let continued = self.claimed().filter(|entry| self.follow(entry) != *entry);
+        let continued = self
+            .continuation_targets()
+            .filter(|entry| self.resolve_subject(entry) != *entry);
         let continued: BTreeSet<Subject> = continued.collect();
         let changed = continued.symmetric_difference(&self.continued);
         let mut touched: Vec<Subject> = changed.cloned().collect();
@@ -151,7 +149,7 @@ impl Derived {
         // refers to are affected too.
         let mut about = Vec::new();
         for entry in &touched {
-            about.extend(self.ledger.about(entry).cloned());
+            about.extend(self.adoptions.subject_of(entry).cloned());
             let judgement = self.judgements.by_entry(entry).into_iter();
             about.extend(judgement.flat_map(|judgement| judgement.about.iter().cloned()));
         }
@@ -159,10 +157,10 @@ impl Derived {
         self.continued = continued;
 
         let resolver = self.resolver();
-        let adoptions = self.ledger.all().filter_map(|(filed, adoption)| {
-            let (publisher, slug) = &adoption.named;
-            let (publisher, slug) = resolver.resolve(*publisher, adoption.named_ags, slug);
-            ((publisher, slug) != (filed.0, &filed.1))
+        let adoptions = self.adoptions.all().filter_map(|(indexed, adoption)| {
+            let (publisher, slug) = &adoption.target;
+            let (publisher, slug) = resolver.resolve(*publisher, adoption.target_ags, slug);
+            ((publisher, slug) != (indexed.0, &indexed.1))
                 .then(|| ((publisher, slug.clone()), adoption.clone()))
         });
         let adoptions: Vec<_> = adoptions.collect();
@@ -176,11 +174,11 @@ impl Derived {
         let judgements: Vec<_> = judgements.collect();
         for (subject, adoption) in adoptions {
             touched.push((adoption.adopter, adoption.slug.clone()));
-            touched.extend(self.ledger.put(subject, adoption));
+            touched.extend(self.adoptions.insert(subject, adoption));
         }
         for judgement in judgements {
             touched.push(judgement.entry());
-            touched.extend(self.judgements.put(judgement));
+            touched.extend(self.judgements.insert(judgement));
         }
         touched
     }
@@ -191,7 +189,7 @@ impl Derived {
     /// municipality counts towards its county. Within a county, the strongest class wins; on a tie,
     /// the county's own adoption beats a municipality's.
     #[must_use]
-    pub fn counted(
+    pub fn counted_adoptions(
         &self,
         subject: &Subject,
         membership: &MembershipView,
@@ -200,8 +198,8 @@ impl Derived {
         let area = |known: &KnownPublisher| known.identity.ags().map(|ags| ags.county());
         let provider = self.publisher(&subject.0).and_then(area);
         let mut best: BTreeMap<Ags, (&KnownPublisher, &Adoption, AdoptionClass)> = BTreeMap::new();
-        for adoption in self.ledger.of(subject) {
-            if !membership.is_searched(&adoption.adopter)
+        for adoption in self.adoptions.for_subject(subject) {
+            if !membership.is_member_or_own(&adoption.adopter)
                 || self.is_continued(&(adoption.adopter, adoption.slug.clone()))
             {
                 continue;
@@ -209,17 +207,17 @@ impl Derived {
             let Some(known) = self.publisher(&adoption.adopter) else {
                 continue;
             };
-            let maker = self.publisher(&adoption.named.0).and_then(area);
-            let is_other = |county: &Ags| ![provider, maker].contains(&Some(*county));
+            let original_provider = self.publisher(&adoption.target.0).and_then(area);
+            let is_other = |county: &Ags| ![provider, original_provider].contains(&Some(*county));
             let Some(county) = area(known).filter(is_other) else {
                 continue;
             };
             let class = adoption.class(today);
-            let held = best.entry(county).or_insert((known, adoption, class));
-            let worth =
+            let current = best.entry(county).or_insert((known, adoption, class));
+            let rank =
                 |known: &KnownPublisher, class| (class, known.identity.class() != Class::County);
-            if worth(known, class) < worth(held.0, held.2) {
-                *held = (known, adoption, class);
+            if rank(known, class) < rank(current.0, current.2) {
+                *current = (known, adoption, class);
             }
         }
         best.into_values().collect()
@@ -228,21 +226,21 @@ impl Derived {
     /// Returns the judgements about `subject` by members and by this node's own county, with their
     /// authors. Excludes services and superseded judgements.
     #[must_use]
-    pub fn judged(
+    pub fn counted_judgements(
         &self,
         subject: &Subject,
         membership: &MembershipView,
     ) -> Vec<(&KnownPublisher, &Judgement)> {
         let counts = |judgement: &&Judgement| {
             let known = self.publisher(&judgement.author)?;
-            (membership.is_searched(&judgement.author)
+            (membership.is_member_or_own(&judgement.author)
                 && judgement.kind != Kind::Service
                 && !self.is_continued(&judgement.entry())
                 && judgement.state.as_deref() != Some("superseded"))
             .then_some(known)
         };
         self.judgements
-            .of(subject)
+            .for_subject(subject)
             .into_iter()
             .filter_map(|judgement| Some((counts(&judgement)?, judgement)))
             .collect()
@@ -252,7 +250,7 @@ impl Derived {
     #[must_use]
     pub fn is_operated(&self, subject: &Subject) -> bool {
         self.judgements
-            .of(subject)
+            .for_subject(subject)
             .into_iter()
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
@@ -270,10 +268,10 @@ impl Derived {
             }
             Some(Client::Named(name)) => self
                 .publisher(publisher)
-                .is_some_and(|known| known.is_named(name)),
+                .is_some_and(|known| known.matches_name(name)),
             None => false,
         };
-        let judges_itself = |publisher: &PublisherId| {
+        let is_involved = |publisher: &PublisherId| {
             *publisher == judgement.author
                 || is_client(publisher)
                 || own.is_some_and(|own| area(publisher) == Some(own))
@@ -283,6 +281,6 @@ impl Derived {
         let resolved = judgement.about.iter().map(|(publisher, _)| *publisher);
         !named
             .chain(resolved)
-            .any(|publisher| judges_itself(&publisher))
+            .any(|publisher| is_involved(&publisher))
     }
 }

@@ -28,7 +28,7 @@ pub(super) struct Lineage {
 }
 
 impl Lineage {
-    pub(super) fn of(county: &CountyView<'_>) -> Self {
+    pub(super) fn from_county(county: &CountyView<'_>) -> Self {
         Self {
             predecessors: county.predecessors().collect(),
             successors: county.successors().collect(),
@@ -43,7 +43,7 @@ pub struct Succession {
     /// The `continues` of each entry that has one.
     continues: BTreeMap<Subject, EntryRef>,
     /// Reverse index of `continues`, by target slug.
-    by_named_slug: BTreeMap<Slug, BTreeSet<Subject>>,
+    by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
     /// `None` until admission has first run. No references are redirected until then.
     membership: Option<Arc<MembershipView>>,
 }
@@ -63,19 +63,19 @@ impl Succession {
         before.as_ref() != self.lineages.get(&publisher)
     }
 
-    pub(super) fn set_continues(&mut self, entry: &Subject, named: Option<EntryRef>) {
+    pub(super) fn set_continues(&mut self, entry: &Subject, target: Option<EntryRef>) {
         if let Some(before) = self.continues.remove(entry)
-            && let Some(entries) = self.by_named_slug.get_mut(before.slug())
+            && let Some(entries) = self.by_target_slug.get_mut(before.slug())
         {
             entries.remove(entry);
             if entries.is_empty() {
-                self.by_named_slug.remove(before.slug());
+                self.by_target_slug.remove(before.slug());
             }
         }
-        if let Some(named) = named {
-            let entries = self.by_named_slug.entry(named.slug().clone());
+        if let Some(target) = target {
+            let entries = self.by_target_slug.entry(target.slug().clone());
             entries.or_default().insert(entry.clone());
-            self.continues.insert(entry.clone(), named);
+            self.continues.insert(entry.clone(), target);
         }
     }
 
@@ -95,11 +95,11 @@ impl Succession {
     }
 
     /// The entry that `entry` claims to continue.
-    pub fn continued_by(&self, entry: &Subject) -> Option<&EntryRef> {
+    pub fn continuation_target(&self, entry: &Subject) -> Option<&EntryRef> {
         self.continues.get(entry)
     }
 
-    pub(super) fn claims(&self) -> impl Iterator<Item = &EntryRef> {
+    pub(super) fn continuation_targets(&self) -> impl Iterator<Item = &EntryRef> {
         self.continues.values()
     }
 }
@@ -120,20 +120,23 @@ impl<'a> Resolver<'a> {
         ags: Option<Ags>,
         slug: &'a Slug,
     ) -> (PublisherId, &'a Slug) {
-        let mut at = (self.current_identity(publisher, ags), slug);
+        let mut current = (self.current_identity(publisher, ags), slug);
         let mut visited = Vec::new();
-        while let Some(next) = self.continuation(at).filter(|_| !visited.contains(&at)) {
-            visited.push(at);
-            at = next;
+        while let Some(next) = self
+            .continuation(current)
+            .filter(|_| !visited.contains(&current))
+        {
+            visited.push(current);
+            current = next;
         }
-        at
+        current
     }
 
     /// Applies rule 1. If the publisher's inception is stored, its AGS is used instead of `ags`.
     /// Partners have no AGS, so they are never redirected.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
-        if membership.is_none_or(|membership| membership.is_searched(&publisher)) {
+        if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {
             return publisher;
         }
         let known = self.publishers.get(&publisher);
@@ -152,7 +155,7 @@ impl<'a> Resolver<'a> {
             let own = self.publishers.get(&publisher)?.identity.ags()?;
             let successor = self.only_member(*ags)?;
             let lineage = self.succession.lineages.get(&successor)?;
-            (membership.is_searched(&publisher)
+            (membership.is_member_or_own(&publisher)
                 && successor != publisher
                 && lineage.predecessors.contains(&own))
             .then_some(successor)
@@ -160,14 +163,16 @@ impl<'a> Resolver<'a> {
     }
 
     /// Rule 2. If several entries match, picks the first successor, then the lowest slug.
-    fn continuation(self, at: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
-        self.successors(at.0).find_map(|successor| {
-            let entries = self.succession.by_named_slug.get(at.1)?.iter();
+    fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
+        self.successors(current.0).find_map(|successor| {
+            let entries = self.succession.by_target_slug.get(current.1)?.iter();
             let mut entries = entries.filter(|(publisher, _)| *publisher == successor);
             let (_, slug) = entries.find(|entry| {
-                self.succession.continued_by(entry).is_some_and(|named| {
-                    self.current_identity(named.publisher(), named.ags()) == at.0
-                })
+                self.succession
+                    .continuation_target(entry)
+                    .is_some_and(|named| {
+                        self.current_identity(named.publisher(), named.ags()) == current.0
+                    })
             })?;
             Some((successor, slug))
         })

@@ -3,7 +3,7 @@
 //! Suggestions are never applied automatically, since anyone can publish an entry under any name.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_entries::text::slug_of;
+use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::Reader;
 
@@ -14,15 +14,15 @@ const SUGGESTIONS_MAX: usize = 5;
 /// exact match.
 const COMPARED_MAX: usize = 50_000;
 /// Maximum input length in bytes. Longer input gets no suggestions.
-const TYPED_MAX: usize = 200;
+const INPUT_BYTES_MAX: usize = 200;
 
 /// How closely a slug matches the input, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-enum Likeness {
-    Same,
+enum Similarity {
+    Exact,
     Typos(usize),
-    Beginning,
-    Part,
+    Prefix,
+    Substring,
 }
 
 /// Suggests live entries from searchable catalogs.
@@ -35,56 +35,56 @@ pub struct Suggester<'a> {
 impl Suggester<'_> {
     /// Adds suggestions and search terms (`words`) to an error about an unknown or malformed
     /// reference. Returns other errors unchanged.
-    pub fn explain(&self, typed: &str, failure: Failure) -> Failure {
+    pub fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
         let detail = failure.context().get("detail").map(String::as_str);
         if !matches!(
-            (failure.slug(), detail),
+            (failure.code(), detail),
             (ErrorCode::NotFound, None | Some("no_catalog"))
                 | (ErrorCode::Usage, Some("reference"))
         ) {
             return failure;
         }
-        let mut failure = failure.with_suggestions(self.references(typed));
-        if failure.slug() == ErrorCode::NotFound && !typed.contains('/') {
-            failure = failure.detail("bare").with("typed", typed);
+        let mut failure = failure.with_suggestions(self.references(input));
+        if failure.code() == ErrorCode::NotFound && !input.contains('/') {
+            failure = failure.detail("bare").with("typed", input);
         }
-        match parts(typed) {
+        match split_reference(input) {
             Some((_, slug)) if !slug.is_empty() => failure.with("words", slug.replace('-', " ")),
             _ => failure,
         }
     }
 
     /// Returns up to five references, best match first. Skips unreadable catalogs.
-    pub fn references(&self, typed: &str) -> Vec<String> {
-        let Some((county, wanted)) = parts(typed) else {
+    pub fn references(&self, input: &str) -> Vec<String> {
+        let Some((county, query)) = split_reference(input) else {
             return Vec::new();
         };
-        let named = self.publisher(county.unwrap_or(&wanted));
+        let named = self.publisher(county.unwrap_or(&query));
         let mut publishers: Vec<_> = self
             .derived
             .publishers
             .iter()
-            .filter(|(id, _)| self.membership.is_searched(id))
+            .filter(|(id, _)| self.membership.is_member_or_own(id))
             .collect();
         publishers.sort_by_key(|(id, _)| Some(**id) != named);
         let (mut found, mut compared) = (Vec::new(), 0);
         for (id, known) in publishers {
             let is_named = Some(*id) == named;
             // A bare county name refers to the county's profile.
-            let wanted = if is_named && (county.is_none() || wanted.is_empty()) {
+            let query = if is_named && (county.is_none() || query.is_empty()) {
                 "county"
             } else {
-                &wanted
+                &query
             };
             let leaves = if compared < COMPARED_MAX {
-                let similar = self.reader.leaves_named(id, |slug| {
+                let similar = self.reader.leaves_matching(id, |slug| {
                     compared += 1;
-                    likeness(wanted, slug).is_some()
+                    similarity(query, slug).is_some()
                 });
                 similar.unwrap_or_default()
             } else {
                 Vec::from_iter(
-                    wanted
+                    query
                         .parse()
                         .ok()
                         .and_then(|slug| self.reader.leaf(id, &slug).ok()?),
@@ -93,7 +93,7 @@ impl Suggester<'_> {
             for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
                 let slug = leaf.slug().as_str();
                 found.push((
-                    likeness(wanted, slug),
+                    similarity(query, slug),
                     !is_named,
                     slug.len(),
                     format!("{}/{slug}", known.slug()),
@@ -102,12 +102,12 @@ impl Suggester<'_> {
         }
         found.sort();
         // If there is an exact match, similar names in other catalogs are noise.
-        if let Some(&(best @ Some(Likeness::Same), best_is_elsewhere, ..)) = found.first() {
-            found.retain(|(likeness, is_elsewhere, ..)| {
+        if let Some(&(best @ Some(Similarity::Exact), best_is_elsewhere, ..)) = found.first() {
+            found.retain(|(similarity, is_elsewhere, ..)| {
                 if best_is_elsewhere {
-                    *likeness == best || !is_elsewhere
+                    *similarity == best || !is_elsewhere
                 } else {
-                    *likeness == best && !is_elsewhere
+                    *similarity == best && !is_elsewhere
                 }
             });
         }
@@ -131,33 +131,34 @@ impl Suggester<'_> {
 }
 
 /// Splits a possibly malformed reference into county and slug.
-fn parts(typed: &str) -> Option<(Option<&str>, String)> {
-    let name = typed
+fn split_reference(input: &str) -> Option<(Option<&str>, String)> {
+    let name = input
         .split(['@', '#'])
         .next()
-        .filter(|name| name.len() <= TYPED_MAX)?;
+        .filter(|name| name.len() <= INPUT_BYTES_MAX)?;
     Some(match name.split_once(['/', '\\', ':']) {
-        Some((county, slug)) => (Some(county.trim()), slug_of(slug)),
-        None => (None, slug_of(name)),
+        Some((county, slug)) => (Some(county.trim()), slugify(slug)),
+        None => (None, slugify(name)),
     })
 }
 
-fn likeness(wanted: &str, slug: &str) -> Option<Likeness> {
-    if wanted == slug {
-        return Some(Likeness::Same);
+fn similarity(query: &str, slug: &str) -> Option<Similarity> {
+    if query == slug {
+        return Some(Similarity::Exact);
     }
-    if wanted.len() < 3 {
+    if query.len() < 3 {
         return None;
     }
-    let allowed = if wanted.len() < 8 { 1 } else { 2 };
-    if wanted.len().abs_diff(slug.len()) <= allowed {
-        let typos = strsim::osa_distance(wanted, slug);
+    let allowed = if query.len() < 8 { 1 } else { 2 };
+    if query.len().abs_diff(slug.len()) <= allowed {
+        let typos = strsim::osa_distance(query, slug);
         if typos <= allowed {
-            return Some(Likeness::Typos(typos));
+            return Some(Similarity::Typos(typos));
         }
     }
-    if slug.starts_with(wanted) {
-        return Some(Likeness::Beginning);
+    if slug.starts_with(query) {
+        return Some(Similarity::Prefix);
     }
-    (slug.contains(wanted) || wanted.split('-').any(|word| word == slug)).then_some(Likeness::Part)
+    (slug.contains(query) || query.split('-').any(|word| word == slug))
+        .then_some(Similarity::Substring)
 }

@@ -9,12 +9,12 @@ use kreisnetz_identity::PublisherId;
 use super::Subject;
 
 /// One author's vouches, by entry slug.
-type OfAuthor = BTreeMap<EntrySlug, Vouch>;
+type AuthorVouches = BTreeMap<EntrySlug, Vouch>;
 
 /// All live vouches; cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Vouches {
-    by_author: Arc<BTreeMap<PublisherId, Arc<OfAuthor>>>,
+    by_author: Arc<BTreeMap<PublisherId, Arc<AuthorVouches>>>,
 }
 
 impl Vouches {
@@ -23,14 +23,14 @@ impl Vouches {
         if self.by_entry(entry) == vouch.as_ref() {
             return;
         }
-        let of_author = Arc::make_mut(
+        let vouches = Arc::make_mut(
             Arc::make_mut(&mut self.by_author)
                 .entry(entry.0)
                 .or_default(),
         );
         match vouch {
-            Some(vouch) => drop(of_author.insert(entry.1.clone(), vouch)),
-            None => drop(of_author.remove(&entry.1)),
+            Some(vouch) => drop(vouches.insert(entry.1.clone(), vouch)),
+            None => drop(vouches.remove(&entry.1)),
         }
     }
 
@@ -41,10 +41,10 @@ impl Vouches {
     }
 
     /// Returns an author's vouches, ordered by entry slug.
-    pub fn of(&self, author: &PublisherId) -> impl Iterator<Item = (&EntrySlug, &Vouch)> {
+    pub fn by_author(&self, author: &PublisherId) -> impl Iterator<Item = (&EntrySlug, &Vouch)> {
         self.by_author
             .get(author)
             .into_iter()
-            .flat_map(|of_author| of_author.iter())
+            .flat_map(|vouches| vouches.iter())
     }
 }

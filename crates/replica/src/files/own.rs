@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, ImportError, Reason, ScanError, open_beneath};
+use kreisnetz_blobs::{Blob, BlobStore, ImportError, RetentionReason, ScanError, open_beneath};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::PublisherId;
@@ -29,7 +29,7 @@ impl OwnFiles {
     ///
     /// `draft_invalid` if a file changed since the manifest was built; `disk_full` or
     /// `store_damaged` if writing fails.
-    pub fn take_over(
+    pub fn import(
         &self,
         own: PublisherId,
         drafts: &Path,
@@ -38,26 +38,26 @@ impl OwnFiles {
     ) -> Result<(), Failure> {
         // Register the manifest first, also as `Wanted`, so that the files are not garbage
         // collected before a signed entry references them.
-        for reason in [Reason::Own, Reason::Wanted] {
+        for reason in [RetentionReason::Own, RetentionReason::Wanted] {
             self.store
-                .keep(own, manifest, reason)
+                .retain(own, manifest, reason)
                 .map_err(|error| keep_failure(&error))?;
         }
         self.store
-            .attribute(&manifest.digest(), own, slug)
+            .set_entry(&manifest.digest(), own, slug)
             .map_err(|error| write_failure(&error))?;
         let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
         let missing: u64 = blobs
             .iter()
-            .filter(|blob| !self.store.is_whole(blob))
+            .filter(|blob| !self.store.is_complete(blob))
             .map(Blob::size)
             .sum();
         self.store
-            .require_room(missing)
+            .require_free_space(missing)
             .map_err(|error| write_failure(&error))?;
         let folder = drafts.join(slug.as_str());
         for (file, blob) in manifest.files().iter().zip(&blobs) {
-            if self.store.is_whole(blob) {
+            if self.store.is_complete(blob) {
                 continue;
             }
             let changed = |why: &dyn std::fmt::Display| {

@@ -22,7 +22,7 @@ use crate::storage::StorageHandle;
 use kreisnetz_home::store::read_failure;
 
 /// Store key of the sightings list.
-const MEMORY: &str = "file_sightings_1";
+const STORE_KEY: &str = "file_sightings_1";
 
 /// A manifest that this county published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -40,12 +40,12 @@ pub struct Sighting {
 }
 
 impl Sighting {
-    pub fn of(asset: &AssetFiles, epoch: u64) -> Self {
+    pub fn new(asset: &AssetFiles, epoch: u64) -> Self {
         Self {
             slug: asset.subject.1.clone(),
             epoch,
             version: None,
-            manifest: asset.promised.digest,
+            manifest: asset.summary.digest,
             publisher: asset.subject.0,
             is_fetched: false,
         }
@@ -59,9 +59,9 @@ impl Sighting {
 pub type Table = BTreeMap<(PublisherId, Digest), Sighting>;
 
 /// Merges a sighting into the record of its manifest, and returns the result.
-pub fn note(table: &mut Table, seen: Sighting) -> &mut Sighting {
-    let (epoch, slug) = (seen.epoch, seen.slug.clone());
-    let known = table.entry(seen.key()).or_insert(seen);
+pub fn record(table: &mut Table, sighting: Sighting) -> &mut Sighting {
+    let (epoch, slug) = (sighting.epoch, sighting.slug.clone());
+    let known = table.entry(sighting.key()).or_insert(sighting);
     if epoch > known.epoch {
         (known.epoch, known.slug) = (epoch, slug);
     }
@@ -92,26 +92,26 @@ impl Sightings {
             Some(stored) => stored,
             None => {
                 let list = read(&self.reader)?.into_iter();
-                cache.insert(list.map(|seen| (seen.key(), seen)).collect())
+                cache.insert(list.map(|sighting| (sighting.key(), sighting)).collect())
             }
         };
         let mut table = stored.clone();
         change(&mut table);
         if table != *stored {
             let bytes = kreisnetz_canonical::encode(&Vec::from_iter(table.values()));
-            self.storage.remember(MEMORY, bytes).await?;
+            self.storage.put_record(STORE_KEY, bytes).await?;
             *stored = table;
         }
         Ok(())
     }
 
     /// Records that a user fetched files of an asset.
-    pub async fn note_fetch(&self, asset: &NamedAsset) -> Result<(), Failure> {
+    pub async fn record_fetch(&self, asset: &NamedAsset) -> Result<(), Failure> {
         let Some(files) = &asset.files else {
             return Ok(());
         };
         self.update(|table| {
-            let known = note(table, Sighting::of(files, asset.epoch));
+            let known = record(table, Sighting::new(files, asset.epoch));
             known.is_fetched = true;
             known.version.clone_from(&asset.version);
         })
@@ -120,7 +120,7 @@ impl Sightings {
 }
 
 fn read(reader: &Reader) -> Result<Vec<Sighting>, Failure> {
-    let Some(bytes) = reader.memory(MEMORY).map_err(read_failure)? else {
+    let Some(bytes) = reader.peer_state(STORE_KEY).map_err(read_failure)? else {
         return Ok(Vec::new());
     };
     kreisnetz_canonical::decode(&bytes, bytes.len())
@@ -129,24 +129,24 @@ fn read(reader: &Reader) -> Result<Vec<Sighting>, Failure> {
 
 pub fn unconfirmed(reader: &Reader, derived: &Derived) -> Result<Vec<Sighting>, Failure> {
     let mut found = Vec::new();
-    for seen in read(reader)? {
-        let head = derived.head(&seen.publisher);
+    for sighting in read(reader)? {
+        let head = derived.head(&sighting.publisher);
         // The sightings lag behind the catalogs, so check whether the entry is still live in the
         // new epoch.
-        if head.is_some_and(|head| head.epoch > seen.epoch) && !is_live(reader, &seen)? {
-            found.push(seen);
+        if head.is_some_and(|head| head.epoch > sighting.epoch) && !is_live(reader, &sighting)? {
+            found.push(sighting);
         }
     }
     Ok(found)
 }
 
-fn is_live(reader: &Reader, seen: &Sighting) -> Result<bool, Failure> {
-    let leaf = reader.leaf(&seen.publisher, &seen.slug);
+fn is_live(reader: &Reader, sighting: &Sighting) -> Result<bool, Failure> {
+    let leaf = reader.leaf(&sighting.publisher, &sighting.slug);
     let Some((digest, _)) = leaf.map_err(read_failure)?.and_then(|leaf| leaf.entry()) else {
         return Ok(false);
     };
     let bytes = reader.entry(&digest).map_err(read_failure)?;
     Ok(bytes
-        .and_then(|bytes| AssetFiles::of(seen.publisher, &Entry::parse(&bytes).ok()?))
-        .is_some_and(|files| files.promised.digest == seen.manifest))
+        .and_then(|bytes| AssetFiles::from_entry(sighting.publisher, &Entry::parse(&bytes).ok()?))
+        .is_some_and(|files| files.summary.digest == sighting.manifest))
 }

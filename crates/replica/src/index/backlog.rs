@@ -18,28 +18,28 @@ use crate::derived::Subject;
 
 /// Indexing starts once nothing has been stored for this long, so that it does not compete with
 /// ingestion.
-const QUIET: Duration = Duration::from_millis(400);
+const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
-const BEHIND_MAX: Duration = Duration::from_secs(10);
+const DELAY_MAX: Duration = Duration::from_secs(10);
 /// Largest batch of changes that can be indexed quickly enough for a search to wait for it.
-const FEW_CHANGES: u64 = 128;
+const SMALL_BATCH_MAX: u64 = 128;
 /// Maximum delay for such a small batch if no search triggers indexing.
-const FEW_BEHIND_MAX: Duration = Duration::from_secs(120);
+const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
 /// Maximum time that searches wait for a small batch before returning results without it.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
 /// Lower bounds for the quiet period and the maximum delay, as multiples of the last commit's
 /// duration. A commit costs the same for one change as for thousands, so frequent commits would
 /// slow down ingestion on a busy machine.
 const QUIET_COMMITS: u32 = 9;
-const BEHIND_COMMITS: u32 = 20;
-/// Cap on the measured commit duration. Limits the delay to this value times [`BEHIND_COMMITS`],
+const DELAY_COMMITS: u32 = 20;
+/// Cap on the measured commit duration. Limits the delay to this value times [`DELAY_COMMITS`],
 /// even on a slow disk.
-const COMMIT_TAKEN_MAX: Duration = Duration::from_secs(15);
+const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
-const PARTING_MAX: Duration = Duration::from_secs(2);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Callback that wakes a caller waiting for the index.
-pub(crate) type Answer = Box<dyn FnOnce() + Send>;
+pub(crate) type Callback = Box<dyn FnOnce() + Send>;
 
 /// Handle to the changes that have not been indexed yet. Clones share the same state.
 #[derive(Clone, Default)]
@@ -54,27 +54,27 @@ struct State {
     /// Whether a new index is still being filled. `status` warns about this.
     is_filling: bool,
     /// When searches started waiting for the index.
-    awaited: Option<Instant>,
+    awaited_since: Option<Instant>,
     /// Arrival times of the newest and the oldest pending change.
-    told: Option<(Instant, Instant)>,
+    arrivals: Option<(Instant, Instant)>,
     /// Entries to reindex in addition to those in the change log.
     touched: BTreeSet<Subject>,
     recount: bool,
     /// Duration of the last commit.
-    commit: Duration,
+    commit_duration: Duration,
     /// Callers waiting for `touched` to be indexed.
-    answers: Vec<Answer>,
+    waiters: Vec<Callback>,
     /// Callers waiting for the entire change log to be indexed.
-    followers: Vec<Answer>,
+    log_waiters: Vec<Callback>,
     /// Pending liveness checks of the index thread.
-    pings: Vec<Answer>,
-    ended: Option<Instant>,
+    pings: Vec<Callback>,
+    shutdown_at: Option<Instant>,
     /// While set, only work that a caller is waiting for is done.
     paused: bool,
     /// Whether the index is temporarily unavailable. Callers do not wait while this is set.
     suspended: bool,
     /// Error from a failed search.
-    complaint: Option<String>,
+    search_error: Option<String>,
     failure: Option<Failure>,
 }
 
@@ -82,91 +82,95 @@ struct State {
 pub(crate) enum Work {
     /// Reindex `touched`, plus all adopted entries if `recount` is set, then commit and run
     /// `answers`.
-    Now {
+    Flush {
         touched: BTreeSet<Subject>,
         recount: bool,
-        answers: Vec<Answer>,
+        waiters: Vec<Callback>,
     },
     /// Index the next batch from the change log.
     Step { upto: u64 },
     /// Reopen the index because a search failed with this error.
     Reopen(String),
     /// Commit the index and stop the thread.
-    End,
+    Shutdown,
 }
 
 impl Backlog {
     /// Records that all changes through `upto` are stored. `touched` lists other entries that they
     /// affect.
-    pub(crate) fn stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
+    pub(crate) fn record_stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
         let mut state = self.lock();
         let now = Instant::now();
-        let first = state.told.map_or(now, |(_, first)| first);
+        let first = state.arrivals.map_or(now, |(_, first)| first);
         state.upto = upto;
-        state.told = Some((now, first));
+        state.arrivals = Some((now, first));
         state.touched.extend(touched);
         self.0.1.notify_one();
     }
 
-    /// Prioritises indexing of `touched` and calls `answer` once those entries are searchable.
-    pub(crate) fn answer_when_indexed(
+    /// Prioritises indexing of `touched` and calls `callback` once those entries are searchable.
+    pub(crate) fn on_indexed(
         &self,
         touched: impl IntoIterator<Item = Subject>,
-        answer: Answer,
+        callback: Callback,
     ) {
         let mut state = self.lock();
         state.touched.extend(touched);
-        state.answers.push(answer);
+        state.waiters.push(callback);
         if !state.is_working() {
-            state.answers.drain(..).for_each(|answer| answer());
+            state.waiters.drain(..).for_each(|callback| callback());
         }
         self.0.1.notify_one();
     }
 
-    /// Calls `answer` once all stored changes are searchable.
-    pub(crate) fn followed(&self, answer: Answer) {
+    /// Calls `callback` once all stored changes are searchable.
+    pub(crate) fn on_caught_up(&self, callback: Callback) {
         let mut state = self.lock();
-        state.followers.push(answer);
+        state.log_waiters.push(callback);
         if !state.is_working() {
-            state.followers.drain(..).for_each(|answer| answer());
+            state.log_waiters.drain(..).for_each(|callback| callback());
         }
         self.0.1.notify_one();
     }
 
-    /// Asks the index thread to call `answer` between two tasks.
-    pub(crate) fn ping(&self, answer: Answer) {
-        self.lock().pings.push(answer);
+    /// Asks the index thread to call `callback` between two tasks.
+    pub(crate) fn ping(&self, callback: Callback) {
+        self.lock().pings.push(callback);
         self.0.1.notify_one();
     }
 
     /// If only a few changes are pending, blocks until they are indexed or a timeout expires.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
-        if !state.lacks_few() || state.paused || !state.is_working() {
+        if !state.has_small_batch() || state.paused || !state.is_working() {
             return;
         }
-        let left =
-            CATCH_UP_MAX.saturating_sub(state.awaited.get_or_insert_with(Instant::now).elapsed());
+        let remaining = CATCH_UP_MAX.saturating_sub(
+            state
+                .awaited_since
+                .get_or_insert_with(Instant::now)
+                .elapsed(),
+        );
         drop(state);
-        if !left.is_zero() {
-            let (reply, answer) = mpsc::channel();
-            self.followed(Box::new(move || {
+        if !remaining.is_zero() {
+            let (reply, done) = mpsc::channel();
+            self.on_caught_up(Box::new(move || {
                 let _ = reply.send(());
             }));
-            let _ = answer.recv_timeout(left);
+            let _ = done.recv_timeout(remaining);
         }
     }
 
     /// Returns the sequence number of the last change if only a few changes are pending.
-    pub(crate) fn few_upto(&self) -> Option<u64> {
+    pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
-        (state.lacks_few() && !state.paused).then_some(state.upto)
+        (state.has_small_batch() && !state.paused).then_some(state.upto)
     }
 
     /// Records the last change visible to searches, and whether the index is fully built.
-    pub(crate) fn shows(&self, seen: u64, is_complete: bool) {
+    pub(crate) fn set_visible(&self, seen: u64, is_complete: bool) {
         let mut state = self.lock();
-        (state.visible, state.is_filling, state.awaited) = (seen, !is_complete, None);
+        (state.visible, state.is_filling, state.awaited_since) = (seen, !is_complete, None);
     }
 
     /// Returns the sequence number of the last change visible to searches.
@@ -175,12 +179,12 @@ impl Backlog {
     }
 
     /// Records the duration of an index commit.
-    pub(crate) fn committed(&self, took: Duration) {
-        self.lock().commit = took.min(COMMIT_TAKEN_MAX);
+    pub(crate) fn record_commit(&self, duration: Duration) {
+        self.lock().commit_duration = duration.min(COMMIT_DURATION_MAX);
     }
 
     /// Schedules a recount of adopters.
-    pub(crate) fn recount(&self) {
+    pub(crate) fn request_recount(&self) {
         self.lock().recount = true;
         self.0.1.notify_one();
     }
@@ -191,46 +195,46 @@ impl Backlog {
     }
 
     /// Signals shutdown to the index thread.
-    pub(crate) fn end(&self) {
-        self.lock().ended = Some(Instant::now());
+    pub(crate) fn shut_down(&self) {
+        self.lock().shutdown_at = Some(Instant::now());
         self.0.1.notify_one();
     }
 
     /// Reports a failed search, which causes the index to be reopened.
-    pub(crate) fn complain(&self, why: &str) {
-        self.lock().complaint = Some(why.to_owned());
+    pub(crate) fn report_search_error(&self, reason: &str) {
+        self.lock().search_error = Some(reason.to_owned());
         self.0.1.notify_one();
     }
 
     /// Marks the index as temporarily unavailable. Wakes all waiting callers and requeues `touched`
     /// and `recount`.
     pub(crate) fn suspend(&self, touched: BTreeSet<Subject>, recount: bool) {
-        let answers = {
+        let waiters = {
             let mut state = self.lock();
             state.touched.extend(touched);
             state.recount |= recount;
             state.suspended = true;
-            state.waiting()
+            state.take_waiters()
         };
-        answers.into_iter().for_each(|answer| answer());
+        waiters.into_iter().for_each(|callback| callback());
     }
 
     /// Marks the index as available again.
     pub(crate) fn resume(&self) {
         let mut state = self.lock();
-        (state.suspended, state.complaint) = (false, None);
+        (state.suspended, state.search_error) = (false, None);
     }
 
     /// Sleeps for `time` while still responding to pings. Returns `false` on shutdown.
-    pub(crate) fn rest(&self, time: Duration) -> bool {
+    pub(crate) fn sleep(&self, time: Duration) -> bool {
         let (until, mut state) = (Instant::now() + time, self.lock());
-        while state.ended.is_none() {
-            state.pings.drain(..).for_each(|answer| answer());
-            let left = until.saturating_duration_since(Instant::now());
-            if left.is_zero() {
+        while state.shutdown_at.is_none() {
+            state.pings.drain(..).for_each(|callback| callback());
+            let remaining = until.saturating_duration_since(Instant::now());
+            if remaining.is_zero() {
                 return true;
             }
-            state = self.wait(state, left);
+            state = self.wait(state, remaining);
         }
         false
     }
@@ -244,39 +248,41 @@ impl Backlog {
     pub(crate) fn next(&self, seen: u64) -> Work {
         let mut state = self.lock();
         loop {
-            state.pings.drain(..).for_each(|answer| answer());
-            if let Some(why) = state.complaint.take() {
-                return Work::Reopen(why);
+            state.pings.drain(..).for_each(|callback| callback());
+            if let Some(reason) = state.search_error.take() {
+                return Work::Reopen(reason);
             }
-            if !state.answers.is_empty() || state.recount {
-                return state.take();
+            if !state.waiters.is_empty() || state.recount {
+                return state.take_flush();
             }
             let now = Instant::now();
-            let is_overdue = state.ended.is_some_and(|ended| now > ended + PARTING_MAX);
-            if !state.followers.is_empty() {
+            let is_overdue = state
+                .shutdown_at
+                .is_some_and(|shutdown_at| now > shutdown_at + SHUTDOWN_TIMEOUT);
+            if !state.log_waiters.is_empty() {
                 if seen < state.upto && !is_overdue {
                     return Work::Step { upto: state.upto };
                 }
-                state.answers = std::mem::take(&mut state.followers);
-                return state.take();
+                state.waiters = std::mem::take(&mut state.log_waiters);
+                return state.take_flush();
             }
             if seen >= state.upto && state.touched.is_empty() {
-                state.told = None;
+                state.arrivals = None;
             }
-            let wait = match (state.told, state.ended) {
-                (_, Some(_)) if state.paused => return state.last(),
+            let wait = match (state.arrivals, state.shutdown_at) {
+                (_, Some(_)) if state.paused => return state.shutdown_work(),
                 _ if state.paused => Duration::MAX,
-                (_, Some(_)) if seen >= state.upto || is_overdue => return state.last(),
+                (_, Some(_)) if seen >= state.upto || is_overdue => return state.shutdown_work(),
                 (_, Some(_)) => Duration::ZERO,
                 (Some((last, first)), None) => {
-                    state.due(last, first).saturating_duration_since(now)
+                    state.due_at(last, first).saturating_duration_since(now)
                 }
                 (None, None) => Duration::MAX,
             };
             if wait.is_zero() && seen < state.upto {
                 return Work::Step { upto: state.upto };
             } else if wait.is_zero() {
-                return state.take();
+                return state.take_flush();
             } else {
                 state = self.wait(state, wait);
             }
@@ -285,12 +291,12 @@ impl Backlog {
 
     /// Records a fatal store error that stops indexing, and wakes all waiting callers.
     pub(crate) fn fail(&self, failure: Failure) {
-        let answers = {
+        let waiters = {
             let mut state = self.lock();
             state.failure = Some(failure);
-            state.waiting()
+            state.take_waiters()
         };
-        answers.into_iter().for_each(|answer| answer());
+        waiters.into_iter().for_each(|callback| callback());
     }
 
     fn wait<'a>(&self, state: MutexGuard<'a, State>, time: Duration) -> MutexGuard<'a, State> {
@@ -315,49 +321,49 @@ impl Backlog {
 impl State {
     /// Whether the index thread is guaranteed to wake a caller that starts waiting now.
     const fn is_working(&self) -> bool {
-        self.failure.is_none() && !self.suspended && self.ended.is_none()
+        self.failure.is_none() && !self.suspended && self.shutdown_at.is_none()
     }
 
-    fn lacks_few(&self) -> bool {
-        (1..=FEW_CHANGES).contains(&self.upto.saturating_sub(self.visible))
+    fn has_small_batch(&self) -> bool {
+        (1..=SMALL_BATCH_MAX).contains(&self.upto.saturating_sub(self.visible))
     }
 
     /// Removes and returns the callbacks of all waiting callers.
-    fn waiting(&mut self) -> Vec<Answer> {
-        let mut answers = std::mem::take(&mut self.answers);
-        answers.append(&mut self.followers);
-        answers
+    fn take_waiters(&mut self) -> Vec<Callback> {
+        let mut waiters = std::mem::take(&mut self.waiters);
+        waiters.append(&mut self.log_waiters);
+        waiters
     }
 
     /// Returns when background indexing is due, given the arrival times of the newest and the
     /// oldest pending change.
-    fn due(&self, last: Instant, first: Instant) -> Instant {
+    fn due_at(&self, last: Instant, first: Instant) -> Instant {
         // Index the entries in `touched` soon: they are not in the change log, so a crash would
         // lose the pending work.
-        if self.lacks_few() && self.touched.is_empty() && !self.is_filling {
-            return first + FEW_BEHIND_MAX;
+        if self.has_small_batch() && self.touched.is_empty() && !self.is_filling {
+            return first + SMALL_BATCH_DELAY_MAX;
         }
-        let quiet = QUIET.max(self.commit * QUIET_COMMITS);
-        let behind = BEHIND_MAX.max(self.commit * BEHIND_COMMITS);
-        (last + quiet).min(first + behind)
+        let quiet = QUIET_PERIOD.max(self.commit_duration * QUIET_COMMITS);
+        let delay = DELAY_MAX.max(self.commit_duration * DELAY_COMMITS);
+        (last + quiet).min(first + delay)
     }
 
-    fn take(&mut self) -> Work {
+    fn take_flush(&mut self) -> Work {
         let touched = std::mem::take(&mut self.touched);
-        Work::Now {
+        Work::Flush {
             touched,
             recount: std::mem::take(&mut self.recount),
-            answers: std::mem::take(&mut self.answers),
+            waiters: std::mem::take(&mut self.waiters),
         }
     }
 
     /// Returns the next task during shutdown. Flushes `touched` first, because it is not in the
     /// change log and would be lost.
-    fn last(&mut self) -> Work {
+    fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
-            Work::End
+            Work::Shutdown
         } else {
-            self.take()
+            self.take_flush()
         }
     }
 }
@@ -390,141 +396,141 @@ mod tests {
     #[test]
     fn awaited_entries_take_priority() {
         let backlog = Backlog::default();
-        backlog.stored(900, [subject("radweg")]);
-        backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
-        let Work::Now {
-            touched, answers, ..
+        backlog.record_stored(900, [subject("radweg")]);
+        backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
+        let Work::Flush {
+            touched, waiters, ..
         } = backlog.next(0)
         else {
-            panic!("somebody waits")
+            panic!("expected a flush for the waiting caller")
         };
         assert!(touched.contains(&subject("kuubu")));
-        assert_eq!(answers.len(), 1);
+        assert_eq!(waiters.len(), 1);
         assert!(matches!(backlog.next(0), Work::Step { upto: 900 }));
     }
 
     #[test]
     fn search_waits_only_for_small_backlog() {
         let (backlog, now) = (Backlog::default(), Instant::now());
-        backlog.stored(FEW_CHANGES + 1, []);
-        assert_eq!(backlog.lock().due(now, now), now + QUIET);
+        backlog.record_stored(SMALL_BATCH_MAX + 1, []);
+        assert_eq!(backlog.lock().due_at(now, now), now + QUIET_PERIOD);
         backlog.catch_up();
-        assert!(backlog.lock().followers.is_empty());
+        assert!(backlog.lock().log_waiters.is_empty());
 
-        backlog.shows(FEW_CHANGES, true);
-        assert_eq!(backlog.lock().due(now, now), now + FEW_BEHIND_MAX);
+        backlog.set_visible(SMALL_BATCH_MAX, true);
+        assert_eq!(backlog.lock().due_at(now, now), now + SMALL_BATCH_DELAY_MAX);
         backlog.catch_up();
         backlog.catch_up();
         assert_eq!(
-            backlog.lock().followers.len(),
+            backlog.lock().log_waiters.len(),
             1,
-            "an index that hangs is waited for once"
+            "a hung index is awaited only once"
         );
     }
 
     #[test]
     fn new_index_fills_without_search() {
         let (backlog, now) = (Backlog::default(), Instant::now());
-        backlog.stored(9, []);
-        backlog.shows(0, false);
-        assert_eq!(backlog.lock().due(now, now), now + QUIET);
+        backlog.record_stored(9, []);
+        backlog.set_visible(0, false);
+        assert_eq!(backlog.lock().due_at(now, now), now + QUIET_PERIOD);
     }
 
     #[test]
     fn waiting_caller_does_not_block_shutdown() {
         let backlog = Backlog::default();
-        backlog.stored(1_000_000, []);
-        backlog.followed(Box::new(|| {}));
-        backlog.lock().ended = Some(Instant::now() - 2 * PARTING_MAX);
-        assert!(matches!(backlog.next(0), Work::Now { answers, .. } if answers.len() == 1));
-        assert!(matches!(backlog.next(0), Work::End));
+        backlog.record_stored(1_000_000, []);
+        backlog.on_caught_up(Box::new(|| {}));
+        backlog.lock().shutdown_at = Some(Instant::now() - 2 * SHUTDOWN_TIMEOUT);
+        assert!(matches!(backlog.next(0), Work::Flush { waiters, .. } if waiters.len() == 1));
+        assert!(matches!(backlog.next(0), Work::Shutdown));
     }
 
     #[test]
     fn callback_runs_after_shutdown() {
-        let (backlog, (reply, answer)) = (Backlog::default(), mpsc::channel());
-        backlog.end();
-        assert!(matches!(backlog.next(0), Work::End));
-        backlog.answer_when_indexed(
+        let (backlog, (reply, done)) = (Backlog::default(), mpsc::channel());
+        backlog.shut_down();
+        assert!(matches!(backlog.next(0), Work::Shutdown));
+        backlog.on_indexed(
             [subject("kuubu")],
             Box::new(move || reply.send(()).unwrap()),
         );
-        assert!(answer.try_recv().is_ok());
+        assert!(done.try_recv().is_ok());
     }
 
     #[test]
     fn delay_scales_with_commit_time() {
         let (mut state, now) = (State::default(), Instant::now());
-        assert_eq!(state.due(now, now), now + QUIET);
-        state.commit = Duration::from_secs(1);
-        assert_eq!(state.due(now, now), now + Duration::from_secs(9));
+        assert_eq!(state.due_at(now, now), now + QUIET_PERIOD);
+        state.commit_duration = Duration::from_secs(1);
+        assert_eq!(state.due_at(now, now), now + Duration::from_secs(9));
         assert_eq!(
-            state.due(now + Duration::from_secs(15), now),
+            state.due_at(now + Duration::from_secs(15), now),
             now + Duration::from_secs(20)
         );
         let backlog = Backlog::default();
-        backlog.committed(Duration::from_secs(3_600));
+        backlog.record_commit(Duration::from_secs(3_600));
         assert_eq!(
-            backlog.lock().due(now, now),
-            now + COMMIT_TAKEN_MAX * QUIET_COMMITS
+            backlog.lock().due_at(now, now),
+            now + COMMIT_DURATION_MAX * QUIET_COMMITS
         );
     }
 
     #[test]
-    fn followers_wake_after_full_catch_up() {
+    fn log_waiters_wake_after_catch_up() {
         let backlog = Backlog::default();
-        backlog.stored(9, []);
-        backlog.followed(Box::new(|| {}));
+        backlog.record_stored(9, []);
+        backlog.on_caught_up(Box::new(|| {}));
         assert!(matches!(backlog.next(0), Work::Step { upto: 9 }));
-        assert!(matches!(backlog.next(9), Work::Now { answers, .. } if answers.len() == 1));
+        assert!(matches!(backlog.next(9), Work::Flush { waiters, .. } if waiters.len() == 1));
     }
 
     #[test]
     fn shutdown_flushes_pending_work() {
         let backlog = Backlog::default();
-        backlog.stored(9, [subject("radweg")]);
-        backlog.end();
+        backlog.record_stored(9, [subject("radweg")]);
+        backlog.shut_down();
         assert!(matches!(backlog.next(0), Work::Step { upto: 9 }));
-        assert!(matches!(backlog.next(9), Work::Now { touched, .. } if touched.len() == 1));
-        assert!(matches!(backlog.next(9), Work::End));
+        assert!(matches!(backlog.next(9), Work::Flush { touched, .. } if touched.len() == 1));
+        assert!(matches!(backlog.next(9), Work::Shutdown));
     }
 
     #[test]
     fn paused_index_serves_waiting_callers() {
         let backlog = Backlog::default();
         backlog.pause();
-        backlog.stored(9, [subject("radweg")]);
-        backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
-        assert!(matches!(backlog.next(0), Work::Now { answers, .. } if answers.len() == 1));
-        backlog.end();
+        backlog.record_stored(9, [subject("radweg")]);
+        backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
+        assert!(matches!(backlog.next(0), Work::Flush { waiters, .. } if waiters.len() == 1));
+        backlog.shut_down();
         assert!(
-            matches!(backlog.next(0), Work::End),
-            "the rest follows at the next start"
+            matches!(backlog.next(0), Work::Shutdown),
+            "the rest is indexed at the next start"
         );
     }
 
     #[test]
     fn suspend_wakes_callers_and_keeps_work() {
         let backlog = Backlog::default();
-        backlog.answer_when_indexed([subject("kuubu")], Box::new(|| {}));
-        let Work::Now {
+        backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
+        let Work::Flush {
             touched,
             recount,
-            answers,
+            waiters,
         } = backlog.next(0)
         else {
-            panic!("somebody waits")
+            panic!("expected a flush for the waiting caller")
         };
-        drop(answers);
+        drop(waiters);
         backlog.suspend(touched, recount);
-        let answered = Arc::new(AtomicBool::new(false));
-        let seen = Arc::clone(&answered);
-        backlog.followed(Box::new(move || seen.store(true, Ordering::Relaxed)));
-        assert!(answered.load(Ordering::Relaxed));
+        let called = Arc::new(AtomicBool::new(false));
+        let seen = Arc::clone(&called);
+        backlog.on_caught_up(Box::new(move || seen.store(true, Ordering::Relaxed)));
+        assert!(called.load(Ordering::Relaxed));
         backlog.resume();
-        backlog.answer_when_indexed([], Box::new(|| {}));
+        backlog.on_indexed([], Box::new(|| {}));
         assert!(
-            matches!(backlog.next(0), Work::Now { touched, .. } if touched.contains(&subject("kuubu")))
+            matches!(backlog.next(0), Work::Flush { touched, .. } if touched.contains(&subject("kuubu")))
         );
     }
 
@@ -532,13 +538,13 @@ mod tests {
     fn failed_index_does_not_block_callers() {
         let backlog = Backlog::default();
         backlog.fail(Failure::new(ErrorCode::DiskFull));
-        let answered = Arc::new(AtomicBool::new(false));
-        let seen = Arc::clone(&answered);
-        backlog.answer_when_indexed(
+        let called = Arc::new(AtomicBool::new(false));
+        let seen = Arc::clone(&called);
+        backlog.on_indexed(
             [subject("kuubu")],
             Box::new(move || seen.store(true, Ordering::Relaxed)),
         );
-        assert!(answered.load(Ordering::Relaxed));
-        assert_eq!(backlog.failure().unwrap().slug(), ErrorCode::DiskFull);
+        assert!(called.load(Ordering::Relaxed));
+        assert_eq!(backlog.failure().unwrap().code(), ErrorCode::DiskFull);
     }
 }

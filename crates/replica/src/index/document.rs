@@ -44,7 +44,7 @@ pub mod hidden {
 
 /// Indexed summary of an entry's adoptions and evaluations.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Adopters {
+pub(crate) struct AdoptionSummary {
     /// Number of counties with a confirmed adoption.
     pub confirmed: u64,
     /// Whether some county operates the entry but has not confirmed this for a year.
@@ -66,7 +66,7 @@ pub(crate) fn document(
     leaf: &Leaf,
     entry: &Entry,
     updated: Timestamp,
-    adopters: &Adopters,
+    adopters: &AdoptionSummary,
     programmes: &[Entry],
     derived: &Derived,
 ) -> Document {
@@ -98,21 +98,21 @@ pub(crate) fn document(
         publisher: *publisher.identity.publisher().as_bytes(),
         slug: leaf.slug().to_string(),
         reference: format!("{}/{}", publisher.slug(), leaf.slug()),
-        labels: labels::of(publisher, entry, programmes),
-        family: family::of(publisher.identity.publisher(), entry, derived),
+        labels: labels::build(publisher, entry, programmes),
+        family: family::build(publisher.identity.publisher(), entry, derived),
         kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
         texts: texts(publisher, entry),
         facets,
         links: entry
             .asset()
             .iter()
-            .flat_map(links::of)
-            .chain(funding(entry).iter().map(links::funded_by))
+            .flat_map(links::asset_keys)
+            .chain(funding(entry).iter().map(links::funding_key))
             .collect(),
         expires: expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
-        was_in_use: adopters.has_unconfirmed,
+        has_unconfirmed_use: adopters.has_unconfirmed,
         is_evaluated: adopters.evidence.contains(&EVALUATED),
     }
 }
@@ -203,7 +203,7 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
 /// Returns the Unix timestamp of the last second of the entry's last day in UTC.
 fn expires(entry: &Entry) -> Option<i64> {
     let next = entry
-        .last_day()?
+        .expiry_date()?
         .tomorrow()
         .ok()?
         .to_zoned(TimeZone::UTC)
@@ -231,10 +231,10 @@ fn level(publisher: &KnownPublisher) -> &'static str {
 /// often a name given in only one language.
 fn languages(entry: &Entry) -> BTreeSet<&str> {
     let texts = [entry.title(), entry.summary(), entry.description()];
-    let of_adoption = entry.adoption().map(|_| entry.body_texts());
+    let adoption_texts = entry.adoption().map(|_| entry.body_texts());
     let texts = texts.into_iter().flatten();
     texts
-        .chain(of_adoption.into_iter().flatten())
+        .chain(adoption_texts.into_iter().flatten())
         .flat_map(|text| text.iter().map(|(language, _)| language))
         .chain(entry.adoption().map(|_| "de"))
         .collect()
@@ -259,7 +259,7 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
         .map(|language| {
             // Index language-neutral text only once, under the primary language.
             let other: Vec<String> = if first == Some(*language) {
-                other(entry)
+                neutral_terms(entry)
             } else {
                 Vec::new()
             };
@@ -275,7 +275,7 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
                 lang: (*language).to_owned(),
                 title: (adoption_title.clone()).unwrap_or_else(|| get(entry.title(), language)),
                 summary: get(entry.summary(), language),
-                description: described(entry, language),
+                description: description_text(entry, language),
                 other: other
                     .into_iter()
                     .chain(features)
@@ -288,7 +288,7 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
 
 /// Returns the description plus kind-specific text, such as a request's need, a survey's question
 /// or a strategy's goals.
-fn described(entry: &Entry, language: &str) -> String {
+fn description_text(entry: &Entry, language: &str) -> String {
     let texts = entry.description().into_iter().chain(entry.body_texts());
     texts
         .filter_map(|text| text.get(language))
@@ -296,14 +296,14 @@ fn described(entry: &Entry, language: &str) -> String {
         .join("\n")
 }
 
-fn other(entry: &Entry) -> Vec<String> {
+fn neutral_terms(entry: &Entry) -> Vec<String> {
     let slug = entry.slug().as_str().replace('-', " ");
     let keywords = entry.keywords().map(str::to_owned);
-    let of_asset = entry
+    let asset_terms = entry
         .asset()
         .map(|asset| [asset.standards(), asset.leika()].concat())
         .unwrap_or_default();
-    let of_service = entry
+    let service_terms = entry
         .service()
         .map(|service| [service.leika(), service.ozg()].concat())
         .unwrap_or_default();
@@ -311,6 +311,11 @@ fn other(entry: &Entry) -> Vec<String> {
     std::iter::once(slug)
         .chain(keywords)
         .chain(names)
-        .chain(of_asset.into_iter().chain(of_service).map(str::to_owned))
+        .chain(
+            asset_terms
+                .into_iter()
+                .chain(service_terms)
+                .map(str::to_owned),
+        )
         .collect()
 }

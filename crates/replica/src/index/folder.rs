@@ -9,7 +9,7 @@ use kreisnetz_home::FOLDER_MODE;
 
 /// Maximum number of old index folders that could not be deleted. This limit is reached only if the
 /// warnings in the log have been ignored for a long time.
-const LEFT_MAX: usize = 16;
+const LEFTOVERS_MAX: usize = 16;
 
 /// Replaces whatever is at `folder` with an empty folder.
 ///
@@ -17,17 +17,17 @@ const LEFT_MAX: usize = 16;
 /// so it also works if another user owns them.
 pub fn clear(folder: &Path) -> io::Result<()> {
     // An administrator may have symlinked the index to another disk. Keep it there.
-    let elsewhere = folder
+    let target = folder
         .is_symlink()
         .then(|| fs::canonicalize(folder).ok())
         .flatten();
-    let folder = elsewhere.unwrap_or_else(|| folder.to_owned());
-    let aside = free_name(&folder)?;
+    let folder = target.unwrap_or_else(|| folder.to_owned());
+    let aside = unused_name(&folder)?;
     match fs::rename(&folder, &aside) {
         Ok(()) => {
             if let Err(error) = remove(&aside) {
                 let path = aside.display();
-                tracing::warn!(event = "index_left", %path, %error, "the former index could not be deleted; its owner has to do that");
+                tracing::warn!(event = "index_left", %path, %error, "failed to delete the old index; its owner must remove it");
             }
         }
         Err(error) if error.kind() == ErrorKind::NotFound => {}
@@ -40,13 +40,14 @@ pub fn clear(folder: &Path) -> io::Result<()> {
         .create(&folder)
 }
 
-fn free_name(folder: &Path) -> io::Result<PathBuf> {
-    let names = (0..LEFT_MAX).map(|number| folder.with_extension(format!("discarded-{number}")));
+fn unused_name(folder: &Path) -> io::Result<PathBuf> {
+    let names =
+        (0..LEFTOVERS_MAX).map(|number| folder.with_extension(format!("discarded-{number}")));
     let is_free = |path: &PathBuf| remove(path).is_ok() || !path.exists();
     names
         .into_iter()
         .find(is_free)
-        .ok_or_else(|| io::Error::other("too many former ones lie beside it"))
+        .ok_or_else(|| io::Error::other("too many undeleted old indexes"))
 }
 
 fn remove(path: &Path) -> io::Result<()> {
@@ -67,43 +68,43 @@ mod tests {
     #[test]
     fn clear_replaces_any_file_type() {
         let home = tempfile::tempdir().unwrap();
-        let place = home.path().join("index");
-        let elsewhere = tempfile::tempdir().unwrap();
-        let is_empty = || fs::read_dir(&place).is_ok_and(|mut files| files.next().is_none());
-        clear(&place).unwrap();
+        let path = home.path().join("index");
+        let target = tempfile::tempdir().unwrap();
+        let is_empty = || fs::read_dir(&path).is_ok_and(|mut files| files.next().is_none());
+        clear(&path).unwrap();
         assert!(is_empty());
-        let remove_empty = || fs::remove_dir(&place).unwrap();
-        for lay in [
-            &(|| fs::create_dir(place.join("full")).unwrap()) as &dyn Fn(),
-            &|| fs::set_permissions(&place, Permissions::from_mode(0o000)).unwrap(),
+        let remove_empty = || fs::remove_dir(&path).unwrap();
+        for set_up in [
+            &(|| fs::create_dir(path.join("full")).unwrap()) as &dyn Fn(),
+            &|| fs::set_permissions(&path, Permissions::from_mode(0o000)).unwrap(),
             &|| {
                 remove_empty();
-                fs::write(&place, "a file").unwrap();
+                fs::write(&path, "a file").unwrap();
             },
             &|| {
                 remove_empty();
-                std::os::unix::fs::symlink("/nowhere", &place).unwrap();
+                std::os::unix::fs::symlink("/nowhere", &path).unwrap();
             },
             &|| {
                 remove_empty();
-                fs::create_dir_all(elsewhere.path().join("index/full")).unwrap();
-                std::os::unix::fs::symlink(elsewhere.path().join("index"), &place).unwrap();
+                fs::create_dir_all(target.path().join("index/full")).unwrap();
+                std::os::unix::fs::symlink(target.path().join("index"), &path).unwrap();
             },
         ] {
-            lay();
-            clear(&place).unwrap();
+            set_up();
+            clear(&path).unwrap();
             assert!(is_empty());
         }
-        assert!(place.is_symlink(), "it stays where an administrator put it");
+        assert!(path.is_symlink(), "the symlink must be preserved");
         assert_eq!(
             fs::read_dir(home.path()).unwrap().count(),
             1,
-            "nothing is left"
+            "no leftovers expected"
         );
         assert_eq!(
-            fs::read_dir(elsewhere.path()).unwrap().count(),
+            fs::read_dir(target.path()).unwrap().count(),
             1,
-            "nothing is left"
+            "no leftovers expected"
         );
     }
 }

@@ -15,14 +15,14 @@ use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
 use super::backlog::{Backlog, Work};
-use super::indexing::{Indexing, IndexingError, Round, guarded};
+use super::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
 use crate::derived::{Derived, MembershipView, Subject};
 use crate::index::view::{IndexState, IndexView};
 use kreisnetz_home::disk_space::is_full;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
 
-const THREAD: &str = "index";
+const THREAD_NAME: &str = "index";
 /// Number of processed entries after which the index commits even if more are pending. This makes
 /// progress visible early and bounds the commit that a concurrent publish has to wait for.
 const ENTRIES_PER_COMMIT: u64 = 8_192;
@@ -31,11 +31,11 @@ const RETRY_MIN: Duration = Duration::from_millis(250);
 /// Maximum back-off.
 const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Interval for checking whether a full disk has free space again.
-const ROOM_LOOK_EVERY: Duration = Duration::from_secs(5);
+const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Minimum interval between purges caused by withdrawals, so that a member cannot keep the index
 /// busy. The daily recount ensures that a deferred purge eventually runs.
-const PURGE_EVERY: Duration = Duration::from_secs(24 * 60 * 60);
+const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
@@ -50,7 +50,7 @@ struct Purges {
 pub(crate) struct Indexer {
     pub folder: PathBuf,
     /// `None` if the index could not be opened at startup.
-    pub(crate) indexing: Option<Indexing>,
+    pub(crate) updater: Option<IndexUpdater>,
     pub view: watch::Sender<IndexView>,
     pub(crate) backlog: Backlog,
     pub reader: Reader,
@@ -63,45 +63,48 @@ pub(crate) struct Indexer {
 
 impl Indexer {
     /// Spawns the thread. It runs until the backlog signals shutdown or the store becomes
-    /// unreadable. In the latter case it calls `tell` to notify the storage thread.
-    pub(crate) fn start(self, tell: impl Fn() + Send + 'static) -> Result<JoinHandle<()>, Failure> {
+    /// unreadable. In the latter case it calls `on_failure` to notify the storage thread.
+    pub(crate) fn start(
+        self,
+        on_failure: impl Fn() + Send + 'static,
+    ) -> Result<JoinHandle<()>, Failure> {
         let thread = std::thread::Builder::new()
-            .name(THREAD.to_owned())
-            .spawn(move || self.run(&tell));
+            .name(THREAD_NAME.to_owned())
+            .spawn(move || self.run(&on_failure));
         thread.map_err(Failure::internal)
     }
 
-    fn run(mut self, tell: &impl Fn()) {
+    fn run(mut self, on_failure: &impl Fn()) {
         loop {
-            let why = match guarded(|| self.follow()) {
+            let why = match catch_panic(|| self.process_backlog()) {
                 Ok(()) => return,
-                Err(IndexingError::Store(failure)) => {
-                    tracing::error!(event = "index_ended", %failure, "the index cannot read the store");
+                Err(IndexError::Store(failure)) => {
+                    tracing::error!(event = "index_ended", %failure, "indexer failed to read the store");
                     self.backlog.fail(failure);
-                    tell();
+                    on_failure();
                     return;
                 }
-                Err(IndexingError::Index(why)) => why,
+                Err(IndexError::Index(why)) => why,
             };
-            let wait = RETRY_MIN
+            let backoff = RETRY_MIN
                 .saturating_mul(1 << self.failures.min(16))
                 .min(RETRY_MAX);
             self.failures = self.failures.saturating_add(1);
             tracing::error!(
                 event = "index_failed",
                 why,
-                retry_ms = wait.as_millis(),
-                "the search index failed; everything else goes on"
+                retry_ms = backoff.as_millis(),
+                "search index failed; the node keeps running"
             );
-            self.view.send_modify(IndexView::fail);
+            self.view.send_modify(IndexView::mark_failed);
             self.backlog.suspend(BTreeSet::new(), false);
-            if !self.backlog.rest(wait) {
+            if !self.backlog.sleep(backoff) {
                 return;
             }
             // Wait for free space: a new index would fail too, and the old one still serves
             // searches.
             while is_full(&self.folder) {
-                if !self.backlog.rest(ROOM_LOOK_EVERY) {
+                if !self.backlog.sleep(DISK_POLL_INTERVAL) {
                     return;
                 }
             }
@@ -109,58 +112,61 @@ impl Indexer {
     }
 
     /// Indexes changes until shutdown.
-    fn follow(&mut self) -> Result<(), IndexingError> {
-        let mut indexing = match self.indexing.take() {
-            Some(indexing) => indexing,
+    fn process_backlog(&mut self) -> Result<(), IndexError> {
+        let mut updater = match self.updater.take() {
+            Some(updater) => updater,
             None => self.open()?,
         };
-        self.backlog.shows(indexing.seen(), indexing.is_complete());
+        self.backlog
+            .set_visible(updater.seen(), updater.is_complete());
         let mut purges = Purges::default();
         loop {
-            if indexing.uncommitted() == 0 {
-                self.purge(&mut indexing, &mut purges)?;
+            if updater.uncommitted() == 0 {
+                self.purge(&mut updater, &mut purges)?;
             }
-            match self.backlog.next(indexing.seen()) {
-                Work::Now {
+            match self.backlog.next(updater.seen()) {
+                Work::Flush {
                     touched,
                     recount,
-                    answers,
+                    waiters,
                 } => {
-                    let done = guarded(|| self.look_at_all(&mut indexing, &touched, recount));
+                    let result = catch_panic(|| self.flush(&mut updater, &touched, recount));
                     // The change is already signed and stored, so acknowledge it even if indexing
                     // failed.
-                    answers.into_iter().for_each(|answer| answer());
-                    if done.is_err() {
+                    waiters.into_iter().for_each(|callback| callback());
+                    if result.is_err() {
                         self.backlog.suspend(touched, recount);
                     }
-                    done?;
+                    result?;
                 }
                 Work::Step { upto } => {
-                    let is_more = self.round(|round| indexing.step(upto, round))?;
-                    if !is_more || indexing.uncommitted() >= ENTRIES_PER_COMMIT {
-                        self.commit(&mut indexing)?;
+                    let has_more = self.with_context(|context| updater.step(upto, context))?;
+                    if !has_more || updater.uncommitted() >= ENTRIES_PER_COMMIT {
+                        self.commit(&mut updater)?;
                     }
                 }
-                Work::Reopen(why) => return Err(IndexingError::Index(why)),
-                Work::End => return self.commit(&mut indexing),
+                Work::Reopen(why) => return Err(IndexError::Index(why)),
+                Work::Shutdown => return self.commit(&mut updater),
             }
         }
     }
 
     /// Purges blocked entries from disk immediately. Purges for erased entries are rate-limited.
-    fn purge(&self, indexing: &mut Indexing, purges: &mut Purges) -> Result<(), IndexingError> {
+    fn purge(&self, updater: &mut IndexUpdater, purges: &mut Purges) -> Result<(), IndexError> {
         let membership = self.membership.borrow().clone();
         let checked = purges.checked.replace(Arc::clone(&membership));
         let has_blocked = checked.is_none_or(|checked| !Arc::ptr_eq(&checked, &membership))
-            && self.round(|round| indexing.remove_blocked(round))?;
-        let is_allowed = purges.last.is_none_or(|last| last.elapsed() >= PURGE_EVERY);
-        if has_blocked || (is_allowed && indexing.needs_purge()) {
-            let began = Instant::now();
-            indexing.purge()?;
-            purges.last = Some(began);
+            && self.with_context(|context| updater.remove_blocked(context))?;
+        let is_allowed = purges
+            .last
+            .is_none_or(|last| last.elapsed() >= PURGE_INTERVAL_MIN);
+        if has_blocked || (is_allowed && updater.needs_purge()) {
+            let start = Instant::now();
+            updater.purge()?;
+            purges.last = Some(start);
             tracing::info!(
                 event = "index_purged",
-                took_ms = began.elapsed().as_millis(),
+                took_ms = start.elapsed().as_millis(),
                 "removed entries were deleted from the files of the search index"
             );
         }
@@ -169,79 +175,80 @@ impl Indexer {
 
     /// Reopens the index after a failure. A single failure may be transient, but after a second one
     /// without a commit in between, the index is rebuilt.
-    fn open(&self) -> Result<Indexing, IndexingError> {
+    fn open(&self) -> Result<IndexUpdater, IndexError> {
         let sequence = self.reader.sequence().map_err(read_failure)?;
         let open = if self.failures > 1 {
-            Indexing::begin
+            IndexUpdater::recreate
         } else {
-            Indexing::open
+            IndexUpdater::open
         };
-        let indexing = open(&self.folder, sequence)?;
+        let updater = open(&self.folder, sequence)?;
         tracing::info!(
             event = "index_opened",
-            seen = indexing.seen(),
+            seen = updater.seen(),
             sequence,
-            "there is a search index again"
+            "reopened the search index"
         );
         self.view
-            .send_replace(IndexView::new(Some(&indexing), self.backlog.clone()));
+            .send_replace(IndexView::new(Some(&updater), self.backlog.clone()));
         self.backlog.resume();
-        Ok(indexing)
+        Ok(updater)
     }
 
-    fn look_at_all(
+    fn flush(
         &mut self,
-        indexing: &mut Indexing,
+        updater: &mut IndexUpdater,
         touched: &BTreeSet<Subject>,
         recount: bool,
-    ) -> Result<(), IndexingError> {
+    ) -> Result<(), IndexError> {
         // Include a small backlog in this commit, so that the next search does not need another
         // one.
-        if let Some(upto) = self.backlog.few_upto() {
-            self.round(|round| indexing.step(upto, round))?;
+        if let Some(upto) = self.backlog.small_batch_end() {
+            self.with_context(|context| updater.step(upto, context))?;
         }
-        self.round(|round| {
+        self.with_context(|context| {
             for subject in touched {
-                indexing.look_at(subject, round)?;
+                updater.reindex_with_related(subject, context)?;
             }
             if recount {
-                indexing.recount(round)
+                updater.recount(context)
             } else {
                 Ok(())
             }
         })?;
-        self.commit(indexing)
+        self.commit(updater)
     }
 
-    fn commit(&mut self, indexing: &mut Indexing) -> Result<(), IndexingError> {
-        let began = Instant::now();
-        let is_written = indexing.commit()?;
-        self.backlog.shows(indexing.seen(), indexing.is_complete());
+    fn commit(&mut self, updater: &mut IndexUpdater) -> Result<(), IndexError> {
+        let start = Instant::now();
+        let is_written = updater.commit()?;
+        self.backlog
+            .set_visible(updater.seen(), updater.is_complete());
         if is_written {
-            self.backlog.committed(began.elapsed());
+            self.backlog.record_commit(start.elapsed());
             self.failures = 0;
         }
-        if indexing.is_complete() && self.view.borrow().state() != IndexState::Complete {
+        if updater.is_complete() && self.view.borrow().state() != IndexState::Complete {
             tracing::info!(
                 event = "index_complete",
-                seen = indexing.seen(),
-                "the new search index holds everything"
+                seen = updater.seen(),
+                "search index rebuild complete"
             );
             self.view
-                .send_replace(IndexView::new(Some(indexing), self.backlog.clone()));
+                .send_replace(IndexView::new(Some(updater), self.backlog.clone()));
         }
         Ok(())
     }
 
-    fn round<T>(
+    fn with_context<T>(
         &self,
-        work: impl FnOnce(&Round<'_>) -> Result<T, IndexingError>,
-    ) -> Result<T, IndexingError> {
+        work: impl FnOnce(&IndexContext<'_>) -> Result<T, IndexError>,
+    ) -> Result<T, IndexError> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
             self.membership.borrow().clone(),
         );
-        work(&Round {
+        work(&IndexContext {
             reader: &self.reader,
             derived: &derived,
             membership: &membership,

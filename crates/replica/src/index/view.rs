@@ -7,10 +7,10 @@ use std::sync::{Arc, LazyLock, OnceLock};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_search::{Answer, PublisherKey, Query, SearchError, Searcher};
+use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults, Searcher};
 
 use super::backlog::Backlog;
-use super::indexing::{Indexing, panic_text};
+use super::updater::{IndexUpdater, panic_message};
 use crate::derived::Subject;
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -18,7 +18,7 @@ pub enum IndexState {
     /// Up to date, except possibly for the most recent changes.
     Complete,
     /// Being rebuilt, so results may be incomplete.
-    Filling,
+    Rebuilding,
     /// Failed and about to be reopened. Previously indexed entries may still be searchable.
     Failed,
 }
@@ -43,14 +43,14 @@ type Opened = Result<IndexView, Failure>;
 type OnDemand = LazyLock<Opened, Box<dyn FnOnce() -> Opened + Send>>;
 
 impl IndexView {
-    pub(crate) fn new(indexing: Option<&Indexing>, backlog: Backlog) -> Self {
+    pub(crate) fn new(indexing: Option<&IndexUpdater>, backlog: Backlog) -> Self {
         let state = match indexing {
             None => IndexState::Failed,
             Some(indexing) if indexing.is_complete() => IndexState::Complete,
-            Some(_) => IndexState::Filling,
+            Some(_) => IndexState::Rebuilding,
         };
         Self {
-            searcher: indexing.map(Indexing::searcher),
+            searcher: indexing.map(IndexUpdater::searcher),
             state,
             backlog: Some(backlog),
             on_demand: None,
@@ -58,12 +58,12 @@ impl IndexView {
         }
     }
 
-    pub const fn fail(&mut self) {
+    pub const fn mark_failed(&mut self) {
         self.state = IndexState::Failed;
     }
 
     /// Wraps the index of a stopped node.
-    pub const fn of_stopped(searcher: Searcher) -> Self {
+    pub const fn from_searcher(searcher: Searcher) -> Self {
         Self {
             searcher: Some(searcher),
             state: IndexState::Complete,
@@ -74,9 +74,9 @@ impl IndexView {
     }
 
     /// Wraps the index of a stopped node, deferring `open` until the first call to
-    /// [`Self::opened`].
+    /// [`Self::ensure_open`].
     pub fn on_demand(open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static) -> Self {
-        let index = OnDemand::new(Box::new(|| open().map(Self::of_stopped)));
+        let index = OnDemand::new(Box::new(|| open().map(Self::from_searcher)));
         Self {
             searcher: None,
             state: IndexState::Complete,
@@ -87,7 +87,7 @@ impl IndexView {
     }
 
     /// Returns a searchable view, opening the index if necessary.
-    pub fn opened(&self) -> Result<&Self, Failure> {
+    pub fn ensure_open(&self) -> Result<&Self, Failure> {
         match &self.on_demand {
             Some(index) => LazyLock::force(index).as_ref().map_err(Failure::clone),
             None => Ok(self),
@@ -97,26 +97,26 @@ impl IndexView {
     /// Waits for the index thread, if there is one, to respond to a liveness check.
     pub async fn ping(&self) {
         if let Some(backlog) = &self.backlog {
-            let (reply, answer) = tokio::sync::oneshot::channel();
+            let (reply, done) = tokio::sync::oneshot::channel();
             backlog.ping(Box::new(move || {
                 let _ = reply.send(());
             }));
-            let _ = answer.await;
+            let _ = done.await;
         }
     }
 
     /// Prioritises indexing of these entries and waits until they are indexed or the index fails.
-    pub async fn indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
+    pub async fn wait_indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
         if let Some(backlog) = &self.backlog {
-            let (reply, answer) = tokio::sync::oneshot::channel();
+            let (reply, done) = tokio::sync::oneshot::channel();
             let subjects = slugs.into_iter().map(|slug| (publisher, slug));
-            backlog.answer_when_indexed(
+            backlog.on_indexed(
                 subjects,
                 Box::new(move || {
                     let _ = reply.send(());
                 }),
             );
-            let _ = answer.await;
+            let _ = done.await;
         }
     }
 
@@ -146,12 +146,12 @@ impl IndexView {
     /// # Errors
     ///
     /// See [`Searcher::search`].
-    pub fn search(&self, query: &Query) -> Result<Answer, SearchError> {
-        self.ask(|searcher| searcher.search(query))
+    pub fn search(&self, query: &Query) -> Result<SearchResults, SearchError> {
+        self.with_searcher(|searcher| searcher.search(query))
     }
 
     /// Returns up to `limit` entries that have `link`, at most one per publisher. Only considers
-    /// publishers for which `admits` returns `true`.
+    /// publishers for which `filter` returns `true`.
     ///
     /// # Errors
     ///
@@ -160,30 +160,31 @@ impl IndexView {
         &self,
         link: &str,
         limit: usize,
-        admits: impl Fn(&PublisherId) -> bool,
+        filter: impl Fn(&PublisherId) -> bool,
     ) -> Result<Vec<Subject>, SearchError> {
         let mut seen = BTreeSet::new();
         let mut is_wanted =
-            |key: &PublisherKey| admits(&PublisherId::from_bytes(*key)) && seen.insert(*key);
-        let found = self.ask(|searcher| searcher.linked(link, limit, &mut is_wanted))?;
+            |key: &PublisherKey| filter(&PublisherId::from_bytes(*key)) && seen.insert(*key);
+        let found = self.with_searcher(|searcher| searcher.linked(link, limit, &mut is_wanted))?;
         Ok(found
             .into_iter()
             .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?)))
             .collect())
     }
 
-    fn ask<T>(
+    fn with_searcher<T>(
         &self,
-        question: impl FnOnce(&Searcher) -> Result<T, SearchError>,
+        run: impl FnOnce(&Searcher) -> Result<T, SearchError>,
     ) -> Result<T, SearchError> {
         let Some(searcher) = &self.searcher else {
-            return Err(SearchError::Unreadable("it is being made anew".to_owned()));
+            return Err(SearchError::Unreadable("it is being rebuilt".to_owned()));
         };
         self.catch_up();
-        let found = catch_unwind(AssertUnwindSafe(|| question(searcher)));
-        let found = found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_text(&*panic))));
-        if let (Err(SearchError::Unreadable(why)), Some(backlog)) = (&found, &self.backlog) {
-            backlog.complain(why);
+        let found = catch_unwind(AssertUnwindSafe(|| run(searcher)));
+        let found =
+            found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_message(&*panic))));
+        if let (Err(SearchError::Unreadable(reason)), Some(backlog)) = (&found, &self.backlog) {
+            backlog.report_search_error(reason);
         }
         found
     }
@@ -202,16 +203,19 @@ mod tests {
         let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
         let view = IndexView {
             backlog: Some(backlog.clone()),
-            ..IndexView::of_stopped(index.searcher())
+            ..IndexView::from_searcher(index.searcher())
         };
-        backlog.stored(1, []);
+        backlog.record_stored(1, []);
         view.search(&Query::default()).unwrap();
-        assert!(matches!(backlog.next(1), Work::Now { answers, .. } if answers.len() == 1));
-        backlog.shows(1, true);
+        assert!(matches!(backlog.next(1), Work::Flush { waiters, .. } if waiters.len() == 1));
+        backlog.set_visible(1, true);
 
-        backlog.stored(2, []);
+        backlog.record_stored(2, []);
         view.search(&Query::default()).unwrap();
-        backlog.end();
-        assert!(matches!(backlog.next(2), Work::End), "nobody waits");
+        backlog.shut_down();
+        assert!(
+            matches!(backlog.next(2), Work::Shutdown),
+            "no waiter expected"
+        );
     }
 }

@@ -11,17 +11,17 @@ use kreisnetz_protocol::StoreOutcome;
 use tokio::sync::mpsc;
 
 use super::batch::Batch;
-use super::command::{Command, Other, Put};
-use super::state::{Step, answer, fail, finished};
+use super::command::{Command, Exclusive, Put};
+use super::state::{Step, respond, respond_and_stop, respond_or_stop};
 use super::verify::verify;
-use super::{Storage, StorageHandle, admission, keep_witness};
+use super::{Storage, StorageHandle, admission, store_witness};
 use crate::derived::{KnownPublisher, MembershipView};
-use kreisnetz_home::disk_space::Space;
+use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store;
 
 /// OS-level thread name.
-const THREAD: &str = "storage";
+const THREAD_NAME: &str = "storage";
 
 impl Storage {
     /// Returns our own identity.
@@ -55,7 +55,7 @@ impl Storage {
         let wake = move || {
             if let Some(storage) = storage.upgrade() {
                 // The storage thread may already have exited on the same error.
-                let _ = storage.blocking_send(Command::Other(Other::Wake));
+                let _ = storage.blocking_send(Command::Exclusive(Exclusive::Wake));
             }
         };
         let index = self
@@ -64,18 +64,18 @@ impl Storage {
             .map(|indexer| indexer.start(wake))
             .transpose()?;
         let thread = std::thread::Builder::new()
-            .name(THREAD.to_owned())
+            .name(THREAD_NAME.to_owned())
             .spawn(move || {
                 let backlog = self.backlog.clone();
-                let ended = self.run(queue);
-                backlog.end();
+                let result = self.run(queue);
+                backlog.shut_down();
                 if index.is_some_and(|index| index.join().is_err()) {
                     tracing::error!(
                         event = "index_failed",
-                        "the thread of the index ended with a panic; the next start makes up for it"
+                        "index thread panicked; the index will catch up at the next start"
                     );
                 }
-                ended.and_then(|()| backlog.failure().map_or(Ok(()), Err))
+                result.and_then(|()| backlog.failure().map_or(Ok(()), Err))
             });
         thread
             .map(|thread| (handle, thread))
@@ -84,12 +84,12 @@ impl Storage {
 
     fn run(mut self, mut queue: mpsc::Receiver<Command>) -> Result<(), Failure> {
         while let Some(first) = queue.blocking_recv() {
-            let ended = match self.backlog.failure() {
+            let result = match self.backlog.failure() {
                 Some(failure) => ControlFlow::Break(failure),
-                None => self.perform_all(first, &mut queue),
+                None => self.process_queue(first, &mut queue),
             };
-            if let ControlFlow::Break(failure) = ended {
-                tracing::error!(%failure, "storage ends");
+            if let ControlFlow::Break(failure) = result {
+                tracing::error!(%failure, "storage thread failed");
                 return Err(failure);
             }
         }
@@ -97,216 +97,237 @@ impl Storage {
     }
 
     /// Runs `first` and the commands queued behind it, batching their writes.
-    fn perform_all(&mut self, first: Command, queue: &mut mpsc::Receiver<Command>) -> Step {
+    fn process_queue(&mut self, first: Command, queue: &mut mpsc::Receiver<Command>) -> Step {
         let mut batch = Batch::default();
-        self.take(first, &mut batch)?;
+        self.dispatch(first, &mut batch)?;
         while !batch.is_full()
             && let Ok(command) = queue.try_recv()
         {
-            self.take(command, &mut batch)?;
+            self.dispatch(command, &mut batch)?;
         }
-        self.put_all(batch)
+        self.commit_batch(batch)
     }
 
     /// Adds a write to the batch. For any other command, commits the batch and then runs the
     /// command.
-    fn take(&mut self, command: Command, batch: &mut Batch) -> Step {
+    fn dispatch(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
-            Command::Together(commands) => {
+            Command::Group(commands) => {
                 for command in commands {
-                    self.take(command, batch)?;
+                    self.dispatch(command, batch)?;
                 }
             }
             Command::PutUnverified { delta, reply }
                 if delta.head.publisher == self.signer.publisher() =>
             {
-                self.put_all(std::mem::take(batch))?;
+                self.commit_batch(std::mem::take(batch))?;
                 match self.repair(*delta) {
-                    Ok(outcome) => answer(reply, outcome)?,
+                    Ok(outcome) => respond(reply, outcome)?,
                     Err(failure) => return ControlFlow::Break(failure),
                 }
             }
             Command::PutUnverified { delta, reply } => {
                 match verify(self.store.reader(), *delta).map(Box::new) {
-                    Ok(checked) => self.take(Command::Put(Put { checked, reply }), batch)?,
+                    Ok(checked) => self.dispatch(Command::Put(Put { checked, reply }), batch)?,
                     Err(outcome) => drop(reply.send(*outcome)),
                 }
             }
             // The publisher may have been blocked while the pull was in progress.
-            Command::Put(put) if self.refuses(&put.checked.update.head().publisher) => {
+            Command::Put(put) if self.rejects(&put.checked.update.head().publisher) => {
                 drop(put.reply.send(StoreOutcome::Failed));
             }
-            Command::Put(put) if self.room.space() == Space::Plenty => {
-                if !batch.has_room_for(&put) {
-                    self.put_all(std::mem::take(batch))?;
+            Command::Put(put) if self.disk_space.level() == SpaceLevel::Plenty => {
+                if !batch.can_accept(&put) {
+                    self.commit_batch(std::mem::take(batch))?;
                 }
                 batch.push(put);
             }
             Command::Put(put) => drop(put.reply.send(StoreOutcome::Failed)),
-            Command::PutIdentity(put) if self.room.has_some() => batch.push_identity(put),
+            Command::PutIdentity(put) if self.disk_space.can_write() => batch.push_identity(put),
             Command::PutIdentity(put) => {
                 drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
             }
-            Command::Other(other) => {
-                self.put_all(std::mem::take(batch))?;
-                self.perform(other)?;
+            Command::Exclusive(other) => {
+                self.commit_batch(std::mem::take(batch))?;
+                self.execute(other)?;
             }
         }
         ControlFlow::Continue(())
     }
 
-    fn perform(&mut self, command: Other) -> Step {
-        if !self.has_room_for(&command) {
+    fn execute(&mut self, command: Exclusive) -> Step {
+        if !self.has_space_for(&command) {
             let refusal = Failure::new(ErrorCode::DiskFull);
-            let refusal = if matches!(command, Other::Import { .. }) {
+            let refusal = if matches!(command, Exclusive::Import { .. }) {
                 refusal.detail("others")
             } else {
                 refusal
             };
-            command.refuse(&refusal);
+            command.reject(&refusal);
             return ControlFlow::Continue(());
         }
         match command {
-            Other::PutConflict { conflict, reply } => finished(self.put_conflict(*conflict), reply),
-            Other::Examine { head, reply } => finished(self.examine(&head), reply),
-            Other::Publish { order, reply } => self.publish(*order, reply),
-            Other::Import { parts, reply } => finished(self.import(parts), reply),
-            Other::Settle { reply } => {
-                self.backlog.followed(Box::new(move || {
+            Exclusive::PutConflict { conflict, reply } => {
+                respond_or_stop(self.put_conflict(*conflict), reply)
+            }
+            Exclusive::Examine { head, reply } => respond_or_stop(self.examine(&head), reply),
+            Exclusive::Publish {
+                request: order,
+                reply,
+            } => self.publish(*order, reply),
+            Exclusive::Import { parts, reply } => respond_or_stop(self.import(parts), reply),
+            Exclusive::WaitIndexed { reply } => {
+                self.backlog.on_caught_up(Box::new(move || {
                     let _ = reply.send(());
                 }));
                 ControlFlow::Continue(())
             }
-            Other::CountForToday { reply } => match self.count_for_today() {
-                Ok(()) => answer(reply, ()),
+            Exclusive::RunDailyTasks { reply } => match self.run_daily_tasks() {
+                Ok(()) => respond(reply, ()),
                 Err(failure) => ControlFlow::Break(failure),
             },
-            Other::ForgetIdentity { publisher, reply } => match self.forget_identity(&publisher) {
-                Ok(()) => answer(reply, ()),
-                Err(failure) => ControlFlow::Break(failure),
-            },
-            Other::Acknowledge { count, reply } => finished(self.acknowledge(count), reply),
-            Other::Charter { update, reply } => self.update_charter(update, reply),
-            Other::ForgetLost { leaves, reply } => finished(self.forget_lost(&leaves), reply),
-            Other::NextPosition { reply } => answer(reply, self.next_position()),
-            Other::Remember { name, bytes, reply } => match self.store.remember(&name, &bytes) {
-                Ok(()) => answer(reply, Ok(())),
-                Err(fault) => fail(reply, store::fault_failure(&fault)),
-            },
-            Other::KeepWitness { bytes, reply } => {
+            Exclusive::ForgetIdentity { publisher, reply } => {
+                match self.forget_identity(&publisher) {
+                    Ok(()) => respond(reply, ()),
+                    Err(failure) => ControlFlow::Break(failure),
+                }
+            }
+            Exclusive::Acknowledge { count, reply } => {
+                respond_or_stop(self.acknowledge(count), reply)
+            }
+            Exclusive::UpdateCharter { update, reply } => self.update_charter(update, reply),
+            Exclusive::ForgetLost { leaves, reply } => {
+                respond_or_stop(self.forget_lost(&leaves), reply)
+            }
+            Exclusive::NextPosition { reply } => respond(reply, self.next_position()),
+            Exclusive::PutRecord { name, bytes, reply } => {
+                match self.store.put_peer_state(&name, &bytes) {
+                    Ok(()) => respond(reply, Ok(())),
+                    Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
+                }
+            }
+            Exclusive::PutWitness { bytes, reply } => {
                 let (derived, membership) = (
                     self.derived.borrow().clone(),
                     self.membership.borrow().clone(),
                 );
-                match keep_witness(&mut self.store, &derived, &membership, &bytes) {
-                    Ok(taken) => answer(reply, Ok(taken)),
-                    Err(fault) => fail(reply, store::fault_failure(&fault)),
+                match store_witness(&mut self.store, &derived, &membership, &bytes) {
+                    Ok(taken) => respond(reply, Ok(taken)),
+                    Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
                 }
             }
-            Other::Admit { policy, reply } => finished(self.admit(policy), reply),
-            Other::Sweep { is_settled, reply } => finished(self.sweep(is_settled), reply),
-            Other::Wake => ControlFlow::Continue(()),
+            Exclusive::Admit { policy, reply } => respond_or_stop(self.admit(policy), reply),
+            Exclusive::Sweep { is_settled, reply } => {
+                respond_or_stop(self.sweep(is_settled), reply)
+            }
+            Exclusive::Wake => ControlFlow::Continue(()),
         }
     }
 
     /// Whether there is enough disk space for a command. Running out of space during a write would
     /// close the store and terminate the process.
-    fn has_room_for(&self, command: &Other) -> bool {
+    fn has_space_for(&self, command: &Exclusive) -> bool {
         match command {
-            Other::Publish { .. } | Other::Charter { .. } => self.room.claim(),
-            Other::Import { .. } => self.room.space() == Space::Plenty,
-            Other::PutConflict { .. }
-            | Other::Acknowledge { .. }
-            | Other::ForgetLost { .. }
-            | Other::Examine { .. }
-            | Other::Remember { .. }
-            | Other::KeepWitness { .. }
-            | Other::ForgetIdentity { .. }
-            | Other::Admit { .. } => self.room.has_some(),
-            Other::Settle { .. }
-            | Other::CountForToday { .. }
-            | Other::NextPosition { .. }
-            | Other::Sweep { .. }
-            | Other::Wake => true,
+            Exclusive::Publish { .. } | Exclusive::UpdateCharter { .. } => {
+                self.disk_space.make_space()
+            }
+            Exclusive::Import { .. } => self.disk_space.level() == SpaceLevel::Plenty,
+            Exclusive::PutConflict { .. }
+            | Exclusive::Acknowledge { .. }
+            | Exclusive::ForgetLost { .. }
+            | Exclusive::Examine { .. }
+            | Exclusive::PutRecord { .. }
+            | Exclusive::PutWitness { .. }
+            | Exclusive::ForgetIdentity { .. }
+            | Exclusive::Admit { .. } => self.disk_space.can_write(),
+            Exclusive::WaitIndexed { .. }
+            | Exclusive::RunDailyTasks { .. }
+            | Exclusive::NextPosition { .. }
+            | Exclusive::Sweep { .. }
+            | Exclusive::Wake => true,
         }
     }
 
     /// Commits a batch in one transaction, then sends the replies.
-    fn put_all(&mut self, batch: Batch) -> Step {
+    fn commit_batch(&mut self, batch: Batch) -> Step {
         if batch.is_empty() {
             return ControlFlow::Continue(());
         }
         self.store.set_time(self.clock.now());
-        let stored = match Failpoint::Replication.during(|| batch.store(&mut self.store)) {
+        let stored = match Failpoint::Replication.during(|| batch.commit(&mut self.store)) {
             Ok(stored) => stored,
-            Err((fault, batch)) => {
-                let failure = store::fault_failure(&fault);
+            Err((error, batch)) => {
+                let failure = store::storage_failure(&error);
                 batch.fail(&failure);
                 return ControlFlow::Break(failure);
             }
         };
         let catalogs = stored.catalogs().map(|checked| &checked.update);
-        let mut followed = self.follow_all(stored.identities(), catalogs);
+        let mut applied = self.apply_stored(stored.identities(), catalogs);
         if stored.has_loser() {
-            followed = followed.and_then(|()| self.expire_losers());
+            applied = applied.and_then(|()| self.expire_losers());
         }
-        stored.answer();
-        followed.map_or_else(ControlFlow::Break, ControlFlow::Continue)
+        stored.send_replies();
+        applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
     /// Deletes an identity, unless it is ours, has a catalog, or is named by a vouch, the charter
     /// or the policy.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
-        let is_alone =
+        let is_bare =
             |known: &KnownPublisher| known.head.is_none() && *publisher != self.signer.publisher();
-        let may_go = self
+        let is_removable = self
             .derived
             .borrow()
             .publisher(publisher)
-            .is_some_and(is_alone)
-            && !self.admitting.is_spoken_for(publisher);
-        if may_go
+            .is_some_and(is_bare)
+            && !self.admission.is_referenced(publisher);
+        if is_removable
             && self
                 .store
-                .forget_identity(publisher)
-                .map_err(|fault| store::fault_failure(&fault))?
+                .remove_identity(publisher)
+                .map_err(|error| store::storage_failure(&error))?
         {
             self.derived
                 .send_modify(|derived| drop(Arc::make_mut(derived).publishers.remove(publisher)));
-            self.admitting.forget(publisher);
+            self.admission.forget(publisher);
         }
         Ok(())
     }
 
     /// Runs admission under a new local policy.
     pub fn admit(&mut self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
-        self.admitting.set_policy(policy);
+        self.admission.set_policy(policy);
         self.readmit()
     }
 
     /// Runs admission and publishes the result.
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
-        let now = Arc::new(self.admitting.view(before.own));
-        if self.derived.borrow().has_outdated_disputes(&now.admission) {
-            self.change(|derived| derived.mark_disputes(&now.admission));
+        let after = Arc::new(self.admission.view(before.own));
+        if self
+            .derived
+            .borrow()
+            .has_outdated_disputes(&after.admission)
+        {
+            self.modify_derived(|derived| derived.mark_disputes(&after.admission));
         }
-        if before.admission != now.admission {
+        if before.admission != after.admission {
             let mut touched = Vec::new();
-            self.change(|derived| touched = derived.redirect(&now));
+            self.modify_derived(|derived| touched = derived.redirect(&after));
             let sequence = self.store.reader().sequence();
             self.backlog
-                .stored(sequence.map_err(store::read_failure)?, touched);
+                .record_stored(sequence.map_err(store::read_failure)?, touched);
         }
-        self.membership.send_replace(Arc::clone(&now));
-        if before.admission != now.admission {
-            admission::report(&before.admission, &now.admission);
-            self.backlog.recount();
+        self.membership.send_replace(Arc::clone(&after));
+        if before.admission != after.admission {
+            admission::log_changes(&before.admission, &after.admission);
+            self.backlog.request_recount();
         }
         if self.apply_blocks()? {
             return self.readmit();
         }
         self.inherit_blocks()?;
-        Ok(now)
+        Ok(after)
     }
 }

@@ -11,30 +11,30 @@ use crate::derived::{Derived, KnownPublisher, MembershipView};
 
 /// The input of admission.
 #[derive(Debug)]
-pub(crate) struct Admitting {
+pub(crate) struct AdmissionTracker {
     charter: Arc<Chain>,
     /// Shared with the last published view, and copied on write.
     register: Arc<Register>,
     /// Incremented whenever an identity or vouch changes.
-    due: watch::Sender<u64>,
+    changes: watch::Sender<u64>,
 }
 
-impl Admitting {
+impl AdmissionTracker {
     pub(crate) fn new(charter: Arc<Chain>, policy: Policy, derived: &Derived) -> Self {
         Self {
             register: Arc::new(derived.register(&charter, policy)),
             charter,
-            due: watch::channel(0).0,
+            changes: watch::channel(0).0,
         }
     }
 
     /// Returns a receiver that is notified when an identity or a vouch has changed.
-    pub(crate) fn due(&self) -> watch::Receiver<u64> {
-        self.due.subscribe()
+    pub(crate) fn subscribe(&self) -> watch::Receiver<u64> {
+        self.changes.subscribe()
     }
 
     /// Updates the register from the current identities and catalogs of these publishers.
-    pub(crate) fn follow<'a>(
+    pub(crate) fn update<'a>(
         &mut self,
         publishers: impl IntoIterator<Item = &'a PublisherId>,
         derived: &Derived,
@@ -44,37 +44,38 @@ impl Admitting {
             .into_iter()
             .filter_map(|id| derived.publisher(id))
         {
-            is_changed |= self.follow_identity(known);
-            is_changed |= self.follow_vouches(known.identity.publisher(), derived);
+            is_changed |= self.update_identity(known);
+            is_changed |= self.update_vouches(known.identity.publisher(), derived);
         }
         if is_changed {
-            self.due.send_modify(|changes| *changes += 1);
+            self.changes.send_modify(|changes| *changes += 1);
         }
     }
 
     /// Whether a vouch, the charter or the local policy names a publisher.
-    pub(crate) fn is_spoken_for(&self, publisher: &PublisherId) -> bool {
-        self.register.spoken_for().contains(publisher)
+    pub(crate) fn is_referenced(&self, publisher: &PublisherId) -> bool {
+        self.register.referenced_publishers().contains(publisher)
     }
 
     /// Removes an identity that is no longer stored.
     pub(crate) fn forget(&mut self, publisher: &PublisherId) {
         Arc::make_mut(&mut self.register).remove_identity(publisher);
-        self.due.send_modify(|changes| *changes += 1);
+        self.changes.send_modify(|changes| *changes += 1);
     }
 
-    fn follow_identity(&mut self, known: &KnownPublisher) -> bool {
+    fn update_identity(&mut self, known: &KnownPublisher) -> bool {
         let id = known.identity.publisher();
         let is_new = self.register.identity(&id).is_none();
         if is_new {
-            Arc::make_mut(&mut self.register).set_identity(id, Profile::of(&known.identity));
+            Arc::make_mut(&mut self.register)
+                .set_identity(id, Profile::from_identity(&known.identity));
         }
         is_new
     }
 
-    fn follow_vouches(&mut self, author: PublisherId, derived: &Derived) -> bool {
-        let vouches = || derived.vouches.of(&author).map(|(_, vouch)| *vouch);
-        let is_changed = !vouches().eq(self.register.given(&author).iter().copied());
+    fn update_vouches(&mut self, author: PublisherId, derived: &Derived) -> bool {
+        let vouches = || derived.vouches.by_author(&author).map(|(_, vouch)| *vouch);
+        let is_changed = !vouches().eq(self.register.vouches_by(&author).iter().copied());
         if is_changed {
             Arc::make_mut(&mut self.register).set_vouches(author, vouches());
         }
@@ -99,25 +100,25 @@ impl Admitting {
 }
 
 /// Runs admission once and marks disputes in `derived`. For use without a storage thread.
-pub fn membership_of(
+pub fn compute_membership(
     own: PublisherId,
     charter: Arc<Chain>,
     policy: Policy,
     derived: &mut Derived,
 ) -> MembershipView {
-    let membership = Admitting::new(charter, policy, derived).view(own);
+    let membership = AdmissionTracker::new(charter, policy, derived).view(own);
     derived.mark_disputes(&membership.admission);
     derived.redirect(&membership);
     membership
 }
 
 /// Logs new members, lapsed members and new disputes.
-pub(super) fn report(before: &Admission, after: &Admission) {
+pub(super) fn log_changes(before: &Admission, after: &Admission) {
     for publisher in after.members() {
         if before.membership(&publisher).is_member() {
             continue;
         }
-        tracing::info!(event = "admitted", %publisher, "a publisher is a member now");
+        tracing::info!(event = "admitted", %publisher, "publisher admitted");
         if let Some(other) = after.disputes(&publisher).first() {
             tracing::warn!(event = "disputed", %publisher, %other, "two members have the same AGS");
         }

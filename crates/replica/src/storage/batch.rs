@@ -6,11 +6,11 @@ use std::sync::Arc;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Applied, Refusal, StorageFault, Store};
+use kreisnetz_store::{ApplyOutcome, Rejection, StorageError, Store};
 use tokio::sync::oneshot;
 
 use super::command::{Put, PutIdentity};
-use crate::storage::verify::Checked;
+use crate::storage::verify::VerifiedCatalog;
 
 /// A batch is full at this many identities or catalogs. Batching amortises the cost of syncing a
 /// commit.
@@ -31,9 +31,9 @@ pub(crate) struct Batch {
 
 /// A committed batch whose replies have not been sent yet.
 #[derive(Debug)]
-pub(crate) struct Stored {
+pub(crate) struct CommittedBatch {
     identities: Vec<(PutIdentity, bool)>,
-    puts: Vec<(Put, Result<Applied, Refusal>)>,
+    puts: Vec<(Put, Result<ApplyOutcome, Rejection>)>,
 }
 
 impl Batch {
@@ -49,7 +49,7 @@ impl Batch {
 
     /// Returns `false` if the batch already has a catalog of this publisher. `put` was verified
     /// against a store without that catalog, so it must go into the next transaction.
-    pub(crate) fn has_room_for(&self, put: &Put) -> bool {
+    pub(crate) fn can_accept(&self, put: &Put) -> bool {
         !self
             .publishers
             .contains(&put.checked.update.head().publisher)
@@ -72,25 +72,25 @@ impl Batch {
 
     /// Commits all writes that the store accepts. On a disk error, returns the batch so that its
     /// callers can be notified.
-    pub(crate) fn store(self, store: &mut Store) -> Result<Stored, (StorageFault, Self)> {
+    pub(crate) fn commit(self, store: &mut Store) -> Result<CommittedBatch, (StorageError, Self)> {
         match self.write(store) {
-            Ok((identities, puts)) => Ok(Stored {
+            Ok((identities, puts)) => Ok(CommittedBatch {
                 identities: self.identities.into_iter().zip(identities).collect(),
                 puts: self.puts.into_iter().zip(puts).collect(),
             }),
-            Err(fault) => Err((fault, self)),
+            Err(error) => Err((error, self)),
         }
     }
 
     #[expect(
         clippy::type_complexity,
-        reason = "two lists of outcomes, named where they are taken apart"
+        reason = "the only caller destructures the tuple"
     )]
     fn write(
         &self,
         store: &mut Store,
-    ) -> Result<(Vec<bool>, Vec<Result<Applied, Refusal>>), StorageFault> {
-        let mut group = store.group()?;
+    ) -> Result<(Vec<bool>, Vec<Result<ApplyOutcome, Rejection>>), StorageError> {
+        let mut group = store.batch()?;
         let identities = self
             .identities
             .iter()
@@ -109,14 +109,14 @@ impl Batch {
     pub(crate) fn fail(self, failure: &Failure) {
         self.identities
             .into_iter()
-            .for_each(|put| answer(put.reply, Err(failure.clone())));
+            .for_each(|put| send_reply(put.reply, Err(failure.clone())));
         self.puts
             .into_iter()
-            .for_each(|put| answer(put.reply, StoreOutcome::Failed));
+            .for_each(|put| send_reply(put.reply, StoreOutcome::Failed));
     }
 }
 
-impl Stored {
+impl CommittedBatch {
     pub(crate) fn identities(&self) -> impl Iterator<Item = Arc<Identity>> {
         self.identities
             .iter()
@@ -129,7 +129,7 @@ impl Stored {
         outcomes.any(|outcome| {
             matches!(
                 outcome,
-                Ok(Applied::Newer {
+                Ok(ApplyOutcome::Stored {
                     has_loser: true,
                     ..
                 })
@@ -138,40 +138,40 @@ impl Stored {
     }
 
     /// Returns the newly stored catalogs.
-    pub(crate) fn catalogs(&self) -> impl Iterator<Item = &Checked> {
+    pub(crate) fn catalogs(&self) -> impl Iterator<Item = &VerifiedCatalog> {
         self.puts
             .iter()
-            .filter(|(_, outcome)| matches!(outcome, Ok(Applied::Newer { .. })))
+            .filter(|(_, outcome)| matches!(outcome, Ok(ApplyOutcome::Stored { .. })))
             .map(|(put, _)| &*put.checked)
     }
 
     /// Sends each caller its result.
-    pub(crate) fn answer(self) {
+    pub(crate) fn send_replies(self) {
         for (put, is_new) in self.identities {
-            answer(put.reply, Ok(is_new));
+            send_reply(put.reply, Ok(is_new));
         }
         for (put, outcome) in self.puts {
-            answer(put.reply, outcome_of(put.checked.update.head(), outcome));
+            send_reply(put.reply, to_outcome(put.checked.update.head(), outcome));
         }
     }
 }
 
 /// Sends a reply, ignoring a dropped receiver.
-fn answer<T>(reply: oneshot::Sender<T>, answer: T) {
+fn send_reply<T>(reply: oneshot::Sender<T>, answer: T) {
     let _ = reply.send(answer);
 }
 
 /// Converts a store result into the outcome reported to the network.
-fn outcome_of(
+fn to_outcome(
     head: &Verified<kreisnetz_catalog::Head>,
-    outcome: Result<Applied, Refusal>,
+    outcome: Result<ApplyOutcome, Rejection>,
 ) -> StoreOutcome {
     match outcome {
         Ok(_) => StoreOutcome::Stored(head.clone()),
-        Err(Refusal::Superseded { .. }) => StoreOutcome::Superseded,
-        Err(Refusal::EntryMissing(_)) => StoreOutcome::RootMismatch,
-        Err(refusal @ Refusal::IdentityMissing) => {
-            tracing::warn!(publisher = %head.publisher, %refusal, "a catalog came before its identity");
+        Err(Rejection::Superseded { .. }) => StoreOutcome::Superseded,
+        Err(Rejection::EntryMissing(_)) => StoreOutcome::RootMismatch,
+        Err(refusal @ Rejection::IdentityMissing) => {
+            tracing::warn!(publisher = %head.publisher, %refusal, "received a catalog before its identity");
             StoreOutcome::Failed
         }
     }

@@ -4,7 +4,7 @@ use kreisnetz_api::failure::Failure;
 use tokio::sync::oneshot;
 
 use super::Storage;
-use super::state::{Step, answer, finished};
+use super::state::{Step, respond, respond_or_stop};
 use kreisnetz_home::charter_file::Update;
 
 impl Storage {
@@ -18,7 +18,7 @@ impl Storage {
         let chain = match update.store(&current, &self.charter_file) {
             Ok(Some(chain)) => chain,
             // The store is unaffected by a failure here, so the thread continues.
-            unchanged => return answer(reply, unchanged.map(|_| false)),
+            unchanged => return respond(reply, unchanged.map(|_| false)),
         };
         if chain.digest() != current.digest() {
             tracing::info!(event = "charter_taken", version = chain.number(), check_digits = %chain.check_digits(), "a new charter is in force");
@@ -26,7 +26,7 @@ impl Storage {
         if let Some(rival) = chain.rival() {
             tracing::warn!(event = "charter_rival", version = rival.number(), check_digits = %rival.check_digits(), "trustees also signed a competing charter");
         }
-        self.admitting.set_charter(chain);
-        finished(self.readmit().map(|_| true), reply)
+        self.admission.set_charter(chain);
+        respond_or_stop(self.readmit().map(|_| true), reply)
     }
 }

@@ -7,18 +7,18 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position, VerifiedUpdate};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::Examined;
+use kreisnetz_store::HeadInspection;
 use tokio::sync::oneshot;
 
-use super::verify::Checked;
-use super::{PublishOrder, Signed, WitnessTaken};
+use super::verify::VerifiedCatalog;
+use super::{PublishCommand, PublishedHead, WitnessResult};
 use crate::derived::MembershipView;
 use kreisnetz_home::charter_file::Update;
 
 /// A verified catalog to be stored.
 #[derive(Debug)]
 pub(crate) struct Put {
-    pub checked: Box<Checked>,
+    pub checked: Box<VerifiedCatalog>,
     pub reply: oneshot::Sender<StoreOutcome>,
 }
 
@@ -40,34 +40,34 @@ pub(crate) enum Command {
         reply: oneshot::Sender<StoreOutcome>,
     },
     /// Commands to add to the same batch.
-    Together(Vec<Command>),
+    Group(Vec<Command>),
     PutIdentity(PutIdentity),
-    Other(Other),
+    Exclusive(Exclusive),
 }
 
 /// A command that runs on its own, between two batches.
 #[derive(Debug)]
-pub(crate) enum Other {
+pub(crate) enum Exclusive {
     PutConflict {
         conflict: Box<Conflict>,
         reply: oneshot::Sender<Result<(), Failure>>,
     },
     Examine {
         head: Box<Verified<Head>>,
-        reply: oneshot::Sender<Result<Examined, Failure>>,
+        reply: oneshot::Sender<Result<HeadInspection, Failure>>,
     },
     Publish {
-        order: Box<PublishOrder>,
-        reply: oneshot::Sender<Result<Signed, Failure>>,
+        request: Box<PublishCommand>,
+        reply: oneshot::Sender<Result<PublishedHead, Failure>>,
     },
     Import {
-        parts: Vec<Import>,
-        reply: oneshot::Sender<Result<Vec<Imported>, Failure>>,
+        parts: Vec<ImportPart>,
+        reply: oneshot::Sender<Result<Vec<ImportOutcome>, Failure>>,
     },
-    Settle {
+    WaitIndexed {
         reply: oneshot::Sender<()>,
     },
-    CountForToday {
+    RunDailyTasks {
         reply: oneshot::Sender<()>,
     },
     ForgetIdentity {
@@ -78,7 +78,7 @@ pub(crate) enum Other {
         count: u64,
         reply: oneshot::Sender<Result<bool, Failure>>,
     },
-    Charter {
+    UpdateCharter {
         update: Update,
         reply: oneshot::Sender<Result<bool, Failure>>,
     },
@@ -89,14 +89,14 @@ pub(crate) enum Other {
     NextPosition {
         reply: oneshot::Sender<Result<Position, Failure>>,
     },
-    Remember {
+    PutRecord {
         name: String,
         bytes: Vec<u8>,
         reply: oneshot::Sender<Result<(), Failure>>,
     },
-    KeepWitness {
+    PutWitness {
         bytes: Vec<u8>,
-        reply: oneshot::Sender<Result<WitnessTaken, Failure>>,
+        reply: oneshot::Sender<Result<WitnessResult, Failure>>,
     },
     Admit {
         policy: Policy,
@@ -110,30 +110,32 @@ pub(crate) enum Other {
     Wake,
 }
 
-impl Other {
+impl Exclusive {
     /// Rejects the command with `failure`.
-    pub(crate) fn refuse(self, failure: &Failure) {
-        fn answer<T>(reply: oneshot::Sender<Result<T, Failure>>, failure: &Failure) {
+    pub(crate) fn reject(self, failure: &Failure) {
+        fn send_error<T>(reply: oneshot::Sender<Result<T, Failure>>, failure: &Failure) {
             // The caller may have stopped waiting.
             let _ = reply.send(Err(failure.clone()));
         }
         match self {
             Self::PutConflict { reply, .. } | Self::ForgetLost { reply, .. } => {
-                answer(reply, failure)
+                send_error(reply, failure)
             }
-            Self::Acknowledge { reply, .. } | Self::Charter { reply, .. } => answer(reply, failure),
-            Self::Examine { reply, .. } => answer(reply, failure),
-            Self::Publish { reply, .. } => answer(reply, failure),
-            Self::Import { reply, .. } => answer(reply, failure),
-            Self::NextPosition { reply } => answer(reply, failure),
-            Self::Remember { reply, .. } => answer(reply, failure),
-            Self::KeepWitness { reply, .. } => answer(reply, failure),
-            Self::Sweep { reply, .. } => answer(reply, failure),
-            Self::Admit { reply, .. } => answer(reply, failure),
+            Self::Acknowledge { reply, .. } | Self::UpdateCharter { reply, .. } => {
+                send_error(reply, failure)
+            }
+            Self::Examine { reply, .. } => send_error(reply, failure),
+            Self::Publish { reply, .. } => send_error(reply, failure),
+            Self::Import { reply, .. } => send_error(reply, failure),
+            Self::NextPosition { reply } => send_error(reply, failure),
+            Self::PutRecord { reply, .. } => send_error(reply, failure),
+            Self::PutWitness { reply, .. } => send_error(reply, failure),
+            Self::Sweep { reply, .. } => send_error(reply, failure),
+            Self::Admit { reply, .. } => send_error(reply, failure),
             // These replies cannot carry an error. Dropping the sender makes the caller see
             // `StorageStopped`.
-            Self::Settle { .. }
-            | Self::CountForToday { .. }
+            Self::WaitIndexed { .. }
+            | Self::RunDailyTasks { .. }
             | Self::ForgetIdentity { .. }
             | Self::Wake => {}
         }
@@ -146,7 +148,7 @@ impl Other {
     reason = "the usual variant is the large one"
 )]
 #[derive(Debug)]
-pub enum Import {
+pub enum ImportPart {
     /// The catalog of another publisher.
     Catalog {
         identity: Arc<Identity>,
@@ -162,22 +164,22 @@ pub enum Import {
     reason = "a few at a time, and the usual variant is the large one"
 )]
 #[derive(Clone, Debug)]
-pub enum Imported {
+pub enum ImportOutcome {
     /// The newly stored head. For our own catalog, this may be a merge head.
     Stored(Verified<Head>),
     /// The same or a newer head is already stored.
-    Held,
+    AlreadyStored,
     /// Rejected, with the reason code.
-    Refused(&'static str),
+    Rejected(&'static str),
 }
 
-impl Imported {
+impl ImportOutcome {
     /// Returns the newly stored head, if any.
     #[must_use]
     pub const fn head(&self) -> Option<&Verified<Head>> {
         match self {
             Self::Stored(head) => Some(head),
-            Self::Held | Self::Refused(_) => None,
+            Self::AlreadyStored | Self::Rejected(_) => None,
         }
     }
 }

@@ -13,39 +13,39 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 
 use super::Storage;
 use super::erasure_state::Inheritance;
-use super::pinned_entries::kept;
-use super::throttle::rest_after;
+use super::pinned_entries::pinned_versions;
+use super::throttle::pause_after;
 use crate::derived::{Derived, KnownPublisher, MembershipView};
-use kreisnetz_home::Space;
-use kreisnetz_home::store::{fault_failure, open_failure, read_failure};
+use kreisnetz_home::SpaceLevel;
+use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
 use kreisnetz_home::store_copy::{discard_all, require_free};
 
 const DAY: u64 = 24 * 60 * 60;
 /// Retention period for a former member's catalog. Counting in full days means that lapses cause no
 /// more than one rewrite per day.
-const FORMER_DAYS: u64 = 366;
+const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
 /// Minimum time between two rewrites.
-const REWRITE_REST: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
+const REWRITE_INTERVAL_MIN: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
 /// How long a replaced store file stays open, so that reads in progress can finish.
-const REPLACED_OPEN: Duration = Duration::from_secs(60);
+const REPLACED_FILE_GRACE: Duration = Duration::from_secs(60);
 
 impl Storage {
     /// Runs all due deletions. Former members are deleted only if membership `is_settled`. Returns
     /// the catalogs deleted since the last call. An error is fatal to the thread.
     pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         let replaced = &mut self.erasure.replaced;
-        replaced.retain(|(at, _)| at.elapsed() < REPLACED_OPEN);
+        replaced.retain(|(at, _)| at.elapsed() < REPLACED_FILE_GRACE);
         if self.apply_blocks()? {
             self.readmit()?;
         }
         let is_inherited = self.inherit_blocks()?;
         let is_expired = self.expire_erasures()?;
-        if self.room.has_some() {
+        if self.disk_space.can_write() {
             self.refetch_readmitted(is_settled)?;
             self.expire_former_members(is_settled)?;
         }
-        let is_destroyed = self.rewrite()?;
-        let is_done = is_inherited && is_expired && is_destroyed && !self.has_blocked();
+        let is_purged = self.rewrite()?;
+        let is_done = is_inherited && is_expired && is_purged && !self.has_blocked();
         self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
@@ -53,18 +53,18 @@ impl Storage {
     /// Deletes blocked entries and catalogs. Returns whether anything was deleted, in which case
     /// admission must be rerun. If the disk is full, defers to the next sweep.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
-        if !self.has_blocked() || !self.room.claim() {
+        if !self.has_blocked() || !self.disk_space.make_space() {
             return Ok(false);
         }
         let charter = Arc::clone(&self.membership.borrow().charter);
         let entries = self.store.block_entries(&charter.blocked_entries);
-        let entries = entries.map_err(|fault| fault_failure(&fault))?;
+        let entries = entries.map_err(|error| storage_failure(&error))?;
         self.erasure.charter = Some(charter.digest());
         for (publisher, slug) in &entries {
-            tracing::info!(event = "entry_blocked", %publisher, %slug, "the charter blocks an entry; its bytes are deleted");
+            tracing::info!(event = "entry_blocked", %publisher, %slug, "deleted an entry blocked by the charter");
         }
         if !entries.is_empty() {
-            self.follow_deletion(&entries, None)?;
+            self.apply_deletion(&entries, None)?;
         }
         let catalogs = self.blocked_catalogs();
         for publisher in &catalogs {
@@ -101,15 +101,15 @@ impl Storage {
                 if slugs.is_empty() {
                     continue;
                 }
-                if !self.room.claim() {
+                if !self.disk_space.make_space() {
                     return Ok(false);
                 }
                 let deleted = self.store.inherit_blocks(former, &slugs, erased);
-                deleted.map_err(|fault| fault_failure(&fault))?;
+                deleted.map_err(|error| storage_failure(&error))?;
                 tracing::info!(event = "blocks_inherited", publisher = %former, %member, entries = slugs.len(), "erased or blocked entries were also deleted from an earlier identity");
                 self.erasure.quiet.end = self.erasure.quiet.start;
                 let subjects = Vec::from_iter(slugs.into_iter().map(|slug| (*former, slug)));
-                self.follow_deletion(&subjects, None)?;
+                self.apply_deletion(&subjects, None)?;
             }
             self.erasure.inherited.insert(*former, state);
         }
@@ -119,7 +119,7 @@ impl Storage {
     /// Returns a publisher's slugs that may still have stored bytes, including pinned versions.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
-        let pinned = kept(&self.derived.borrow(), self.signer.publisher()).into_iter();
+        let pinned = pinned_versions(&self.derived.borrow(), self.signer.publisher()).into_iter();
         let pinned = pinned.filter_map(|(id, slug, _)| (id == *publisher).then_some(slug));
         let leaves = reader.leaves(publisher).map_err(read_failure)?;
         let listed = leaves.iter().map(|leaf| leaf.slug().clone());
@@ -138,17 +138,19 @@ impl Storage {
             return Ok(());
         }
         let heads = self.store.reader().heads_with_inherited_blocks();
-        for (publisher, then) in heads.map_err(read_failure)? {
-            let has_signed = self.head_digest(&publisher).is_some_and(|now| now != then);
-            if has_signed && self.membership.borrow().is_searched(&publisher) {
-                self.delete_catalog(&publisher, "a member again, and entries are missing")?;
+        for (publisher, previous) in heads.map_err(read_failure)? {
+            let has_signed = self
+                .head_digest(&publisher)
+                .is_some_and(|now| now != previous);
+            if has_signed && self.membership.borrow().is_member_or_own(&publisher) {
+                self.delete_catalog(&publisher, "readmitted with missing entries")?;
             }
         }
         Ok(())
     }
 
     /// Whether this publisher's catalogs must be rejected.
-    pub(super) fn refuses(&self, publisher: &PublisherId) -> bool {
+    pub(super) fn rejects(&self, publisher: &PublisherId) -> bool {
         *publisher != self.signer.publisher() && self.membership.borrow().is_blocked(publisher)
     }
 
@@ -161,19 +163,19 @@ impl Storage {
     fn blocked_catalogs(&self) -> Vec<PublisherId> {
         let derived = self.derived.borrow().clone();
         let held = catalogs(&derived).map(|(id, _)| *id);
-        held.filter(|id| self.refuses(id)).collect()
+        held.filter(|id| self.rejects(id)).collect()
     }
 
     fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {
         let slugs = self.store.delete_catalog(publisher);
-        let slugs = slugs.map_err(|fault| fault_failure(&fault))?;
+        let slugs = slugs.map_err(|error| storage_failure(&error))?;
         tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
         let slugs = slugs.into_iter().flatten();
         let subjects = Vec::from_iter(slugs.map(|slug| (*publisher, slug)));
-        self.erasure.former.remove(publisher);
+        self.erasure.former_members.remove(publisher);
         self.erasure.inherited.remove(publisher);
         self.erasure.deleted.push(*publisher);
-        self.follow_deletion(&subjects, Some(publisher))
+        self.apply_deletion(&subjects, Some(publisher))
     }
 
     /// Expires quarantines. Returns `false` if one may be due but the disk is too full to proceed.
@@ -184,16 +186,16 @@ impl Storage {
         if !is_changed && self.erasure.quiet.contains(&now) {
             return Ok(true);
         }
-        if !self.room.has_some() {
-            let first = self.store.reader().first_erasure_end();
+        if !self.disk_space.can_write() {
+            let first = self.store.reader().next_quarantine_end();
             return Ok(first.map_err(read_failure)?.is_none_or(|end| now < end));
         }
         if is_changed {
             // A recovery may have restored an adopted version that an attacker had erased.
-            self.keep_named_only()?;
+            self.unpin_unreferenced()?;
         }
         let next = self.store.expire_erasures(now);
-        let next = next.map_err(|fault| fault_failure(&fault))?;
+        let next = next.map_err(|error| storage_failure(&error))?;
         self.erasure.quiet = now..next.unwrap_or(Timestamp::from_seconds(u64::MAX));
         self.erasure.sequence = sequence;
         Ok(true)
@@ -206,27 +208,27 @@ impl Storage {
         );
         let (earliest, latest) = time_bounds(&derived, &membership, self.clock.now());
         let former: BTreeMap<PublisherId, Timestamp> = catalogs(&derived)
-            .filter(|(id, _)| !membership.is_searched(id))
+            .filter(|(id, _)| !membership.is_member_or_own(id))
             .map(|(id, _)| {
-                let since = self.erasure.former.get(id);
+                let since = self.erasure.former_members.get(id);
                 (*id, since.map_or(latest, |since| latest.min(*since)))
             })
             .collect();
-        if former != self.erasure.former {
+        if former != self.erasure.former_members {
             let stored = self.store.set_former_members(&former);
-            stored.map_err(|fault| fault_failure(&fault))?;
-            self.erasure.former.clone_from(&former);
+            stored.map_err(|error| storage_failure(&error))?;
+            self.erasure.former_members.clone_from(&former);
         }
         if !is_settled || former.is_empty() {
             return Ok(());
         }
-        let is_short = self.room.space() != Space::Plenty;
+        let is_low_on_space = self.disk_space.level() != SpaceLevel::Plenty;
         let day = |time: Timestamp| time.as_seconds() / DAY;
         for (publisher, since) in former {
-            if day(earliest) >= day(since) + FORMER_DAYS {
-                self.delete_catalog(&publisher, "no member for a year")?;
-            } else if is_short && self.room.claim() {
-                self.delete_catalog(&publisher, "no member, and space is short")?;
+            if day(earliest) >= day(since) + FORMER_MEMBER_RETENTION_DAYS {
+                self.delete_catalog(&publisher, "not a member for a year")?;
+            } else if is_low_on_space && self.disk_space.make_space() {
+                self.delete_catalog(&publisher, "not a member, and disk space is low")?;
             }
         }
         Ok(())
@@ -250,13 +252,13 @@ impl Storage {
         let is_done = match copied {
             Ok(copy) => {
                 let replaced = self.files.replace(|| copy.install());
-                let replaced = replaced.map_err(|fault| fault_failure(&fault))?;
+                let replaced = replaced.map_err(|fault| storage_failure(&fault))?;
                 self.erasure.replaced.push((Instant::now(), replaced));
                 let millis = start.elapsed().as_millis();
                 tracing::info!(
                     event = "store_rewritten",
                     millis,
-                    "deleted entries are gone from the store's file"
+                    "purged deleted entries from the store file"
                 );
                 true
             }
@@ -267,7 +269,8 @@ impl Storage {
                 false
             }
         };
-        self.erasure.rewrite_after = Instant::now() + rest_after(start.elapsed(), REWRITE_REST);
+        self.erasure.rewrite_after =
+            Instant::now() + pause_after(start.elapsed(), REWRITE_INTERVAL_MIN);
         Ok(is_done)
     }
 
@@ -279,7 +282,7 @@ impl Storage {
         }
         discard_all(&self.erasure.home)?;
         let bytes = self.store.used_bytes();
-        let bytes = bytes.map_err(|fault| fault_failure(&fault))?;
+        let bytes = bytes.map_err(|error| storage_failure(&error))?;
         require_free(&self.erasure.home, bytes)
     }
 }
@@ -300,7 +303,7 @@ fn time_bounds(
 ) -> (Timestamp, Timestamp) {
     let others = || {
         let others = catalogs(derived).filter(|(id, _)| **id != membership.own);
-        let members = others.filter(|(id, _)| membership.is_searched(id));
+        let members = others.filter(|(id, _)| membership.is_member_or_own(id));
         members.map(|(_, known)| known)
     };
     let confirmed = others().filter_map(KnownPublisher::last_signed).max();

@@ -8,14 +8,14 @@ use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
-use kreisnetz_store::{Reader, Replaced};
+use kreisnetz_store::{Reader, ReplacedFile};
 
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 
 /// State kept across sweeps.
 #[derive(Debug)]
-pub(crate) struct Erasure {
+pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the charter whose entry blocks were last applied.
     pub(super) charter: Option<Digest>,
@@ -25,11 +25,11 @@ pub(crate) struct Erasure {
     pub(super) quiet: Range<Timestamp>,
     /// The store's sequence at the last sweep.
     pub(super) sequence: u64,
-    pub(super) former: BTreeMap<PublisherId, Timestamp>,
+    pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
     /// Deleted catalogs not yet reported to the network.
     pub(super) deleted: Vec<PublisherId>,
     pub(super) rewrite_after: Instant,
-    pub(super) replaced: Vec<(Instant, Replaced)>,
+    pub(super) replaced: Vec<(Instant, ReplacedFile)>,
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
@@ -42,7 +42,7 @@ pub(super) struct Inheritance {
     pub(super) heads: [Option<Digest>; 2],
 }
 
-impl Erasure {
+impl ErasureState {
     pub(super) fn new(home: &Home, reader: &Reader) -> Result<Self, Failure> {
         let zero = Timestamp::from_seconds(0);
         Ok(Self {
@@ -51,7 +51,7 @@ impl Erasure {
             inherited: BTreeMap::new(),
             quiet: zero..zero,
             sequence: 0,
-            former: reader.former_members().map_err(read_failure)?,
+            former_members: reader.former_members().map_err(read_failure)?,
             deleted: Vec::new(),
             rewrite_after: Instant::now(),
             replaced: Vec::new(),

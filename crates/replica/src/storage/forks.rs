@@ -2,23 +2,23 @@
 //! losing catalogs.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::{BadCatalog, Conflict, Delta, Head, Leaf, Ranked, Since};
+use kreisnetz_catalog::{CatalogError, Conflict, Delta, Head, Leaf, Ranked, Since};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Examined, PublishError, Repair, examine, repair};
+use kreisnetz_store::{HeadInspection, PublishError, RepairOutcome, inspect_head, repair};
 
 use super::{Storage, publish};
 use kreisnetz_home::failpoint::Failpoint;
-use kreisnetz_home::store::{fault_failure, read_failure};
+use kreisnetz_home::store::{read_failure, storage_failure};
 
 impl Storage {
     /// Merges a version of our catalog from a peer or bundle with the stored one. An error is fatal
     /// to the thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
-        if !self.room.claim() {
+        if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
         }
-        let (head, is_partial) = (delta.head.clone(), delta.since != Since::Nothing);
+        let (head, is_partial) = (delta.head.clone(), delta.since != Since::Start);
         let known = self.foreign_count()?;
         let seen = self
             .derived
@@ -29,28 +29,30 @@ impl Storage {
         let repaired = Failpoint::Replication
             .during(|| repair(&mut self.store, &self.signer, delta, now, seen));
         let outcome = match repaired {
-            Ok(Repair::Unchanged) => StoreOutcome::Superseded,
-            Ok(Repair::Adopted(update)) => {
-                self.follow_all([], [&update])?;
+            Ok(RepairOutcome::Unchanged) => StoreOutcome::Superseded,
+            Ok(RepairOutcome::Adopted(update)) => {
+                self.apply_stored([], [&update])?;
                 self.warn_if_moved();
                 StoreOutcome::Stored(update.head().clone())
             }
-            Ok(Repair::Signed(update)) => {
-                self.follow_all([], [&update])?;
+            Ok(RepairOutcome::Signed(update)) => {
+                self.apply_stored([], [&update])?;
                 tracing::info!(
                     event = "repaired",
                     seq = update.head().seq,
-                    "two own catalogs were merged"
+                    "merged a fork of our catalog"
                 );
                 StoreOutcome::Repaired(update.head().clone())
             }
-            Ok(Repair::Invalid(BadCatalog::Root)) if is_partial => StoreOutcome::RootMismatch,
-            Ok(Repair::Invalid(BadCatalog::Missing(_))) => StoreOutcome::Incomplete,
-            Ok(Repair::Invalid(_)) => StoreOutcome::BadCatalog,
-            Err(PublishError::Storage(fault)) => return Err(fault_failure(&fault)),
+            Ok(RepairOutcome::Invalid(CatalogError::RootMismatch)) if is_partial => {
+                StoreOutcome::RootMismatch
+            }
+            Ok(RepairOutcome::Invalid(CatalogError::MissingEntry(_))) => StoreOutcome::Incomplete,
+            Ok(RepairOutcome::Invalid(_)) => StoreOutcome::BadCatalog,
+            Err(PublishError::Storage(fault)) => return Err(storage_failure(&fault)),
             Err(error) => {
                 let failure = publish::failure(error);
-                tracing::warn!(event = "repair_failed", seq = head.seq, %failure, "an own catalog from elsewhere could not be merged");
+                tracing::warn!(event = "repair_failed", seq = head.seq, %failure, "failed to merge a fork of our catalog");
                 StoreOutcome::Failed
             }
         };
@@ -59,9 +61,9 @@ impl Storage {
         Ok(outcome)
     }
 
-    pub(super) fn examine(&mut self, head: &Verified<Head>) -> Result<Examined, Failure> {
+    pub(super) fn examine(&mut self, head: &Verified<Head>) -> Result<HeadInspection, Failure> {
         let known = self.foreign_count()?;
-        let examined = examine(&mut self.store, &self.signer, head, self.clock.now());
+        let examined = inspect_head(&mut self.store, &self.signer, head, self.clock.now());
         let examined = examined.map_err(publish::failure)?;
         if self.warn_if_foreign(head, known)? {
             self.notify_forks();
@@ -70,9 +72,9 @@ impl Storage {
     }
 
     pub(super) fn put_conflict(&mut self, conflict: Conflict) -> Result<(), Failure> {
-        let is_kept = self.store.put_conflict(&conflict);
-        if is_kept.map_err(|fault| fault_failure(&fault))? {
-            self.change(|derived| {
+        let is_stored = self.store.put_conflict(&conflict);
+        if is_stored.map_err(|error| storage_failure(&error))? {
+            self.modify_derived(|derived| {
                 if let Some(known) = derived.publishers.get_mut(&conflict.publisher()) {
                     known.set_conflict(conflict);
                 }
@@ -82,11 +84,11 @@ impl Storage {
     }
 
     pub(super) fn acknowledge(&mut self, count: u64) -> Result<bool, Failure> {
-        let is_ended = self
+        let is_cleared = self
             .store
-            .acknowledge(count)
-            .map_err(|fault| fault_failure(&fault))?;
-        if is_ended {
+            .acknowledge_alarm(count)
+            .map_err(|error| storage_failure(&error))?;
+        if is_cleared {
             tracing::info!(
                 event = "acknowledged",
                 count,
@@ -94,13 +96,13 @@ impl Storage {
             );
             self.notify_forks();
         }
-        Ok(is_ended)
+        Ok(is_cleared)
     }
 
     pub(super) fn forget_lost(&mut self, leaves: &[Leaf]) -> Result<(), Failure> {
         self.store
-            .forget_lost(leaves)
-            .map_err(|fault| fault_failure(&fault))?;
+            .release_lost(leaves)
+            .map_err(|error| storage_failure(&error))?;
         self.notify_forks();
         Ok(())
     }
@@ -108,10 +110,10 @@ impl Storage {
     /// Timestamps new losing catalogs and deletes expired ones. If the disk is full, this is
     /// deferred to the next day.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
-        if self.room.has_some() {
+        if self.disk_space.can_write() {
             self.store
                 .expire_losers(self.clock.now())
-                .map_err(|fault| fault_failure(&fault))?;
+                .map_err(|error| storage_failure(&error))?;
         }
         self.notify_forks();
         Ok(())
@@ -125,7 +127,7 @@ impl Storage {
             tracing::warn!(
                 event = "foreign_head",
                 count,
-                "own heads that this machine did not sign are not acknowledged; see `kreisnetz status`"
+                "unacknowledged heads in our name were not signed by this machine; see `kreisnetz status`"
             );
         }
         self.warn_if_moved();
@@ -134,7 +136,7 @@ impl Storage {
 
     fn warn_if_moved(&self) {
         if let Some(head) = self.derived.borrow().head(&self.signer.publisher())
-            && !head.is_under(self.signer.delegation())
+            && !head.has_delegation(self.signer.delegation())
         {
             tracing::warn!(
                 event = "moved",
@@ -149,7 +151,7 @@ impl Storage {
         let is_new = self.foreign_count()? > known;
         if is_new {
             let rank = head.rank();
-            tracing::warn!(event = "foreign_head", epoch = rank.epoch, seq = rank.seq, digest = %rank.digest, "this machine did not sign this own head; unless it was restored or cloned, the key is stolen: run `kreisnetz recover`");
+            tracing::warn!(event = "foreign_head", epoch = rank.epoch, seq = rank.seq, digest = %rank.digest, "this machine did not sign this head of ours; unless it was restored or cloned, the key is stolen: run `kreisnetz recover`");
         }
         Ok(is_new)
     }

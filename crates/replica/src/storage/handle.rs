@@ -8,12 +8,12 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Examined, Reader};
+use kreisnetz_store::{HeadInspection, Reader};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
-use super::command::{Command, Other, Put, PutIdentity};
+use super::command::{Command, Exclusive, Put, PutIdentity};
 use super::verify::verify;
-use super::{Import, Imported, PublishOrder, Signed, WitnessTaken};
+use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead, WitnessResult};
 use crate::derived::MembershipView;
 use kreisnetz_home::charter_file::Update;
 
@@ -25,7 +25,7 @@ const VERIFYING_MAX: usize = 2;
 
 /// The storage thread has exited.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("the storage thread has ended")]
+#[error("the storage thread has stopped")]
 pub struct StorageStopped;
 
 impl From<StorageStopped> for Failure {
@@ -36,18 +36,18 @@ impl From<StorageStopped> for Failure {
 
 /// Identities and small catalogs to write in one transaction.
 #[derive(Debug, Default)]
-pub struct Writes(Vec<Command>);
+pub struct WriteGroup(Vec<Command>);
 
-impl Writes {
+impl WriteGroup {
     /// Adds an identity. The receiver yields whether it was new.
     pub fn identity(
         &mut self,
         identity: Arc<Identity>,
     ) -> oneshot::Receiver<Result<bool, Failure>> {
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         self.0
             .push(Command::PutIdentity(PutIdentity { identity, reply }));
-        answer
+        response
     }
 
     /// Adds an unverified catalog.
@@ -88,17 +88,17 @@ impl StorageHandle {
     pub async fn put(&self, delta: Box<Delta>) -> Result<StoreOutcome, StorageStopped> {
         if delta.head.publisher == self.own {
             return self
-                .ask_for(|reply| Command::PutUnverified { delta, reply })
+                .call(|reply| Command::PutUnverified { delta, reply })
                 .await;
         }
         let verified = {
-            let _place = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
+            let _permit = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
             let reader = self.reader.clone();
             tokio::task::spawn_blocking(move || verify(&reader, *delta).map(Box::new)).await
         };
         match verified {
             Ok(Ok(checked)) => {
-                self.ask_for(|reply| Command::Put(Put { checked, reply }))
+                self.call(|reply| Command::Put(Put { checked, reply }))
                     .await
             }
             Ok(Err(outcome)) => Ok(*outcome),
@@ -119,17 +119,17 @@ impl StorageHandle {
         &self,
         identity: Arc<Identity>,
     ) -> Result<Result<bool, Failure>, StorageStopped> {
-        self.ask_for(|reply| Command::PutIdentity(PutIdentity { identity, reply }))
+        self.call(|reply| Command::PutIdentity(PutIdentity { identity, reply }))
             .await
     }
 
     /// Queues writes. They become durable before any command sent later.
-    pub async fn send(&self, Writes(commands): Writes) -> Result<(), StorageStopped> {
+    pub async fn send(&self, WriteGroup(commands): WriteGroup) -> Result<(), StorageStopped> {
         if commands.is_empty() {
             return Ok(());
         }
         self.commands
-            .send(Command::Together(commands))
+            .send(Command::Group(commands))
             .await
             .map_err(|_| StorageStopped)
     }
@@ -140,7 +140,7 @@ impl StorageHandle {
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn put_conflict(&self, conflict: Box<Conflict>) -> Result<(), Failure> {
-        self.ask(|reply| Other::PutConflict { conflict, reply })
+        self.call_exclusive(|reply| Exclusive::PutConflict { conflict, reply })
             .await?
     }
 
@@ -150,8 +150,9 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<Examined, Failure> {
-        self.ask(|reply| Other::Examine { head, reply }).await?
+    pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<HeadInspection, Failure> {
+        self.call_exclusive(|reply| Exclusive::Examine { head, reply })
+            .await?
     }
 
     /// Clears the alarm. Returns `false` and changes nothing if `count` is not the current number
@@ -161,13 +162,14 @@ impl StorageHandle {
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn acknowledge(&self, count: u64) -> Result<bool, Failure> {
-        self.ask(|reply| Other::Acknowledge { count, reply })
+        self.call_exclusive(|reply| Exclusive::Acknowledge { count, reply })
             .await?
     }
 
     /// Changes the charter durably and runs admission. Returns whether anything changed.
     pub async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
-        self.ask(|reply| Other::Charter { update, reply }).await?
+        self.call_exclusive(|reply| Exclusive::UpdateCharter { update, reply })
+            .await?
     }
 
     /// Releases entries that lost a merge, after they have been saved as drafts.
@@ -176,7 +178,7 @@ impl StorageHandle {
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn forget_lost(&self, leaves: Vec<Leaf>) -> Result<(), Failure> {
-        self.ask(|reply| Other::ForgetLost { leaves, reply })
+        self.call_exclusive(|reply| Exclusive::ForgetLost { leaves, reply })
             .await?
     }
 
@@ -187,9 +189,9 @@ impl StorageHandle {
     /// Returns `expectation_failed` if the current head is not the expected one, or `moved`,
     /// `seq_exhausted`, `too_large` or `disk_full`. Nothing was published unless the error states
     /// otherwise.
-    pub async fn publish(&self, order: PublishOrder) -> Result<Signed, Failure> {
-        self.ask(|reply| Other::Publish {
-            order: Box::new(order),
+    pub async fn publish(&self, request: PublishCommand) -> Result<PublishedHead, Failure> {
+        self.call_exclusive(|reply| Exclusive::Publish {
+            request: Box::new(request),
             reply,
         })
         .await?
@@ -200,8 +202,9 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn import(&self, parts: Vec<Import>) -> Result<Vec<Imported>, Failure> {
-        self.ask(|reply| Other::Import { parts, reply }).await?
+    pub async fn import(&self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
+        self.call_exclusive(|reply| Exclusive::Import { parts, reply })
+            .await?
     }
 
     /// Waits until everything stored so far is searchable.
@@ -209,8 +212,9 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Returns [`StorageStopped`] if the thread has exited.
-    pub async fn settled(&self) -> Result<(), StorageStopped> {
-        self.ask(|reply| Other::Settle { reply }).await
+    pub async fn wait_indexed(&self) -> Result<(), StorageStopped> {
+        self.call_exclusive(|reply| Exclusive::WaitIndexed { reply })
+            .await
     }
 
     /// Deletes an identity, unless it has a catalog or is named by a vouch, the charter or the
@@ -220,7 +224,7 @@ impl StorageHandle {
     ///
     /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn forget_identity(&self, publisher: PublisherId) -> Result<(), StorageStopped> {
-        self.ask(|reply| Other::ForgetIdentity { publisher, reply })
+        self.call_exclusive(|reply| Exclusive::ForgetIdentity { publisher, reply })
             .await
     }
 
@@ -230,7 +234,8 @@ impl StorageHandle {
     ///
     /// Returns `moved` or `seq_exhausted` if no further head can be signed.
     pub async fn next_position(&self) -> Result<Position, Failure> {
-        self.ask(|reply| Other::NextPosition { reply }).await?
+        self.call_exclusive(|reply| Exclusive::NextPosition { reply })
+            .await?
     }
 
     /// Whether the command queue is full, in which case servers respond with "busy".
@@ -239,15 +244,15 @@ impl StorageHandle {
         self.commands.capacity() == 0
     }
 
-    /// Whether the thread responds within `patience`. Detects a hung disk.
-    pub async fn answers_within(&self, patience: Duration) -> bool {
-        tokio::time::timeout(patience, self.count_for_today())
+    /// Whether the thread responds within `limit`. Detects a hung disk.
+    pub async fn responds_within(&self, limit: Duration) -> bool {
+        tokio::time::timeout(limit, self.run_daily_tasks())
             .await
             .is_ok()
     }
 
     /// Waits until the thread exits. While a handle exists, this only happens on a disk failure.
-    pub async fn ended(&self) {
+    pub async fn stopped(&self) {
         self.commands.closed().await;
     }
 
@@ -256,9 +261,9 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn remember(&self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
+    pub async fn put_record(&self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
         let name = name.to_owned();
-        self.ask(|reply| Other::Remember { name, bytes, reply })
+        self.call_exclusive(|reply| Exclusive::PutRecord { name, bytes, reply })
             .await?
     }
 
@@ -267,8 +272,8 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn keep_witness(&self, bytes: Vec<u8>) -> Result<WitnessTaken, Failure> {
-        self.ask(|reply| Other::KeepWitness { bytes, reply })
+    pub async fn put_witness(&self, bytes: Vec<u8>) -> Result<WitnessResult, Failure> {
+        self.call_exclusive(|reply| Exclusive::PutWitness { bytes, reply })
             .await?
     }
 
@@ -277,8 +282,9 @@ impl StorageHandle {
     /// # Errors
     ///
     /// Returns [`StorageStopped`] if the thread has exited.
-    pub async fn count_for_today(&self) -> Result<(), StorageStopped> {
-        self.ask(|reply| Other::CountForToday { reply }).await
+    pub async fn run_daily_tasks(&self) -> Result<(), StorageStopped> {
+        self.call_exclusive(|reply| Exclusive::RunDailyTasks { reply })
+            .await
     }
 
     /// Recomputes membership under `policy` and publishes the result to all readers.
@@ -287,7 +293,8 @@ impl StorageHandle {
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
-        self.ask(|reply| Other::Admit { policy, reply }).await?
+        self.call_exclusive(|reply| Exclusive::Admit { policy, reply })
+            .await?
     }
 
     /// Runs all due deletions and purges the bytes from disk. Former members' catalogs are deleted
@@ -297,30 +304,31 @@ impl StorageHandle {
     ///
     /// Fails if the disk is failing or the thread has exited.
     pub async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
-        self.ask(|reply| Other::Sweep { is_settled, reply }).await?
+        self.call_exclusive(|reply| Exclusive::Sweep { is_settled, reply })
+            .await?
     }
 
     pub(crate) fn downgrade(&self) -> mpsc::WeakSender<Command> {
         self.commands.downgrade()
     }
 
-    async fn ask<T>(
+    async fn call_exclusive<T>(
         &self,
-        other: impl FnOnce(oneshot::Sender<T>) -> Other,
+        command: impl FnOnce(oneshot::Sender<T>) -> Exclusive,
     ) -> Result<T, StorageStopped> {
-        self.ask_for(|reply| Command::Other(other(reply))).await
+        self.call(|reply| Command::Exclusive(command(reply))).await
     }
 
-    async fn ask_for<T>(
+    async fn call<T>(
         &self,
         command: impl FnOnce(oneshot::Sender<T>) -> Command,
     ) -> Result<T, StorageStopped> {
-        let (reply, answer) = oneshot::channel();
+        let (reply, response) = oneshot::channel();
         self.commands
             .send(command(reply))
             .await
             .map_err(|_| StorageStopped)?;
-        answer.await.map_err(|_| StorageStopped)
+        response.await.map_err(|_| StorageStopped)
     }
 }
 
@@ -340,12 +348,12 @@ mod tests {
         let (handle, queue) =
             StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
         drop(queue);
-        handle.ended().await;
+        handle.stopped().await;
         assert!(
             handle
                 .next_position()
                 .await
-                .is_err_and(|failure| failure.slug() == ErrorCode::NodeStarting)
+                .is_err_and(|failure| failure.code() == ErrorCode::NodeStarting)
         );
     }
 
@@ -356,16 +364,16 @@ mod tests {
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
         let (handle, mut queue) =
             StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
-        assert!(!handle.answers_within(Duration::from_millis(10)).await);
-        let works = std::thread::spawn(move || {
+        assert!(!handle.responds_within(Duration::from_millis(10)).await);
+        let worker = std::thread::spawn(move || {
             while let Some(command) = queue.blocking_recv() {
-                if let Command::Other(Other::CountForToday { reply }) = command {
+                if let Command::Exclusive(Exclusive::RunDailyTasks { reply }) = command {
                     let _ = reply.send(());
                 }
             }
         });
-        assert!(handle.answers_within(Duration::from_secs(60)).await);
+        assert!(handle.responds_within(Duration::from_secs(60)).await);
         drop(handle);
-        works.join().unwrap();
+        worker.join().unwrap();
     }
 }

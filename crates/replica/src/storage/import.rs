@@ -9,40 +9,42 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_identity::Identity;
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Applied, Base, Refusal, StorageFault};
+use kreisnetz_store::{ApplyOutcome, Base, Rejection, StorageError};
 
-use super::{Import, Imported, Storage};
+use super::{ImportOutcome, ImportPart, Storage};
 use kreisnetz_home::store;
 
 impl Storage {
     /// Returns the outcome of each part, in order.
-    pub(super) fn import(&mut self, parts: Vec<Import>) -> Result<Vec<Imported>, Failure> {
+    pub(super) fn import(&mut self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
         let (mut others, mut own) = (Vec::new(), Vec::new());
         for (index, part) in parts.into_iter().enumerate() {
             match part {
-                Import::Catalog { identity, update } => others.push((identity, update)),
-                Import::Own(delta) => own.push((index, delta)),
+                ImportPart::Catalog { identity, update } => others.push((identity, update)),
+                ImportPart::Own(delta) => own.push((index, delta)),
             }
         }
         let outcomes = self.write_all(&others);
-        let mut outcomes = outcomes.map_err(|fault| store::fault_failure(&fault))?;
+        let mut outcomes = outcomes.map_err(|error| store::storage_failure(&error))?;
         let stored = others
             .iter()
             .zip(&outcomes)
             .filter(|(_, outcome)| outcome.head().is_some());
-        self.follow_all(
+        self.apply_stored(
             others.iter().map(|(identity, _)| Arc::clone(identity)),
             stored.map(|((_, update), _)| update),
         )?;
         self.expire_losers()?;
         for (index, delta) in own {
             let outcome = match self.repair(*delta)? {
-                StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => Imported::Stored(head),
-                StoreOutcome::Superseded => Imported::Held,
+                StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => {
+                    ImportOutcome::Stored(head)
+                }
+                StoreOutcome::Superseded => ImportOutcome::AlreadyStored,
                 StoreOutcome::RootMismatch
                 | StoreOutcome::BadCatalog
-                | StoreOutcome::Incomplete => Imported::Refused("hash_mismatch"),
-                StoreOutcome::Failed => Imported::Refused("internal"),
+                | StoreOutcome::Incomplete => ImportOutcome::Rejected("hash_mismatch"),
+                StoreOutcome::Failed => ImportOutcome::Rejected("internal"),
             };
             outcomes.insert(index, outcome);
         }
@@ -52,24 +54,26 @@ impl Storage {
     fn write_all(
         &mut self,
         catalogs: &[(Arc<Identity>, VerifiedUpdate)],
-    ) -> Result<Vec<Imported>, StorageFault> {
-        let refused = Vec::from_iter(catalogs.iter().map(|(id, _)| self.refuses(&id.publisher())));
+    ) -> Result<Vec<ImportOutcome>, StorageError> {
+        let refused = Vec::from_iter(catalogs.iter().map(|(id, _)| self.rejects(&id.publisher())));
         self.store.set_time(self.clock.now());
-        let mut group = self.store.group()?;
+        let mut group = self.store.batch()?;
         let mut outcomes = Vec::new();
         for ((identity, update), is_refused) in catalogs.iter().zip(refused) {
             if is_refused {
-                outcomes.push(Imported::Refused(
-                    kreisnetz_bundle::Refusal::Unadmitted.code(),
+                outcomes.push(ImportOutcome::Rejected(
+                    kreisnetz_bundle::Refusal::NotAdmitted.code(),
                 ));
                 continue;
             }
             group.put_identity(identity)?;
             outcomes.push(match group.put(update, Base::UNKNOWN)? {
-                Ok(Applied::Newer { .. }) => Imported::Stored(update.head().clone()),
-                Ok(Applied::Held) | Err(Refusal::Superseded { .. }) => Imported::Held,
-                Err(Refusal::EntryMissing(_)) => Imported::Refused("hash_mismatch"),
-                Err(Refusal::IdentityMissing) => Imported::Refused("bad_identity"),
+                Ok(ApplyOutcome::Stored { .. }) => ImportOutcome::Stored(update.head().clone()),
+                Ok(ApplyOutcome::AlreadyStored) | Err(Rejection::Superseded { .. }) => {
+                    ImportOutcome::AlreadyStored
+                }
+                Err(Rejection::EntryMissing(_)) => ImportOutcome::Rejected("hash_mismatch"),
+                Err(Rejection::IdentityMissing) => ImportOutcome::Rejected("bad_identity"),
             });
         }
         group.commit()?;

@@ -8,19 +8,19 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use tokio::sync::watch;
 
-use super::erasure_state::Erasure;
+use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::Subject;
-use crate::derived::follow::derive;
+use crate::derived::update::derive;
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
-use crate::index::indexing::{Indexing, IndexingError, Round, guarded};
-use crate::storage::admission::Admitting;
-use crate::storage::pinned_entries::kept;
+use crate::index::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
+use crate::storage::admission::AdmissionTracker;
+use crate::storage::pinned_entries::pinned_versions;
 use kreisnetz_home::Home;
-use kreisnetz_home::disk_space::{Room, is_full};
+use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{self, read_failure};
 use kreisnetz_home::system::clock::Clock;
@@ -43,12 +43,12 @@ pub fn open(
     policy: Policy,
     clock: Clock,
 ) -> Result<(Storage, StoreView), Failure> {
-    open_lagging(home, charter, policy, clock, LAG_MAX)
+    open_with_lag(home, charter, policy, clock, LAG_MAX)
 }
 
 /// Like [`open`], but updates the index synchronously only if it is no more than `lag_max` changes
 /// behind.
-pub fn open_lagging(
+pub fn open_with_lag(
     home: &Home,
     charter: Arc<Chain>,
     policy: Policy,
@@ -57,7 +57,7 @@ pub fn open_lagging(
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
     let mut store = store::open(home)?;
-    let identity = store::own_identity_of(store.reader())?;
+    let identity = store::read_own_identity(store.reader())?;
     if identity.network() != charter.network() {
         let failure = Failure::new(ErrorCode::NetworkMismatch)
             .with("expected", identity.network())
@@ -67,48 +67,48 @@ pub fn open_lagging(
     let own = identity.publisher();
     let signer = home.read_signer(Arc::new(identity))?;
     let mut derived = derive(store.reader())?;
-    let admitting = Admitting::new(charter, policy, &derived);
-    let membership = Arc::new(admitting.view(own));
+    let admission = AdmissionTracker::new(charter, policy, &derived);
+    let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
     let redirected = derived.redirect(&membership);
     // Restore pins that may be missing after a crash between signing and pinning, or for adoptions
     // recovered from the network.
     store
-        .keep_entries(&kept(&derived, own))
-        .map_err(|fault| store::fault_failure(&fault))?;
+        .set_pinned(&pinned_versions(&derived, own))
+        .map_err(|fault| store::storage_failure(&fault))?;
     let reader = store.reader().clone();
-    let round = Round {
+    let context = IndexContext {
         reader: &reader,
         derived: &derived,
         membership: &membership,
         today: clock.today(),
     };
-    let backlog = backlog(&round, redirected)?;
-    let indexing = match guarded(|| open_index(&home.index(), &round, lag_max)) {
-        Ok(indexing) => Some(indexing),
-        Err(IndexingError::Store(failure)) => return Err(failure),
-        Err(error @ IndexingError::Index(_)) => {
-            tracing::error!(event = "index_failed", %error, "the node starts without a search index and goes on trying");
+    let backlog = initial_backlog(&context, redirected)?;
+    let updater = match catch_panic(|| open_index(&home.index(), &context, lag_max)) {
+        Ok(updater) => Some(updater),
+        Err(IndexError::Store(failure)) => return Err(failure),
+        Err(error @ IndexError::Index(_)) => {
+            tracing::error!(event = "index_failed", %error, "starting without a search index; will retry");
             None
         }
     };
-    let (view, index) = watch::channel(IndexView::new(indexing.as_ref(), backlog.clone()));
-    let (forks, forks_seen) = watch::channel(());
-    let (derived, derived_seen) = watch::channel(Arc::new(derived));
-    let (membership, standpoint_seen) = watch::channel(membership);
+    let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
+    let (forks, forks_rx) = watch::channel(());
+    let (derived, derived_rx) = watch::channel(Arc::new(derived));
+    let (membership, membership_rx) = watch::channel(membership);
     let indexer = Indexer {
         folder: home.index(),
-        failures: u32::from(indexing.is_none()),
-        indexing,
+        failures: u32::from(updater.is_none()),
+        updater,
         view,
         backlog: backlog.clone(),
         reader: reader.clone(),
-        derived: derived_seen.clone(),
-        membership: standpoint_seen.clone(),
+        derived: derived_rx.clone(),
+        membership: membership_rx.clone(),
         clock,
     };
     // The date of the last adopter count is unknown, so force a recount.
-    let (counted_on, due) = (jiff::civil::Date::MIN, admitting.due());
+    let (counted_on, due) = (jiff::civil::Date::MIN, admission.subscribe());
     let mut storage = Storage {
         store,
         signer,
@@ -117,13 +117,13 @@ pub fn open_lagging(
         backlog,
         derived,
         membership,
-        admitting,
+        admission,
         clock,
         counted_on,
-        room: Room::of(home),
-        erasure: Erasure::new(home, &reader)?,
+        disk_space: DiskSpace::new(home),
+        erasure: ErasureState::new(home, &reader)?,
         charter_file: home.charter(),
-        files: OpenFiles::at([home.store()]),
+        files: OpenFiles::new([home.store()]),
     };
     storage.expire_losers()?;
     storage.sweep(false)?;
@@ -136,10 +136,10 @@ pub fn open_lagging(
             reader,
             blobs,
             index,
-            derived: derived_seen,
-            membership: standpoint_seen,
-            due,
-            forks: forks_seen,
+            derived: derived_rx,
+            membership: membership_rx,
+            admission: due,
+            forks: forks_rx,
             files,
             is_erasure_overdue,
         },
@@ -147,46 +147,51 @@ pub fn open_lagging(
 }
 
 /// Opens the index and applies a small backlog. A larger one is left to the index thread.
-fn open_index(folder: &Path, round: &Round<'_>, lag_max: u64) -> Result<Indexing, IndexingError> {
+fn open_index(
+    folder: &Path,
+    context: &IndexContext<'_>,
+    lag_max: u64,
+) -> Result<IndexUpdater, IndexError> {
     if is_full(folder) {
         // Fail early if the disk is full. Otherwise the index would be considered unusable and be
         // replaced, and the new one could not be written either.
-        return Err(IndexingError::Index(
-            "there is no room on the disk".to_owned(),
-        ));
+        return Err(IndexError::Index("the disk is full".to_owned()));
     }
-    let sequence = round.reader.sequence().map_err(read_failure)?;
-    let mut indexing = Indexing::open(folder, sequence)?;
-    if sequence - indexing.seen() <= lag_max && !Failpoint::IndexCommit.is_held() {
-        while indexing.step(sequence, round)? {}
-        indexing.commit()?;
+    let sequence = context.reader.sequence().map_err(read_failure)?;
+    let mut updater = IndexUpdater::open(folder, sequence)?;
+    if sequence - updater.seen() <= lag_max && !Failpoint::IndexCommit.is_paused() {
+        while updater.step(sequence, context)? {}
+        updater.commit()?;
     }
-    if indexing.seen() != sequence {
+    if updater.seen() != sequence {
         tracing::info!(
             event = "index_lags",
-            seen = indexing.seen(),
+            seen = updater.seen(),
             sequence,
-            "the index follows while the node runs"
+            "index is behind; catching up in the background"
         );
     }
-    Ok(indexing)
+    Ok(updater)
 }
 
-/// Returns the entries to reindex at startup, regardless of the index's position.
-fn backlog(round: &Round<'_>, mut touched: Vec<Subject>) -> Result<Backlog, Failure> {
+/// Creates a backlog of the entries to reindex at startup, regardless of the index's position.
+fn initial_backlog(
+    context: &IndexContext<'_>,
+    mut touched: Vec<Subject>,
+) -> Result<Backlog, Failure> {
     let backlog = Backlog::default();
     // The change log does not show which mirrors lost their originals.
-    touched.extend(round.derived.mirrors.subjects());
+    touched.extend(context.derived.mirrors.subjects());
     // It also does not show which entries are no longer continued.
-    let succession = &round.derived.succession;
-    touched.extend(round.derived.claimed());
+    let succession = &context.derived.succession;
+    touched.extend(context.derived.continuation_targets());
     for old in succession
         .publishers()
         .filter(|id| !succession.successors(id).is_empty())
     {
-        let leaves = round.reader.leaves(old).map_err(read_failure)?;
+        let leaves = context.reader.leaves(old).map_err(read_failure)?;
         touched.extend(leaves.iter().map(|leaf| (*old, leaf.slug().clone())));
     }
-    backlog.stored(round.reader.sequence().map_err(read_failure)?, touched);
+    backlog.record_stored(context.reader.sequence().map_err(read_failure)?, touched);
     Ok(backlog)
 }

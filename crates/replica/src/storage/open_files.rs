@@ -16,10 +16,8 @@ pub struct OpenFiles(Arc<Mutex<Files>>);
 impl OpenFiles {
     /// Records the files currently at `paths`.
     #[must_use]
-    pub fn at(paths: impl IntoIterator<Item = PathBuf>) -> Self {
-        let files = paths
-            .into_iter()
-            .map(|path| (path.clone(), identity(&path)));
+    pub fn new(paths: impl IntoIterator<Item = PathBuf>) -> Self {
+        let files = paths.into_iter().map(|path| (path.clone(), file_id(&path)));
         Self(Arc::new(Mutex::new(files.collect())))
     }
 
@@ -29,7 +27,7 @@ impl OpenFiles {
         let files = self.lock();
         let lost = files
             .iter()
-            .filter(|(path, opened)| identity(path) != *opened);
+            .filter(|(path, opened)| file_id(path) != *opened);
         lost.map(|(path, _)| path.clone()).collect()
     }
 
@@ -38,7 +36,7 @@ impl OpenFiles {
         let mut files = self.lock();
         let result = replace();
         for (path, opened) in files.iter_mut() {
-            *opened = identity(path);
+            *opened = file_id(path);
         }
         result
     }
@@ -49,10 +47,10 @@ impl OpenFiles {
 }
 
 /// Returns a file's device and inode numbers.
-fn identity(path: &Path) -> Option<(u64, u64)> {
+fn file_id(path: &Path) -> Option<(u64, u64)> {
     fs::metadata(path)
         .ok()
-        .map(|found| (found.dev(), found.ino()))
+        .map(|metadata| (metadata.dev(), metadata.ino()))
 }
 
 #[cfg(test)]
@@ -63,16 +61,16 @@ mod tests {
     #[test]
     fn detects_deleted_and_replaced_files() {
         let folder = tempfile::tempdir().unwrap();
-        let [deleted, exchanged, written] = ["a", "b", "c"].map(|name| folder.path().join(name));
-        [&deleted, &exchanged, &written]
+        let [deleted, replaced, written] = ["a", "b", "c"].map(|name| folder.path().join(name));
+        [&deleted, &replaced, &written]
             .into_iter()
             .for_each(|path| fs::write(path, "1").unwrap());
-        let files = OpenFiles::at([deleted.clone(), exchanged.clone(), written.clone()]);
+        let files = OpenFiles::new([deleted.clone(), replaced.clone(), written.clone()]);
         assert_eq!(files.lost().len(), 0);
         fs::remove_file(&deleted).unwrap();
         fs::write(folder.path().join("d"), "1").unwrap();
-        fs::rename(folder.path().join("d"), &exchanged).unwrap();
+        fs::rename(folder.path().join("d"), &replaced).unwrap();
         fs::write(&written, "2").unwrap();
-        assert_eq!(files.lost(), [deleted, exchanged]);
+        assert_eq!(files.lost(), [deleted, replaced]);
     }
 }

@@ -10,13 +10,13 @@ use kreisnetz_store::{Publication, PublishError, publish};
 use tokio::sync::oneshot;
 
 use super::Storage;
-use super::state::{Step, answer, fail};
+use super::state::{Step, respond, respond_and_stop};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store;
 
 /// The changes to sign in a new head.
 #[derive(Debug)]
-pub struct PublishOrder {
+pub struct PublishCommand {
     /// If empty, the head is only renewed.
     pub changes: Vec<Change>,
     /// The head that the changes were planned against. `None` for the first publication.
@@ -25,7 +25,7 @@ pub struct PublishOrder {
 
 /// A signed and durable head that may be announced.
 #[derive(Clone, Debug)]
-pub struct Signed {
+pub struct PublishedHead {
     pub head: Verified<Head>,
     /// The delta, if it can be sent along with the announcement.
     pub change: Option<SmallDelta>,
@@ -42,11 +42,13 @@ fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Fail
 
 pub(super) fn failure(error: PublishError) -> Failure {
     match error {
-        PublishError::Storage(fault) => store::fault_failure(&fault),
+        PublishError::Storage(fault) => store::storage_failure(&fault),
         PublishError::Blocked(slug) => Failure::new(ErrorCode::Blocked)
             .detail("entry")
             .with("ref", slug),
-        PublishError::Moved { epoch } => Failure::new(ErrorCode::Moved).with("epoch", epoch),
+        PublishError::DelegationChanged { epoch } => {
+            Failure::new(ErrorCode::Moved).with("epoch", epoch)
+        }
         PublishError::Revision(RevisionError::SeqExhausted) => {
             Failure::new(ErrorCode::SeqExhausted)
         }
@@ -57,17 +59,17 @@ pub(super) fn failure(error: PublishError) -> Failure {
                 .with("actual", actual);
             failure.with("limit", kreisnetz_entries::ENTRY_BYTES_MAX)
         }
-        PublishError::Revision(RevisionError::NotThere(slug)) => {
+        PublishError::Revision(RevisionError::NotFound(slug)) => {
             Failure::new(ErrorCode::NotFound).with("ref", slug)
         }
-        PublishError::Revision(RevisionError::TooMany) => {
+        PublishError::Revision(RevisionError::CatalogTooLarge) => {
             let failure = Failure::new(ErrorCode::TooLarge)
                 .detail("catalog")
                 .with("limit", kreisnetz_catalog::ENTRIES_MAX);
             failure.with("mib", kreisnetz_catalog::CATALOG_BYTES_MAX / 1024 / 1024)
         }
         PublishError::Read(error) => store::read_failure(error),
-        error => Failure::internal(format!("the new head: {error}")),
+        error => Failure::internal(format!("failed to sign the new head: {error}")),
     }
 }
 
@@ -76,8 +78,10 @@ impl Storage {
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
         let derived = self.derived.borrow();
         let seq = match derived.head(&self.signer.publisher()) {
-            Some(head) if !head.is_under(self.signer.delegation()) => {
-                return Err(failure(PublishError::Moved { epoch: head.epoch }));
+            Some(head) if !head.has_delegation(self.signer.delegation()) => {
+                return Err(failure(PublishError::DelegationChanged {
+                    epoch: head.epoch,
+                }));
             }
             Some(head) => head.seq.checked_add(1).ok_or(ErrorCode::SeqExhausted)?,
             None => 1,
@@ -91,22 +95,23 @@ impl Storage {
     /// Signs and stores a new head. Replies once it is durable, without waiting for the index.
     pub(super) fn publish(
         &mut self,
-        order: PublishOrder,
-        reply: oneshot::Sender<Result<Signed, Failure>>,
+        request: PublishCommand,
+        reply: oneshot::Sender<Result<PublishedHead, Failure>>,
     ) -> Step {
         let derived = self.derived.borrow().clone();
         let own = self.signer.publisher();
-        let based_on = order.based_on;
+        let based_on = request.based_on;
         if let Err(failure) = self.next_position() {
-            return answer(reply, Err(failure));
+            return respond(reply, Err(failure));
         }
-        let held = derived.head(&own).map(Ranked::rank);
-        if held != based_on {
-            let failure = unexpected_head(based_on.map(Rank::position), held.map(Rank::position));
-            return answer(reply, Err(failure));
+        let current = derived.head(&own).map(Ranked::rank);
+        if current != based_on {
+            let failure =
+                unexpected_head(based_on.map(Rank::position), current.map(Rank::position));
+            return respond(reply, Err(failure));
         }
         if let Some(lost) = self.files.lost().first() {
-            return answer(
+            return respond(
                 reply,
                 Err(Failure::new(ErrorCode::StoreDamaged)
                     .detail("lost")
@@ -114,28 +119,29 @@ impl Storage {
                     .with("path", lost.display())),
             );
         }
-        if let Err(failure) = self.keep_named(&order.changes) {
-            return fail(reply, failure);
+        if let Err(failure) = self.pin_referenced(&request.changes) {
+            return respond_and_stop(reply, failure);
         }
         let publication = Publication {
-            changes: order.changes,
+            changes: request.changes,
             issued: self.clock.now(),
             seen: derived.frontier_without(own).collect(),
         };
         match Failpoint::Publication.during(|| publish(&mut self.store, &self.signer, publication))
         {
             Ok(update) => {
-                let followed = self
-                    .follow_all([], [&update])
-                    .and_then(|()| self.keep_named_only());
-                let _ = reply.send(Ok(Signed {
+                let applied = self
+                    .apply_stored([], [&update])
+                    .and_then(|()| self.unpin_unreferenced());
+                let _ = reply.send(Ok(PublishedHead {
                     head: update.head().clone(),
-                    change: based_on.and_then(|held| SmallDelta::for_gossip(&update, held.seq)),
+                    change: based_on
+                        .and_then(|current| SmallDelta::for_gossip(&update, current.seq)),
                 }));
-                followed.map_or_else(ControlFlow::Break, ControlFlow::Continue)
+                applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
             }
-            Err(error @ PublishError::Storage(_)) => fail(reply, failure(error)),
-            Err(error) => answer(reply, Err(failure(error))),
+            Err(error @ PublishError::Storage(_)) => respond_and_stop(reply, failure(error)),
+            Err(error) => respond(reply, Err(failure(error))),
         }
     }
 }

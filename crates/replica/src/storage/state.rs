@@ -11,14 +11,14 @@ use kreisnetz_identity::{Identity, PublisherId, Signer};
 use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
 
-use super::admission::Admitting;
-use super::erasure_state::Erasure;
+use super::admission::AdmissionTracker;
+use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
-use crate::derived::follow::{follow_ledger, follow_repository, is_derived_from};
+use crate::derived::update::{needs_update, update_repository, update_statements};
 use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
-use kreisnetz_home::disk_space::Room;
+use kreisnetz_home::disk_space::DiskSpace;
 use kreisnetz_home::store;
 use kreisnetz_home::system::clock::Clock;
 
@@ -36,12 +36,12 @@ pub struct Storage {
     pub(crate) backlog: Backlog,
     pub(crate) derived: watch::Sender<Arc<Derived>>,
     pub(crate) membership: watch::Sender<Arc<MembershipView>>,
-    pub(crate) admitting: Admitting,
+    pub(crate) admission: AdmissionTracker,
     pub(crate) clock: Clock,
     /// Date of the last adopter count.
     pub(crate) counted_on: Date,
-    pub(crate) room: Room,
-    pub(crate) erasure: Erasure,
+    pub(crate) disk_space: DiskSpace,
+    pub(crate) erasure: ErasureState,
 }
 
 /// Whether the storage thread continues after a command, or exits because of a disk failure.
@@ -49,15 +49,15 @@ pub(crate) type Step = ControlFlow<Failure>;
 
 impl Storage {
     /// Applies newly stored identities and catalogs to the derived state, and notifies the indexer.
-    pub(crate) fn follow_all<'a>(
+    pub(crate) fn apply_stored<'a>(
         &mut self,
         identities: impl IntoIterator<Item = Arc<Identity>>,
         stored: impl IntoIterator<Item = &'a VerifiedUpdate>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
-        let mut heard: BTreeSet<PublisherId> = BTreeSet::new();
+        let mut changed_publishers: BTreeSet<PublisherId> = BTreeSet::new();
         for identity in identities {
-            heard.insert(identity.publisher());
+            changed_publishers.insert(identity.publisher());
             let known = derived.publishers.entry(identity.publisher());
             known.or_insert_with(|| KnownPublisher::new(identity));
         }
@@ -71,18 +71,19 @@ impl Storage {
                     self.counted_on = Date::MIN;
                 }
                 known.set_head(update.head().clone(), self.clock.unix_ms());
-                if let Some(postdated) = Postdated::of(update.head(), self.clock.now()) {
+                if let Some(postdated) = Postdated::from_head(update.head(), self.clock.now()) {
                     known.postdated = Some(postdated);
-                    self.remember_postdated(&publisher, postdated)?;
+                    self.store_postdated(&publisher, postdated)?;
                 }
             }
-            heard.insert(publisher);
-            touched.extend(self.follow(update, &mut derived)?);
+            changed_publishers.insert(publisher);
+            touched.extend(self.apply_update(update, &mut derived)?);
         }
         touched.extend(derived.relink());
         self.derived.send_replace(Arc::new(derived));
-        self.admitting.follow(&heard, &self.derived.borrow());
-        self.backlog.stored(
+        self.admission
+            .update(&changed_publishers, &self.derived.borrow());
+        self.backlog.record_stored(
             self.store
                 .reader()
                 .sequence()
@@ -90,12 +91,12 @@ impl Storage {
             touched,
         );
         self.inherit_blocks()?;
-        self.count_for_today()
+        self.run_daily_tasks()
     }
 
     /// Updates the derived state after `subjects` were deleted. `catalog` is set if their entire
     /// catalog was deleted.
-    pub(super) fn follow_deletion(
+    pub(super) fn apply_deletion(
         &mut self,
         subjects: &[Subject],
         catalog: Option<&PublisherId>,
@@ -103,8 +104,8 @@ impl Storage {
         let mut derived = Derived::clone(&self.derived.borrow());
         let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
         for subject in subjects {
-            touched.extend(follow_ledger(subject, &mut derived, reader)?);
-            let mirrors = follow_repository(subject, None, &BTreeMap::new(), &mut derived, reader);
+            touched.extend(update_statements(subject, &mut derived, reader)?);
+            let mirrors = update_repository(subject, None, &BTreeMap::new(), &mut derived, reader);
             touched.extend(mirrors?);
         }
         if let Some(known) = catalog.and_then(|id| derived.publishers.get_mut(id)) {
@@ -114,38 +115,41 @@ impl Storage {
         let sequence = reader.sequence().map_err(store::read_failure)?;
         self.derived.send_replace(Arc::new(derived));
         let publishers = BTreeSet::from_iter(subjects.iter().map(|subject| subject.0));
-        self.admitting.follow(&publishers, &self.derived.borrow());
-        self.backlog.stored(sequence, touched);
+        self.admission.update(&publishers, &self.derived.borrow());
+        self.backlog.record_stored(sequence, touched);
         self.forks.send_replace(());
         Ok(())
     }
 
     /// Persists the time of receipt. A write error is not fatal: the record then only lasts until
     /// the next restart.
-    fn remember_postdated(
+    fn store_postdated(
         &mut self,
         publisher: &PublisherId,
         postdated: Postdated,
     ) -> Result<(), Failure> {
         let bytes = serde_json::to_vec(&postdated).map_err(Failure::internal)?;
-        if let Err(fault) = self.store.remember(&Postdated::key(publisher), &bytes) {
+        if let Err(fault) = self
+            .store
+            .put_peer_state(&Postdated::key(publisher), &bytes)
+        {
             tracing::warn!(event = "receipt_not_stored", %publisher, %fault, "the time of receipt of a postdated head was not stored");
         }
         Ok(())
     }
 
     /// Once per day, triggers an adopter recount and expires losing catalogs.
-    pub(super) fn count_for_today(&mut self) -> Result<(), Failure> {
+    pub(super) fn run_daily_tasks(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
         if today != self.counted_on {
             self.counted_on = today;
-            self.backlog.recount();
+            self.backlog.request_recount();
             self.expire_losers()?;
         }
         Ok(())
     }
 
-    pub(crate) fn change(&self, change: impl FnOnce(&mut Derived)) {
+    pub(crate) fn modify_derived(&self, change: impl FnOnce(&mut Derived)) {
         let mut derived = Derived::clone(&self.derived.borrow());
         change(&mut derived);
         self.derived.send_replace(Arc::new(derived));
@@ -155,7 +159,7 @@ impl Storage {
     ///
     /// These are the entries whose adopters or originals changed. If the publisher's rural type
     /// changed, its unchanged entries are included too.
-    fn follow(
+    fn apply_update(
         &self,
         update: &VerifiedUpdate,
         derived: &mut Derived,
@@ -174,10 +178,10 @@ impl Storage {
             .map(|leaf| (leaf.slug(), Some(leaf)));
         for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
             let subject = (publisher, slug.clone());
-            if is_derived_from(&subject, leaf.map(Leaf::kind), derived) {
-                touched.extend(follow_ledger(&subject, derived, reader)?);
+            if needs_update(&subject, leaf.map(Leaf::kind), derived) {
+                touched.extend(update_statements(&subject, derived, reader)?);
             }
-            touched.extend(follow_repository(
+            touched.extend(update_repository(
                 &subject,
                 leaf,
                 update.entries(),
@@ -197,23 +201,26 @@ impl Storage {
 }
 
 /// Sends a reply, ignoring a dropped receiver.
-pub(crate) fn answer<T>(reply: oneshot::Sender<T>, answer: T) -> Step {
+pub(crate) fn respond<T>(reply: oneshot::Sender<T>, answer: T) -> Step {
     let _ = reply.send(answer);
     ControlFlow::Continue(())
 }
 
-/// Replies with `done`. An error also stops the thread.
-pub(super) fn finished<T>(
-    done: Result<T, Failure>,
+/// Replies with `result`. An error also stops the thread.
+pub(super) fn respond_or_stop<T>(
+    result: Result<T, Failure>,
     reply: oneshot::Sender<Result<T, Failure>>,
 ) -> Step {
-    match done {
-        Err(failure) => fail(reply, failure),
-        done => answer(reply, done),
+    match result {
+        Err(failure) => respond_and_stop(reply, failure),
+        result => respond(reply, result),
     }
 }
 
-pub(crate) fn fail<T>(reply: oneshot::Sender<Result<T, Failure>>, failure: Failure) -> Step {
+pub(crate) fn respond_and_stop<T>(
+    reply: oneshot::Sender<Result<T, Failure>>,
+    failure: Failure,
+) -> Step {
     let _ = reply.send(Err(failure.clone()));
     ControlFlow::Break(failure)
 }

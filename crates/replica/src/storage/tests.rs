@@ -16,7 +16,9 @@ use kreisnetz_store::Store;
 use kreisnetz_testkit::{County, DAY, charter, network, put, sign_head};
 use tempfile::TempDir;
 
-use super::{Import, PublishOrder, Signed, StorageHandle, StoreView, WitnessTaken, open};
+use super::{
+    ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, WitnessResult, open,
+};
 use kreisnetz_home::system::clock::Clock;
 
 mod erasure;
@@ -28,7 +30,7 @@ const COESFELD: usize = 2;
 /// Signs the next head on another machine and returns the complete catalog.
 fn sign(county: &mut County, changes: Vec<Change>, issued: Timestamp) -> Box<Delta> {
     county.publish_at(changes, issued);
-    Box::new(county.delta(Since::Nothing))
+    Box::new(county.delta(Since::Start))
 }
 
 /// Returns a first catalog with one entry, signed on another machine.
@@ -44,7 +46,7 @@ fn first_charter() -> Arc<Chain> {
 fn create_store(path: &Path, signer: &Signer) -> Store {
     let mut store = Store::create(path, network()).unwrap();
     store.put_identity(signer.identity()).unwrap();
-    store.set_own(&signer.publisher()).unwrap();
+    store.set_own_publisher(&signer.publisher()).unwrap();
     store
 }
 
@@ -64,8 +66,7 @@ impl Node {
         drop(create_store(&home.store(), &own));
         home.write_signer(&own).unwrap();
         let charter = first_charter();
-        let (storage, view) =
-            open(&home, charter, Policy::default(), Clock::Standing(NOW)).unwrap();
+        let (storage, view) = open(&home, charter, Policy::default(), Clock::Fixed(NOW)).unwrap();
         let (storage, _) = storage.start().unwrap();
         storage
             .put_identity(Arc::clone(other.identity()))
@@ -86,10 +87,10 @@ impl Node {
             .cloned()
     }
 
-    async fn publish(&self, slug: &str) -> Result<Signed, Failure> {
+    async fn publish(&self, slug: &str) -> Result<PublishedHead, Failure> {
         let based_on = self.head().as_ref().map(Ranked::rank);
         self.storage
-            .publish(PublishOrder {
+            .publish(PublishCommand {
                 changes: vec![put(slug, slug)],
                 based_on,
             })
@@ -119,12 +120,12 @@ async fn merges_fork_once_and_raises_alarm() {
         Ok(StoreOutcome::Superseded)
     ));
 
-    let outdated = PublishOrder {
+    let outdated = PublishCommand {
         changes: Vec::new(),
         based_on: Some(own.rank()),
     };
     let refused = node.storage.publish(outdated).await.unwrap_err();
-    assert_eq!(refused.slug(), ErrorCode::ExpectationFailed);
+    assert_eq!(refused.code(), ErrorCode::ExpectationFailed);
     assert!(!node.storage.acknowledge(2).await.unwrap());
     assert!(node.storage.acknowledge(1).await.unwrap());
     assert_eq!(node.alarm(), 0);
@@ -140,7 +141,10 @@ async fn merges_own_catalog_from_bundle() {
         .verify(&[], |_| None)
         .unwrap();
     let identity = Arc::clone(coesfeld.signer.identity());
-    let parts = vec![Import::Own(own), Import::Catalog { identity, update }];
+    let parts = vec![
+        ImportPart::Own(own),
+        ImportPart::Catalog { identity, update },
+    ];
     let outcomes = node.storage.import(parts).await.unwrap();
     let counts = Vec::from_iter(outcomes.iter().map(|outcome| outcome.head().unwrap().count));
     assert_eq!((counts, node.alarm()), (vec![2, 1], 1));
@@ -165,7 +169,7 @@ async fn signs_nothing_after_a_move() {
         Ok(StoreOutcome::Stored(_))
     ));
     assert_eq!(
-        node.publish("mobil").await.unwrap_err().slug(),
+        node.publish("mobil").await.unwrap_err().code(),
         ErrorCode::Moved
     );
 }
@@ -184,7 +188,7 @@ async fn max_seq_requires_recovery() {
         Ok(StoreOutcome::Stored(_))
     ));
     assert_eq!(
-        node.publish("mobil").await.unwrap_err().slug(),
+        node.publish("mobil").await.unwrap_err().code(),
         ErrorCode::SeqExhausted
     );
 }
@@ -201,10 +205,10 @@ async fn postdated_head_uses_receipt_time() {
         node.storage.put(delta).await,
         Ok(StoreOutcome::Stored(_))
     ));
-    let restarted = crate::derived::follow::derive(&node.view.reader).unwrap();
+    let restarted = crate::derived::update::derive(&node.view.reader).unwrap();
     for derived in [&*node.view.derived(), &restarted] {
         let known = derived.publisher(&coesfeld.signer.publisher()).unwrap();
-        assert_eq!(known.updated(1, None), NOW);
+        assert_eq!(known.updated_at(1, None), NOW);
         assert_eq!(
             [29, 31].map(|days| known.is_silent(NOW.plus(days * DAY))),
             [false, true]
@@ -262,20 +266,20 @@ async fn ignores_witness_from_former_epoch() {
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {
         let (mut coesfeld, seen) = (
             County::new(COESFELD).in_epoch(epoch),
-            [FrontierItem::of(&head)],
+            [FrontierItem::from_head(&head)],
         );
         let revision = coesfeld.revise(vec![put("mobil", "mobil")], 0);
         let signed = coesfeld.sign(revision, NOW, seen_root(&seen));
-        let witness = VerifiedWitness::of(signed, &seen, &head.publisher).unwrap();
-        (Box::new(coesfeld.delta(Since::Nothing)), witness.encode())
+        let witness = VerifiedWitness::from_frontier(signed, &seen, &head.publisher).unwrap();
+        (Box::new(coesfeld.delta(Since::Start)), witness.encode())
     });
     node.storage.put(catalog).await.unwrap();
     assert_eq!(
-        node.storage.keep_witness(former).await.unwrap(),
-        WitnessTaken::Irrelevant
+        node.storage.put_witness(former).await.unwrap(),
+        WitnessResult::Irrelevant
     );
     assert!(matches!(
-        node.storage.keep_witness(current).await,
-        Ok(WitnessTaken::Kept(_))
+        node.storage.put_witness(current).await,
+        Ok(WitnessResult::Accepted(_))
     ));
 }

@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 /// Ratio of pause to work time. Limits the work to 5% of one CPU.
-const REST_FACTOR: u32 = 19;
+const PAUSE_FACTOR: u32 = 19;
 /// Maximum pause.
-const REST_MAX: Duration = Duration::from_secs(60);
+const PAUSE_MAX: Duration = Duration::from_secs(60);
 
-/// Returns the pause after work that took `took`, but no less than `least`.
-pub fn rest_after(took: Duration, least: Duration) -> Duration {
-    (took * REST_FACTOR).min(REST_MAX).max(least)
+/// Returns the pause after work that took `elapsed`, but no less than `min`.
+pub fn pause_after(elapsed: Duration, min: Duration) -> Duration {
+    (elapsed * PAUSE_FACTOR).min(PAUSE_MAX).max(min)
 }
 
 #[cfg(test)]
@@ -19,10 +19,10 @@ mod tests {
 
     #[test]
     fn pause_is_proportional_and_clamped() {
-        let least = Duration::from_secs(3);
-        let rest = |millis: u64| rest_after(Duration::from_millis(millis), least).as_millis();
+        let min = Duration::from_secs(3);
+        let pause = |millis: u64| pause_after(Duration::from_millis(millis), min).as_millis();
         assert_eq!(
-            [rest(1), rest(1_000), rest(3_600_000)],
+            [pause(1), pause(1_000), pause(3_600_000)],
             [3_000, 19_000, 60_000]
         );
     }

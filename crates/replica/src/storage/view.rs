@@ -20,7 +20,7 @@ pub struct StoreView {
     pub index: watch::Receiver<IndexView>,
     pub derived: watch::Receiver<Arc<Derived>>,
     pub membership: watch::Receiver<Arc<MembershipView>>,
-    pub due: watch::Receiver<u64>,
+    pub admission: watch::Receiver<u64>,
     pub forks: watch::Receiver<()>,
     pub files: OpenFiles,
     pub(super) is_erasure_overdue: Arc<AtomicBool>,
@@ -53,14 +53,14 @@ impl StoreView {
 
     /// Subscribes to changes of the membership view.
     #[must_use]
-    pub fn memberships(&self) -> watch::Receiver<Arc<MembershipView>> {
+    pub fn membership_changes(&self) -> watch::Receiver<Arc<MembershipView>> {
         self.membership.clone()
     }
 
     /// Returns a receiver that is notified when the input to admission changes.
     #[must_use]
-    pub fn admission_due(&self) -> watch::Receiver<u64> {
-        self.due.clone()
+    pub fn admission_changes(&self) -> watch::Receiver<u64> {
+        self.admission.clone()
     }
 
     /// Returns a receiver that is notified when the alarm, the lost entries or the losing catalogs

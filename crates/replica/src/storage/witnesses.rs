@@ -1,53 +1,53 @@
 //! Verifies and stores witness statements, in which other counties attest to having seen a head.
 
-use kreisnetz_catalog::{BadWitness, Witness};
-use kreisnetz_store::{StorageFault, Store, WitnessKept};
+use kreisnetz_catalog::{Witness, WitnessError};
+use kreisnetz_store::{StorageError, Store, WitnessOutcome};
 
 use crate::derived::{Derived, MembershipView};
 
 /// The outcome for a witness statement that a peer sent.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum WitnessTaken {
+pub enum WitnessResult {
     /// Valid, and either stored or redundant.
-    Kept(WitnessKept),
+    Accepted(WitnessOutcome),
     /// Ignored without penalty. The statement is not from a member, is signed with a superseded
     /// key, or concerns a catalog that is not stored.
     Irrelevant,
     /// Invalid. Counts against the peer that sent it.
-    Bad(BadWitness),
+    Invalid(WitnessError),
 }
 
 /// Verifies a witness statement against its signer's identity and stores it.
-pub fn keep_witness(
+pub fn store_witness(
     store: &mut Store,
     derived: &Derived,
     membership: &MembershipView,
     bytes: &[u8],
-) -> Result<WitnessTaken, StorageFault> {
+) -> Result<WitnessResult, StorageError> {
     let claimed = match Witness::parse(bytes) {
         Ok(claimed) => claimed,
-        Err(error) => return Ok(WitnessTaken::Bad(error)),
+        Err(error) => return Ok(WitnessResult::Invalid(error)),
     };
-    let (speaker, subject) = (claimed.witness(), claimed.item().publisher);
+    let (speaker, subject) = (claimed.author(), claimed.item().publisher);
     // Accept only members' statements about stored catalogs, so that outsiders cannot fill the
     // table. Our own statements are generated on demand.
     if speaker == membership.own
-        || !membership.is_searched(&speaker)
+        || !membership.is_member_or_own(&speaker)
         || derived.head(&subject).is_none()
     {
-        return Ok(WitnessTaken::Irrelevant);
+        return Ok(WitnessResult::Irrelevant);
     }
     let Some(known) = derived.publisher(&speaker) else {
-        return Ok(WitnessTaken::Irrelevant);
+        return Ok(WitnessResult::Irrelevant);
     };
     let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
     match Witness::verify(bytes, &known.identity) {
         // Anyone with a former signing key could backdate a statement.
-        Ok(witness) if witness.head().epoch < epoch => Ok(WitnessTaken::Irrelevant),
-        Ok(witness) => store.keep_witness(&witness).map(WitnessTaken::Kept),
+        Ok(witness) if witness.head().epoch < epoch => Ok(WitnessResult::Irrelevant),
+        Ok(witness) => store.put_witness(&witness).map(WitnessResult::Accepted),
         Err(error) => {
-            tracing::debug!(event = "witness_refused", %speaker, %subject, %error, "a witness does not hold");
-            Ok(WitnessTaken::Bad(error))
+            tracing::debug!(event = "witness_refused", %speaker, %subject, %error, "invalid witness statement");
+            Ok(WitnessResult::Invalid(error))
         }
     }
 }

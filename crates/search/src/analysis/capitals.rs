@@ -9,24 +9,24 @@ const OPERATORS: [&str; 6] = ["AND", "OR", "NOT", "UND", "ODER", "NICHT"];
 
 /// Capitalization style of a text.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Capitals {
+pub(crate) struct Capitalization {
     /// False for multi-word text in all caps, where case carries no information.
-    are_telling: bool,
+    is_significant: bool,
 }
 
-impl Capitals {
-    pub(crate) fn of(text: &str) -> Self {
+impl Capitalization {
+    pub(crate) fn from_text(text: &str) -> Self {
         Self {
-            are_telling: text.chars().any(char::is_lowercase)
+            is_significant: text.chars().any(char::is_lowercase)
                 || text.split_whitespace().count() == 1,
         }
     }
 
     /// Whether the capitalization of `word` marks it as an abbreviation or a noun.
-    pub(crate) fn give_meaning(self, word: &str) -> bool {
+    pub(crate) fn marks_content_word(self, word: &str) -> bool {
         let is_abbreviation =
             || word.chars().skip(1).any(char::is_uppercase) && !OPERATORS.contains(&word);
-        NOUNS.contains(&word) || (self.are_telling && is_abbreviation())
+        NOUNS.contains(&word) || (self.is_significant && is_abbreviation())
     }
 }
 
@@ -36,18 +36,19 @@ mod tests {
 
     #[test]
     fn detects_abbreviations_except_in_all_caps() {
-        let has_meaning = |text: &str, word: &str| Capitals::of(text).give_meaning(word);
+        let is_content_word =
+            |text: &str, word: &str| Capitalization::from_text(text).marks_content_word(word);
         assert!(
-            has_meaning("IT", "IT")
-                && has_meaning("IT für Schulen", "IT")
-                && has_meaning("Hilfe in Not", "Not")
+            is_content_word("IT", "IT")
+                && is_content_word("IT für Schulen", "IT")
+                && is_content_word("Hilfe in Not", "Not")
         );
         assert!(
-            !has_meaning("it", "it")
-                && !has_meaning("The offices", "The")
-                && !has_meaning("Plan A", "A")
+            !is_content_word("it", "it")
+                && !is_content_word("The offices", "The")
+                && !is_content_word("Plan A", "A")
         );
-        assert!(!has_meaning("Bus AND Dorf", "AND"));
-        assert!(!has_meaning("WIE KANN ICH WOHNGELD BEANTRAGEN", "ICH"));
+        assert!(!is_content_word("Bus AND Dorf", "AND"));
+        assert!(!is_content_word("WIE KANN ICH WOHNGELD BEANTRAGEN", "ICH"));
     }
 }

@@ -8,12 +8,12 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 use std::ops::Range;
 
-use super::stem::{self, without_inflection};
+use super::stem::{self, strip_inflection};
 use super::{Language, Word};
 use crate::limits::{COMPOUND_BASE_LETTERS_MIN, WORD_BYTES_MAX};
 
 /// Linking elements (Fugenelemente) between the parts of a compound.
-const LINKS: [&str; 8] = ["", "s", "n", "e", "es", "en", "er", "ens"];
+const LINKING_ELEMENTS: [&str; 8] = ["", "s", "n", "e", "es", "en", "er", "ens"];
 
 /// Inflectional suffixes that may follow the last part.
 const ENDINGS: [&str; 12] = [
@@ -22,18 +22,18 @@ const ENDINGS: [&str; 12] = [
 
 /// Pairs of minimum lengths, `(word, preceding text)`. If both minimums of a pair are met, the word
 /// is accepted as the last part of a compound even if the preceding text is unknown.
-const HEAD_AND_FRONT_TRUSTED: [(usize, usize); 2] = [(6, 3), (5, 5)];
+const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
 /// Minimum length for a word to be accepted as the first part of a compound even if the text after
 /// it is unknown.
-const BEGINNING_LETTERS_TRUSTED: usize = 7;
+const TRUSTED_FIRST_PART_MIN: usize = 7;
 
 /// Minimum length for a word to be accepted as a middle part of a compound if the text before it is
 /// known but the text after it is not.
-const MIDDLE_LETTERS_TRUSTED: usize = 5;
+const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// Verb prefixes. These derive a new word rather than forming a compound.
-const PREFIXES: [&str; 35] = [
+const VERB_PREFIXES: [&str; 35] = [
     "ab", "an", "auf", "aus", "be", "bei", "dar", "durch", "ein", "emp", "ent", "er", "ge", "her",
     "hin", "miss", "mit", "nach", "uber", "um", "un", "unter", "ver", "vor", "weg", "wider",
     "wieder", "zer", "zu", "hinter", "herum", "heraus", "voraus", "zuruck", "zusammen",
@@ -42,10 +42,7 @@ const PREFIXES: [&str; 35] = [
 /// Returns the forms that `word` can take inside a compound, shortest first. Forms with a different
 /// stem are excluded, so *buchen* does not yield *Buch*.
 pub(crate) fn bases(word: &Word) -> Vec<String> {
-    let plain = stem::word(
-        without_inflection(&word.surface).to_owned(),
-        Language::German,
-    );
+    let plain = stem::word(strip_inflection(&word.surface).to_owned(), Language::German);
     let mut bases = vec![word.surface.clone()];
     if plain.stem == word.stem {
         bases.push(plain.surface);
@@ -64,80 +61,80 @@ pub(crate) fn bases(word: &Word) -> Vec<String> {
 }
 
 /// Prefix length used to prefilter lexicon lookups.
-pub(crate) const BEGINNING_LETTERS: usize = 5;
+pub(crate) const PREFIX_LETTERS: usize = 5;
 
 /// The set of words that can be parts of compounds.
 pub(crate) trait Lexicon {
     /// Whether `word` is in the lexicon.
-    fn knows(&self, word: &str) -> bool;
+    fn contains(&self, word: &str) -> bool;
 
     /// Fast prefilter. If `false`, `text` does not start with a known word of at least
-    /// [`BEGINNING_LETTERS`] letters. This rules out most positions in a compound.
-    fn may_know_beginning(&self, text: &str) -> bool {
+    /// [`PREFIX_LETTERS`] letters. This rules out most positions in a compound.
+    fn may_contain_prefix(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 
     /// Fast prefilter. If `false`, no known word has the same ending as `text`.
-    fn may_know_ending(&self, text: &str) -> bool {
+    fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
     }
 }
 
 impl<F: Fn(&str) -> bool> Lexicon for F {
-    fn knows(&self, word: &str) -> bool {
+    fn contains(&self, word: &str) -> bool {
         self(word)
     }
 }
 
 /// A lexicon with some words excluded.
-struct Without<'a> {
+struct FilteredLexicon<'a> {
     lexicon: &'a dyn Lexicon,
-    is_left_out: &'a dyn Fn(&str) -> bool,
+    is_excluded: &'a dyn Fn(&str) -> bool,
 }
 
-impl Lexicon for Without<'_> {
-    fn knows(&self, word: &str) -> bool {
-        !(self.is_left_out)(word) && self.lexicon.knows(word)
+impl Lexicon for FilteredLexicon<'_> {
+    fn contains(&self, word: &str) -> bool {
+        !(self.is_excluded)(word) && self.lexicon.contains(word)
     }
 
-    fn may_know_beginning(&self, text: &str) -> bool {
-        self.lexicon.may_know_beginning(text)
+    fn may_contain_prefix(&self, text: &str) -> bool {
+        self.lexicon.may_contain_prefix(text)
     }
 
-    fn may_know_ending(&self, text: &str) -> bool {
-        self.lexicon.may_know_ending(text)
+    fn may_contain_ending(&self, text: &str) -> bool {
+        self.lexicon.may_contain_ending(text)
     }
 }
 
 /// Searches many compounds for one word, caching lexicon lookups between them.
-pub(crate) struct Search<'a> {
+pub(crate) struct Matcher<'a> {
     word: &'a Word,
     bases: &'a [String],
     lexicon: &'a dyn Lexicon,
     /// Cache: whether a prefix consists of known words.
-    fronts: RefCell<HashMap<&'a str, bool>>,
+    prefix_cache: RefCell<HashMap<&'a str, bool>>,
     /// Cache: whether a suffix consists of known words.
-    rests: RefCell<HashMap<&'a str, bool>>,
+    suffix_cache: RefCell<HashMap<&'a str, bool>>,
     /// Cache: whether `(base, link)` concatenates to a different word.
-    others: RefCell<HashMap<(&'a str, &'static str), bool>>,
+    other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 
-impl<'a> Search<'a> {
+impl<'a> Matcher<'a> {
     pub(crate) fn new(word: &'a Word, bases: &'a [String], lexicon: &'a dyn Lexicon) -> Self {
         Self {
             word,
             bases,
             lexicon,
-            fronts: RefCell::default(),
-            rests: RefCell::default(),
-            others: RefCell::default(),
+            prefix_cache: RefCell::default(),
+            suffix_cache: RefCell::default(),
+            other_word_cache: RefCell::default(),
         }
     }
 
     /// Whether `compound` contains one of the word's bases as a part.
-    pub(crate) fn finds(&self, compound: &'a str) -> bool {
+    pub(crate) fn matches(&self, compound: &'a str) -> bool {
         if !compound.is_ascii() {
             return false;
         }
@@ -148,103 +145,102 @@ impl<'a> Search<'a> {
             .iter()
             .flat_map(|base| ends(base).map(move |end| (base, end)));
         splits.any(|(base, end)| {
-            let (front, rest) = (&compound[..end - base.len()], &compound[end..]);
-            compound[front.len()..end] == **base
+            let (prefix, suffix) = (&compound[..end - base.len()], &compound[end..]);
+            compound[prefix.len()..end] == **base
                 && Split {
-                    search: self,
-                    front,
+                    matcher: self,
+                    prefix,
                     base,
-                    rest,
+                    suffix,
                 }
-                .makes_sense()
+                .is_valid()
         })
     }
 }
 
 /// A compound split around an occurrence of `base`.
 struct Split<'s, 'a> {
-    search: &'s Search<'a>,
-    front: &'a str,
+    matcher: &'s Matcher<'a>,
+    prefix: &'a str,
     base: &'a str,
-    rest: &'a str,
+    suffix: &'a str,
 }
 
 impl<'a> Split<'_, 'a> {
-    fn makes_sense(&self) -> bool {
-        if let Some(ending) = ENDINGS.iter().find(|ending| **ending == self.rest) {
-            return !self.front.is_empty()
-                && !self.is_other_word(ending)
-                && self.has_front_as_head();
+    fn is_valid(&self) -> bool {
+        if let Some(ending) = ENDINGS.iter().find(|ending| **ending == self.suffix) {
+            return !self.prefix.is_empty() && !self.is_other_word(ending) && self.is_valid_head();
         }
-        let is_front_known = self.front.is_empty() || self.is_front_known();
-        is_front_known && (self.has_known_rest() || self.has_trusted_rest())
+        let is_prefix_known = self.prefix.is_empty() || self.is_prefix_known();
+        is_prefix_known && (self.has_known_suffix() || self.has_trusted_suffix())
     }
 
     /// Checks the ending first, which cheaply rejects prefixes such as *Landkr* (before *Eis* in
     /// *Landkreis*).
-    fn is_front_known(&self) -> bool {
-        let before_link = |link: &&str| self.front.strip_suffix(*link);
-        LINKS
+    fn is_prefix_known(&self) -> bool {
+        let before_link = |link: &&str| self.prefix.strip_suffix(*link);
+        LINKING_ELEMENTS
             .iter()
             .filter_map(before_link)
-            .any(|text| self.search.lexicon.may_know_ending(text))
-            && self.is_front_covered()
+            .any(|text| self.matcher.lexicon.may_contain_ending(text))
+            && self.is_prefix_segmentable()
     }
 
-    fn is_front_covered(&self) -> bool {
+    fn is_prefix_segmentable(&self) -> bool {
         *self
-            .search
-            .fronts
+            .matcher
+            .prefix_cache
             .borrow_mut()
-            .entry(self.front)
-            .or_insert_with(|| is_sequence(self.front, &LINKS, self.search.lexicon))
+            .entry(self.prefix)
+            .or_insert_with(|| is_segmentable(self.prefix, &LINKING_ELEMENTS, self.matcher.lexicon))
     }
 
-    fn has_front_as_head(&self) -> bool {
-        let is_long =
-            |(head, front): &(usize, usize)| self.base.len() >= *head && self.front.len() >= *front;
-        self.is_front_known()
-            || (HEAD_AND_FRONT_TRUSTED.iter().any(is_long)
-                && is_plausible(self.front)
-                && !PREFIXES.contains(&self.front)
+    fn is_valid_head(&self) -> bool {
+        let is_long = |(head, prefix): &(usize, usize)| {
+            self.base.len() >= *head && self.prefix.len() >= *prefix
+        };
+        self.is_prefix_known()
+            || (TRUSTED_HEAD_LENGTHS.iter().any(is_long)
+                && is_plausible(self.prefix)
+                && !VERB_PREFIXES.contains(&self.prefix)
                 // Reject *ge* plus one letter: *gemeinsam* does not contain *einsam*.
-                && !(self.front.len() == 3 && self.front.starts_with("ge"))
-                && !self.is_made_of_others())
+                && !(self.prefix.len() == 3 && self.prefix.starts_with("ge"))
+                && !self.splits_without_base())
     }
 
     /// Whether the compound can be split without `base`. *Landkreise* is *Land* + *Kreise*, so it
     /// does not contain *Reise*.
-    fn is_made_of_others(&self) -> bool {
-        let whole = format!("{}{}{}", self.front, self.base, self.rest);
-        is_sequence(
-            &whole,
+    fn splits_without_base(&self) -> bool {
+        let compound = format!("{}{}{}", self.prefix, self.base, self.suffix);
+        is_segmentable(
+            &compound,
             &ENDINGS,
-            &Without {
-                lexicon: self.search.lexicon,
-                is_left_out: &|part| part.contains(self.base),
+            &FilteredLexicon {
+                lexicon: self.matcher.lexicon,
+                is_excluded: &|part| part.contains(self.base),
             },
         )
     }
 
-    fn has_known_rest(&self) -> bool {
+    fn has_known_suffix(&self) -> bool {
         let after_link = |link: &&'static str| {
-            self.rest
+            self.suffix
                 .strip_prefix(*link)
                 .filter(|_| !self.is_other_word(link))
         };
-        LINKS
+        LINKING_ELEMENTS
             .iter()
             .filter_map(after_link)
-            .any(|rest| self.is_rest_known(rest))
+            .any(|suffix| self.is_suffix_known(suffix))
     }
 
-    fn is_rest_known(&self, rest: &'a str) -> bool {
+    fn is_suffix_known(&self, suffix: &'a str) -> bool {
         *self
-            .search
-            .rests
+            .matcher
+            .suffix_cache
             .borrow_mut()
-            .entry(rest)
-            .or_insert_with(|| is_sequence(rest, &ENDINGS, self.search.lexicon))
+            .entry(suffix)
+            .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
     /// Accepts an unknown but pronounceable remainder if `base` is too long to have matched by
@@ -252,15 +248,15 @@ impl<'a> Split<'_, 'a> {
     ///
     /// `base` needs at least five letters if it follows a known word (*Hochwasserpegel*), and at
     /// least seven if it starts the compound (*Energiemanagement*).
-    fn has_trusted_rest(&self) -> bool {
-        let letters = if self.front.is_empty() {
-            BEGINNING_LETTERS_TRUSTED
+    fn has_trusted_suffix(&self) -> bool {
+        let letters = if self.prefix.is_empty() {
+            TRUSTED_FIRST_PART_MIN
         } else {
-            MIDDLE_LETTERS_TRUSTED
+            TRUSTED_MIDDLE_PART_MIN
         };
         self.base.len() >= letters
-            && self.rest.len() > COMPOUND_BASE_LETTERS_MIN
-            && is_plausible(self.rest)
+            && self.suffix.len() > COMPOUND_BASE_LETTERS_MIN
+            && is_plausible(self.suffix)
     }
 
     /// Whether `base` + `link` is a known word with a different stem. *Burg* + *er* is *Bürger*,
@@ -268,13 +264,13 @@ impl<'a> Split<'_, 'a> {
     fn is_other_word(&self, link: &'static str) -> bool {
         let is_other = || {
             let joined = format!("{}{link}", self.base);
-            self.search.lexicon.knows(&joined)
-                && stem::word(joined, Language::German).stem != self.search.word.stem
+            self.matcher.lexicon.contains(&joined)
+                && stem::word(joined, Language::German).stem != self.matcher.word.stem
         };
         !link.is_empty()
             && *self
-                .search
-                .others
+                .matcher
+                .other_word_cache
                 .borrow_mut()
                 .entry((self.base, link))
                 .or_insert_with(is_other)
@@ -283,14 +279,14 @@ impl<'a> Split<'_, 'a> {
 
 /// Splits a compound into two or more known words, or returns `None` if that is not possible.
 pub(crate) fn parts(compound: &str, lexicon: &dyn Lexicon) -> Option<Vec<String>> {
-    let others = Without {
+    let filtered = FilteredLexicon {
         lexicon,
-        is_left_out: &|word| word == compound,
+        is_excluded: &|word| word == compound,
     };
     if !compound.is_ascii() {
         return None;
     }
-    let parts = Cover::of(compound, &ENDINGS, &others)?;
+    let parts = Segmenter::segment(compound, &ENDINGS, &filtered)?;
     (parts.len() > 1).then(|| {
         parts
             .into_iter()
@@ -299,67 +295,71 @@ pub(crate) fn parts(compound: &str, lexicon: &dyn Lexicon) -> Option<Vec<String>
     })
 }
 
-fn is_sequence(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
-    Cover::of(text, endings, lexicon).is_some()
+fn is_segmentable(text: &str, endings: &[&str], lexicon: &dyn Lexicon) -> bool {
+    Segmenter::segment(text, endings, lexicon).is_some()
 }
 
 /// Backtracking segmentation of a text into known words and linking elements, longest match first.
-struct Cover<'a> {
+struct Segmenter<'a> {
     text: &'a str,
     /// Suffixes allowed after the last word.
     endings: &'a [&'a str],
     lexicon: &'a dyn Lexicon,
     /// Bit set of offsets from which segmentation has already failed. Offsets never exceed
     /// [`WORD_BYTES_MAX`].
-    dead: u128,
+    failed_offsets: u128,
     parts: Vec<Range<usize>>,
 }
 
-const _: () = assert!(WORD_BYTES_MAX < 128, "a bit for each place of a word");
+const _: () = assert!(
+    WORD_BYTES_MAX < 128,
+    "`failed_offsets` needs one bit per offset"
+);
 
-impl<'a> Cover<'a> {
-    fn of(
+impl<'a> Segmenter<'a> {
+    fn segment(
         text: &'a str,
         endings: &'a [&'a str],
         lexicon: &'a dyn Lexicon,
     ) -> Option<Vec<Range<usize>>> {
-        let mut cover = Self {
+        let mut segmenter = Self {
             text,
             endings,
             lexicon,
-            dead: 0,
+            failed_offsets: 0,
             parts: Vec::new(),
         };
-        (text.len() <= WORD_BYTES_MAX && cover.from(0)).then_some(cover.parts)
+        (text.len() <= WORD_BYTES_MAX && segmenter.segment_from(0)).then_some(segmenter.parts)
     }
 
-    fn from(&mut self, at: usize) -> bool {
+    fn segment_from(&mut self, at: usize) -> bool {
         let text = self.text;
-        if self.dead & (1 << at) != 0 {
+        if self.failed_offsets & (1 << at) != 0 {
             return false;
         }
-        let longest = if self.lexicon.may_know_beginning(&text[at..]) {
+        let longest = if self.lexicon.may_contain_prefix(&text[at..]) {
             text.len()
         } else {
-            text.len().min(at + BEGINNING_LETTERS - 1)
+            text.len().min(at + PREFIX_LETTERS - 1)
         };
         for end in (at + COMPOUND_BASE_LETTERS_MIN..=longest).rev() {
-            if !self.lexicon.may_know_ending(&text[at..end]) || !self.lexicon.knows(&text[at..end])
+            if !self.lexicon.may_contain_ending(&text[at..end])
+                || !self.lexicon.contains(&text[at..end])
             {
                 continue;
             }
             self.parts.push(at..end);
             let is_last = self.endings.contains(&&text[end..]);
             if is_last
-                || LINKS
-                    .iter()
-                    .any(|link| text[end..].starts_with(link) && self.from(end + link.len()))
+                || LINKING_ELEMENTS.iter().any(|link| {
+                    text[end..].starts_with(link) && self.segment_from(end + link.len())
+                })
             {
                 return true;
             }
             self.parts.pop();
         }
-        self.dead |= 1 << at;
+        self.failed_offsets |= 1 << at;
         false
     }
 }
@@ -374,10 +374,10 @@ mod tests {
     use super::*;
     use crate::analysis::{fold::fold, words};
 
-    fn finds(query: &str, compound: &str) -> bool {
+    fn contains_word(query: &str, compound: &str) -> bool {
         let word = stem::word(fold(query, Language::German), Language::German);
-        Search::new(&word, &bases(&word), &words::is_listed)
-            .finds(&fold(compound, Language::German))
+        Matcher::new(&word, &bases(&word), &words::is_listed)
+            .matches(&fold(compound, Language::German))
     }
 
     #[test]
@@ -402,7 +402,7 @@ mod tests {
             ("Burg", "Burgentour"),
             ("Karte", "Quxolurkarten"),
         ] {
-            assert!(finds(query, compound), "{query} in {compound}");
+            assert!(contains_word(query, compound), "{query} in {compound}");
         }
     }
 
@@ -426,7 +426,7 @@ mod tests {
             ("Reise", "Landkreise"),
             ("Reisen", "Landkreisen"),
         ] {
-            assert!(!finds(query, compound), "{query} in {compound}");
+            assert!(!contains_word(query, compound), "{query} in {compound}");
         }
     }
 

@@ -12,30 +12,30 @@ pub(crate) fn fold(word: &str, language: Language) -> String {
         word.to_ascii_lowercase()
     } else {
         word.nfkd()
-            .filter(|sign| !is_combining_mark(*sign))
+            .filter(|c| !is_combining_mark(*c))
             .flat_map(char::to_lowercase)
             .collect()
     };
     match language {
         Language::English => lower,
-        Language::German => without_digraphs(&lower.replace('ß', "ss")),
+        Language::German => collapse_digraphs(&lower.replace('ß', "ss")),
     }
 }
 
 /// Drops the `e` from `ae`, `oe` and `ue`, unless the digraph follows a vowel or `q` (*neue*,
 /// *Bauer*, *Quelle*).
-fn without_digraphs(word: &str) -> String {
+fn collapse_digraphs(word: &str) -> String {
     let mut folded = String::with_capacity(word.len());
     let mut before = [' '; 2];
-    for sign in word.chars() {
+    for c in word.chars() {
         let [second_last, last] = before;
-        let is_umlaut = sign == 'e'
+        let is_umlaut = c == 'e'
             && matches!(last, 'a' | 'o' | 'u')
             && !matches!(second_last, 'a' | 'e' | 'i' | 'o' | 'u' | 'q');
         if !is_umlaut {
-            folded.push(sign);
+            folded.push(c);
         }
-        before = [last, sign];
+        before = [last, c];
     }
     folded
 }

@@ -8,11 +8,11 @@ pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
 }
 
-/// Whether `sign` joins adjacent runs: hyphens, dots, underscores, apostrophes and German gender
+/// Whether `c` joins adjacent runs: hyphens, dots, underscores, apostrophes and German gender
 /// markers.
-fn is_joiner(sign: char) -> bool {
+fn is_joiner(c: char) -> bool {
     matches!(
-        sign,
+        c,
         '-' | '\u{2010}'
             | '\u{2011}'
             | '\u{ad}'
@@ -49,11 +49,11 @@ fn is_joined(text: &str, parts: &[Range<usize>], next: &Range<usize>) -> bool {
 fn parts(text: &str) -> impl Iterator<Item = Range<usize>> + '_ {
     let mut chars = text.char_indices().peekable();
     std::iter::from_fn(move || {
-        while chars.next_if(|(_, sign)| !sign.is_alphanumeric()).is_some() {}
+        while chars.next_if(|(_, c)| !c.is_alphanumeric()).is_some() {}
         let start = chars.peek()?.0;
         let mut end = start;
-        while let Some((at, sign)) = chars.next_if(|(_, sign)| sign.is_alphanumeric()) {
-            end = at + sign.len_utf8();
+        while let Some((at, c)) = chars.next_if(|(_, c)| c.is_alphanumeric()) {
+            end = at + c.len_utf8();
         }
         Some(start..end)
     })

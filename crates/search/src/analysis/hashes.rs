@@ -4,10 +4,10 @@ use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, Hasher, RandomState};
 use std::sync::LazyLock;
 
-use super::compound::BEGINNING_LETTERS;
+use super::compound::PREFIX_LETTERS;
 
 /// A set of word hashes. The hash key is random per process to prevent crafted collisions.
-pub(crate) type Hashes = HashSet<u64, BuildHasherDefault<AsItIs>>;
+pub(crate) type WordHashes = HashSet<u64, BuildHasherDefault<IdentityHasher>>;
 
 static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
 
@@ -15,16 +15,16 @@ pub(crate) fn hash(word: &str) -> u64 {
     KEY.hash_one(word)
 }
 
-/// Hashes the first `BEGINNING_LETTERS` bytes of `text`. Returns `None` if it is shorter.
-pub(crate) fn beginning(text: &str) -> Option<u64> {
-    text.get(..BEGINNING_LETTERS).map(hash)
+/// Hashes the first `PREFIX_LETTERS` bytes of `text`. Returns `None` if it is shorter.
+pub(crate) fn prefix_hash(text: &str) -> Option<u64> {
+    text.get(..PREFIX_LETTERS).map(hash)
 }
 
 /// Identity hasher for values that are already hashes.
 #[derive(Default)]
-pub(crate) struct AsItIs(u64);
+pub(crate) struct IdentityHasher(u64);
 
-impl Hasher for AsItIs {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }

@@ -16,7 +16,7 @@ pub(crate) mod words;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::limits::{HYPHENATED_PARTS_MAX, WORD_BYTES_MAX};
-use capitals::Capitals;
+use capitals::Capitalization;
 use groups::Group;
 
 /// Languages supported by the analyzer.
@@ -28,7 +28,7 @@ pub(crate) enum Language {
 
 impl Language {
     /// Selects the language for a tag. Anything other than English is analyzed as German.
-    pub(crate) fn of(tag: &str) -> Self {
+    pub(crate) fn from_tag(tag: &str) -> Self {
         match tag.split(['-', '_']).next() {
             Some(primary) if primary.eq_ignore_ascii_case("en") => Self::English,
             _ => Self::German,
@@ -45,26 +45,26 @@ pub(crate) struct Word {
 
 /// A query word, analyzed as both German and English.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) struct Form {
+pub(crate) struct QueryForm {
     /// The original spelling.
-    pub(crate) typed: String,
+    pub(crate) original: String,
     pub(crate) german: Word,
     pub(crate) english: Word,
 }
 
 /// A query token: its parts (e.g. between hyphens) and, if there are several, their concatenation.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) struct Typed {
+pub(crate) struct Token {
     /// The full token, including separators.
-    pub(crate) whole: String,
-    pub(crate) parts: Vec<Form>,
-    pub(crate) joined: Option<Form>,
+    pub(crate) text: String,
+    pub(crate) parts: Vec<QueryForm>,
+    pub(crate) joined: Option<QueryForm>,
 }
 
-impl Typed {
+impl Token {
     /// Returns the token as a single word, or `None` if its parts cannot be joined, as in
     /// *Tempo-30*.
-    pub(crate) fn as_one_word(&self) -> Option<&Form> {
+    pub(crate) fn as_one_word(&self) -> Option<&QueryForm> {
         self.joined
             .as_ref()
             .or(self.parts.first().filter(|_| self.parts.len() == 1))
@@ -84,7 +84,7 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     } else {
         text.nfc().collect()
     };
-    let capitals = Capitals::of(&text);
+    let capitals = Capitalization::from_text(&text);
     let mut surfaces = Vec::new();
     for group in groups::split(&text) {
         let parts = group.parts.iter().map(|part| {
@@ -94,24 +94,25 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
             )
         });
         let kept = parts.filter(|(raw, word)| {
-            is_kept(word) && (!words::is_stop(word, language) || capitals.give_meaning(raw))
+            is_indexable(word)
+                && (!words::is_stop_word(word, language) || capitals.marks_content_word(raw))
         });
         surfaces.extend(kept.map(|(_, word)| word));
         surfaces.extend(
             join(&text, &group)
                 .map(|joined| fold::fold(&joined, language))
-                .filter(|word| is_kept(word)),
+                .filter(|word| is_indexable(word)),
         );
     }
     surfaces
 }
 
 /// Tokenizes a query, dropping German and English stop words.
-pub(crate) fn typed(text: &str) -> Vec<Typed> {
+pub(crate) fn tokenize_query(text: &str) -> Vec<Token> {
     let text: String = text.nfc().collect();
-    let capitals = Capitals::of(&text);
-    let typed = groups::split(&text).map(|group| Typed {
-        whole: group
+    let capitals = Capitalization::from_text(&text);
+    let tokens = groups::split(&text).map(|group| Token {
+        text: group
             .parts
             .first()
             .zip(group.parts.last())
@@ -120,26 +121,28 @@ pub(crate) fn typed(text: &str) -> Vec<Typed> {
         parts: group
             .parts
             .iter()
-            .filter_map(|part| form(&text[part.clone()], capitals))
+            .filter_map(|part| analyze_form(&text[part.clone()], capitals))
             .collect(),
-        joined: join(&text, &group).and_then(|joined| form(&joined, capitals)),
+        joined: join(&text, &group).and_then(|joined| analyze_form(&joined, capitals)),
     });
-    typed.filter(|typed| !typed.parts.is_empty()).collect()
+    tokens.filter(|token| !token.parts.is_empty()).collect()
 }
 
-fn form(raw: &str, capitals: Capitals) -> Option<Form> {
+fn analyze_form(raw: &str, capitals: Capitalization) -> Option<QueryForm> {
     let both =
         [Language::German, Language::English].map(|language| (fold::fold(raw, language), language));
     let is_stop = || {
         both.iter()
-            .any(|(word, language)| words::is_stop(word, *language))
+            .any(|(word, language)| words::is_stop_word(word, *language))
     };
-    if both.iter().any(|(word, _)| !is_kept(word)) || (is_stop() && !capitals.give_meaning(raw)) {
+    if both.iter().any(|(word, _)| !is_indexable(word))
+        || (is_stop() && !capitals.marks_content_word(raw))
+    {
         return None;
     }
     let [german, english] = both.map(|(word, language)| stem::word(word, language));
-    Some(Form {
-        typed: raw.to_owned(),
+    Some(QueryForm {
+        original: raw.to_owned(),
         german,
         english,
     })
@@ -159,7 +162,7 @@ fn join(text: &str, group: &Group) -> Option<String> {
     Some(group.parts.iter().map(|part| &text[part.clone()]).collect())
 }
 
-fn is_kept(word: &str) -> bool {
+fn is_indexable(word: &str) -> bool {
     !word.is_empty() && word.len() <= WORD_BYTES_MAX
 }
 
@@ -196,10 +199,10 @@ mod tests {
 
     #[test]
     fn query_syntax_acts_as_separator() {
-        let typed = typed("title:\"bus\" AND +(verkehr) ^2 OR kind:*");
-        let surfaces: Vec<_> = typed
+        let tokens = tokenize_query("title:\"bus\" AND +(verkehr) ^2 OR kind:*");
+        let surfaces: Vec<_> = tokens
             .iter()
-            .flat_map(|typed| &typed.parts)
+            .flat_map(|tokens| &tokens.parts)
             .map(|form| form.german.surface.as_str())
             .collect();
         assert_eq!(

@@ -39,13 +39,13 @@ const IRREGULAR: [(&str, &str); 25] = [
 pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
     let plain: Vec<String> = surfaces
         .iter()
-        .map(|surface| ungendered(surface, language).to_owned())
+        .map(|surface| strip_feminine_suffix(surface, language).to_owned())
         .collect();
     let stems = snowball(&plain, language);
     let stemmed = surfaces.into_iter().zip(plain).zip(stems);
     stemmed
         .map(|((surface, plain), stem)| Word {
-            stem: corrected(&plain, stem, language),
+            stem: correct_stem(&plain, stem, language),
             surface,
         })
         .collect()
@@ -54,11 +54,11 @@ pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
 /// Cheap check whether `surface` could have the stem `stem`. Relies on Snowball preserving the
 /// first letter.
 pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
-    let begins_like = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
-    begins_like(stem)
+    let has_same_initial = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
+    has_same_initial(stem)
         || IRREGULAR
             .iter()
-            .any(|(word, irregular)| *irregular == stem && begins_like(word))
+            .any(|(word, irregular)| *irregular == stem && has_same_initial(word))
 }
 
 /// Stems a single folded word.
@@ -75,7 +75,7 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
 /// *sperren*, *angemeldet* → *anmelden*, *bewassern* → *bewasserung*.
 pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
-    let plain = without_inflection(surface);
+    let plain = strip_inflection(surface);
     if let Some(base) = plain.strip_suffix("et").or(plain.strip_suffix('t')) {
         let without_ge = [
             "", "ab", "an", "auf", "aus", "ein", "mit", "nach", "um", "vor", "zu",
@@ -109,8 +109,8 @@ pub(crate) fn derivations(surface: &str) -> Vec<Word> {
 
 /// Strips only the inflectional suffix from a folded German word: *wohnungen* becomes *wohnung*,
 /// not *wohn*.
-pub(crate) fn without_inflection(surface: &str) -> &str {
-    let plain = ungendered(surface, Language::German);
+pub(crate) fn strip_inflection(surface: &str) -> &str {
+    let plain = strip_feminine_suffix(surface, Language::German);
     for ending in ["ern", "en", "er", "es", "em", "e"] {
         if let Some(rest) = plain.strip_suffix(ending)
             && rest.len() >= 3
@@ -131,7 +131,7 @@ pub(crate) fn without_inflection(surface: &str) -> &str {
 
 /// Strips feminine suffixes (*Bürgerinnen* → *Bürger*, *Lehrerin* → *Lehrer*), but leaves verbs
 /// such as *beginnen* and *gewinnen* unchanged.
-fn ungendered(surface: &str, language: Language) -> &str {
+fn strip_feminine_suffix(surface: &str, language: Language) -> &str {
     if language == Language::English {
         return surface;
     }
@@ -147,7 +147,7 @@ fn ungendered(surface: &str, language: Language) -> &str {
         .unwrap_or(surface)
 }
 
-fn corrected(plain: &str, stem: String, language: Language) -> String {
+fn correct_stem(plain: &str, stem: String, language: Language) -> String {
     if language == Language::English {
         return stem;
     }
@@ -159,12 +159,12 @@ fn corrected(plain: &str, stem: String, language: Language) -> String {
     };
     irregular(plain)
         .or_else(|| irregular(&stem))
-        .unwrap_or_else(|| regular(plain, stem))
+        .unwrap_or_else(|| strip_missed_plural(plain, stem))
 }
 
 /// Strips plural endings that Snowball misses, so that *Busse* matches *Bus* and *Kitas* matches
 /// *Kita*.
-fn regular(plain: &str, stem: String) -> String {
+fn strip_missed_plural(plain: &str, stem: String) -> String {
     let is_loan_plural = stem == plain
         && stem.len() >= 5
         && !(stem.len() > 6 && stem.ends_with("los"))
@@ -243,8 +243,8 @@ mod tests {
 
     #[test]
     fn strips_inflection_but_not_derivation() {
-        assert_eq!(without_inflection("wohnungen"), "wohnung");
-        assert_eq!(without_inflection("haus"), "haus");
-        assert_eq!(without_inflection("kindern"), "kind");
+        assert_eq!(strip_inflection("wohnungen"), "wohnung");
+        assert_eq!(strip_inflection("haus"), "haus");
+        assert_eq!(strip_inflection("kindern"), "kind");
     }
 }

@@ -4,7 +4,7 @@
 /// transposition (optimal string alignment distance 1).
 ///
 /// The first letter must match, since it is rarely mistyped. This keeps *Bank* and *Rank* distinct.
-pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
+pub(crate) fn is_one_edit_apart(left: &str, right: &str) -> bool {
     if left == right
         || left.chars().next() != right.chars().next()
         || left.len().abs_diff(right.len()) > 4
@@ -13,14 +13,14 @@ pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
     }
     let left: Vec<char> = left.chars().collect();
     let right: Vec<char> = right.chars().collect();
-    let same_start = left.iter().zip(&right).take_while(|(a, b)| a == b).count();
-    let same_end = left[same_start..]
+    let common_prefix = left.iter().zip(&right).take_while(|(a, b)| a == b).count();
+    let common_suffix = left[common_prefix..]
         .iter()
         .rev()
-        .zip(right[same_start..].iter().rev())
+        .zip(right[common_prefix..].iter().rev())
         .take_while(|(a, b)| a == b)
         .count();
-    let differing = |word: &[char]| word[same_start..word.len() - same_end].to_vec();
+    let differing = |word: &[char]| word[common_prefix..word.len() - common_suffix].to_vec();
     match (differing(&left).as_slice(), differing(&right).as_slice()) {
         ([], [_]) | ([_], []) | ([_], [_]) => true,
         ([a, b], [c, d]) => a == d && b == c,
@@ -31,12 +31,12 @@ pub(crate) fn is_one_error_apart(left: &str, right: &str) -> bool {
 /// Whether two folded words sound the same. Ignores doubled letters and *h*, and equates *d*/*t*,
 /// *i*/*y*, *c*/*k* and *f*/*ph*/*v*.
 pub(crate) fn sound_alike(left: &str, right: &str) -> bool {
-    sounds(left).eq(sounds(right))
+    phonetic_key(left).eq(phonetic_key(right))
 }
 
-fn sounds(word: &str) -> impl Iterator<Item = char> {
+fn phonetic_key(word: &str) -> impl Iterator<Item = char> {
     let mut last = None;
-    let sounds = word.char_indices().filter_map(|(at, letter)| match letter {
+    let phonemes = word.char_indices().filter_map(|(at, letter)| match letter {
         'p' if word[at..].starts_with("ph") => Some('f'),
         'h' => None,
         'd' => Some('t'),
@@ -45,7 +45,7 @@ fn sounds(word: &str) -> impl Iterator<Item = char> {
         'v' => Some('f'),
         other => Some(other),
     });
-    sounds.filter(move |sound| last.replace(*sound) != Some(*sound))
+    phonemes.filter(move |sound| last.replace(*sound) != Some(*sound))
 }
 
 #[cfg(test)]
@@ -61,7 +61,7 @@ mod tests {
             ("antrag", "antrog"),
             ("antrag", "antragg"),
         ] {
-            assert!(is_one_error_apart(word, typed), "{typed}");
+            assert!(is_one_edit_apart(word, typed), "{typed}");
         }
         for (word, typed) in [
             ("antrag", "antrag"),
@@ -69,7 +69,7 @@ mod tests {
             ("antrag", "antr"),
             ("antrag", "atnrga"),
         ] {
-            assert!(!is_one_error_apart(word, typed), "{typed}");
+            assert!(!is_one_edit_apart(word, typed), "{typed}");
         }
     }
 }

@@ -3,34 +3,34 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use super::ending_filter::Endings;
+use super::ending_filter::EndingFilter;
 use super::fold::fold;
-use super::hashes::{Hashes, beginning, hash};
+use super::hashes::{WordHashes, hash, prefix_hash};
 use super::{Language, Word, stem};
 
 static STOP_GERMAN: LazyLock<BTreeSet<String>> =
-    LazyLock::new(|| read(include_str!("../../words/stop_de.txt"), Language::German));
+    LazyLock::new(|| parse_list(include_str!("../../words/stop_de.txt"), Language::German));
 static STOP_ENGLISH: LazyLock<BTreeSet<String>> =
-    LazyLock::new(|| read(include_str!("../../words/stop_en.txt"), Language::English));
+    LazyLock::new(|| parse_list(include_str!("../../words/stop_en.txt"), Language::English));
 static FILLER: LazyLock<BTreeSet<String>> =
-    LazyLock::new(|| read(include_str!("../../words/filler.txt"), Language::German));
-static GENERAL_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-    let words = read(include_str!("../../words/general.txt"), Language::German);
+    LazyLock::new(|| parse_list(include_str!("../../words/filler.txt"), Language::German));
+static GENERIC_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+    let words = parse_list(include_str!("../../words/general.txt"), Language::German);
     let words = stem::words(words.into_iter().collect(), Language::German);
     words.into_iter().map(|word| word.stem).collect()
 });
 static PARTS: LazyLock<BTreeSet<String>> =
-    LazyLock::new(|| read(include_str!("../../words/parts_de.txt"), Language::German));
-static PART_HASHES: LazyLock<Hashes> =
+    LazyLock::new(|| parse_list(include_str!("../../words/parts_de.txt"), Language::German));
+static PART_HASHES: LazyLock<WordHashes> =
     LazyLock::new(|| PARTS.iter().map(|part| hash(part)).collect());
-static PART_BEGINNINGS: LazyLock<Hashes> =
-    LazyLock::new(|| PARTS.iter().filter_map(|part| beginning(part)).collect());
+static PART_PREFIX_HASHES: LazyLock<WordHashes> =
+    LazyLock::new(|| PARTS.iter().filter_map(|part| prefix_hash(part)).collect());
 
-static PART_ENDINGS: LazyLock<Endings> =
+static PART_ENDINGS: LazyLock<EndingFilter> =
     LazyLock::new(|| PARTS.iter().map(String::as_str).collect());
 
 /// Whether a folded word is a stop word.
-pub(crate) fn is_stop(word: &str, language: Language) -> bool {
+pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     match language {
         Language::German => STOP_GERMAN.contains(word),
         Language::English => STOP_ENGLISH.contains(word),
@@ -45,13 +45,13 @@ pub(crate) fn is_filler(typed: &str) -> bool {
 
 /// Whether a word is so generic that it applies to most entries. *Helfer* is exempt, as it merely
 /// shares a stem with such a word.
-pub(crate) fn is_general(word: &Word) -> bool {
-    GENERAL_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
+pub(crate) fn is_generic(word: &Word) -> bool {
+    GENERIC_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }
 
 /// Whether a word is not generic, a filler or a stop word.
 pub(crate) fn is_specific(word: &Word) -> bool {
-    !is_general(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
+    !is_generic(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
 }
 
 /// Whether a folded word is in the list of German compound parts. `hash` must be its hash.
@@ -64,13 +64,13 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether `beginning` is the prefix hash of a listed compound part.
-pub(crate) fn is_beginning_of_part(beginning: u64) -> bool {
-    PART_BEGINNINGS.contains(&beginning)
+/// Whether `prefix` is the prefix hash of a listed compound part.
+pub(crate) fn is_part_prefix(prefix: u64) -> bool {
+    PART_PREFIX_HASHES.contains(&prefix)
 }
 
 /// Returns the endings of the listed compound parts.
-pub(crate) fn endings_of_parts() -> &'static Endings {
+pub(crate) fn part_endings() -> &'static EndingFilter {
     &PART_ENDINGS
 }
 
@@ -79,7 +79,7 @@ pub(crate) fn parts() -> impl Iterator<Item = &'static str> {
     PARTS.iter().map(String::as_str)
 }
 
-fn read(list: &str, language: Language) -> BTreeSet<String> {
+fn parse_list(list: &str, language: Language) -> BTreeSet<String> {
     let lines = list.lines().filter(|line| !line.starts_with('#'));
     lines
         .flat_map(str::split_whitespace)
@@ -93,11 +93,11 @@ mod tests {
 
     #[test]
     fn lists_are_folded_and_skip_comments() {
-        assert!(is_stop("fur", Language::German) && is_stop("the", Language::English));
+        assert!(is_stop_word("fur", Language::German) && is_stop_word("the", Language::English));
         assert!(PARTS.contains("strasse") && PARTS.contains("burger"));
         assert!(
             !PARTS.contains("written") && !is_part("written", hash("strasse")),
-            "a hash alone makes no word"
+            "a matching hash is not sufficient"
         );
     }
 }

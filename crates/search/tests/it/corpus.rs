@@ -683,7 +683,7 @@ pub(crate) const ROWS: &[Row] = &[
 ];
 
 /// A held-out set of titles, written after the analyzer was tuned on the first set.
-pub(crate) const SECOND: &[Row] = &[
+pub(crate) const HELD_OUT: &[Row] = &[
     (
         "kleve",
         "wohnberechtigung",
@@ -922,10 +922,10 @@ pub(crate) const SECOND: &[Row] = &[
 
 /// Returns the corpus as documents. Timestamps and adopter counts are derived from the row index.
 pub(crate) fn documents() -> Vec<Document> {
-    of(ROWS)
+    from_rows(ROWS)
 }
 
-pub(crate) fn of(rows: &[Row]) -> Vec<Document> {
+pub(crate) fn from_rows(rows: &[Row]) -> Vec<Document> {
     rows.iter()
         .enumerate()
         .map(|(number, row)| document(number, row))

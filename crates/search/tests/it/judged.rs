@@ -3,12 +3,12 @@
 
 use kreisnetz_search::{Query, Searcher};
 
-use crate::{corpus, indexed};
+use crate::{build_index, corpus};
 
 /// Category, query text and expected slugs.
-type Judged = (&'static str, &'static str, &'static [&'static str]);
+type Judgment = (&'static str, &'static str, &'static [&'static str]);
 
-const JUDGED: &[Judged] = &[
+const JUDGMENTS: &[Judgment] = &[
     ("inflection", "Bürgerbusse", &["buergerbus"]),
     ("inflection", "Führerscheine", &["fuehrerschein"]),
     ("inflection", "Integrationslotse", &["integrationslotsen"]),
@@ -146,7 +146,7 @@ const JUDGED: &[Judged] = &[
 
 /// Queries for the held-out set, judged before their first run. That run had recall 0.907 and
 /// precision 1.000.
-const SECOND: &[Judged] = &[
+const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),
     ("inflection", "Drohnen", &["deichschau"]),
@@ -197,68 +197,68 @@ const SECOND: &[Judged] = &[
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
 
-fn found(searcher: &Searcher, text: &str) -> Vec<String> {
-    let answer = searcher
+fn search_slugs(searcher: &Searcher, text: &str) -> Vec<String> {
+    let results = searcher
         .search(&Query {
             text: text.into(),
             limit: 100,
             ..Query::default()
         })
         .unwrap();
-    answer.hits.into_iter().map(|hit| hit.slug).collect()
+    results.hits.into_iter().map(|hit| hit.slug).collect()
 }
 
 #[test]
 fn judged_queries_reach_recall_and_precision() {
-    measure("first set", corpus::ROWS, JUDGED);
+    measure("first set", corpus::ROWS, JUDGMENTS);
 }
 
 #[test]
 fn held_out_set_reaches_recall_and_precision() {
-    measure("second set", corpus::SECOND, SECOND);
+    measure("second set", corpus::HELD_OUT, HELD_OUT);
 }
 
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
-fn measure(name: &str, rows: &[corpus::Row], judged: &[Judged]) {
-    let index = indexed(corpus::of(rows));
+fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
+    let index = build_index(corpus::from_rows(rows));
     let searcher = index.searcher();
-    let (mut wanted_hits, mut hits, mut good_hits) = (0, 0, 0);
-    let mut wrong = Vec::new();
-    for (what, text, wanted) in judged {
-        let found = found(&searcher, text);
-        let good = found
+    let (mut expected_hits, mut hits, mut relevant_hits) = (0, 0, 0);
+    let mut mismatches = Vec::new();
+    for (category, text, expected) in judged {
+        let found = search_slugs(&searcher, text);
+        let relevant = found
             .iter()
-            .filter(|slug| wanted.contains(&slug.as_str()))
+            .filter(|slug| expected.contains(&slug.as_str()))
             .count();
-        if good < wanted.len() || good < found.len() {
-            let missing: Vec<_> = wanted
+        if relevant < expected.len() || relevant < found.len() {
+            let missing: Vec<_> = expected
                 .iter()
                 .filter(|slug| !found.iter().any(|found| found == *slug))
                 .collect();
-            let surplus: Vec<_> = found
+            let unexpected: Vec<_> = found
                 .iter()
-                .filter(|slug| !wanted.contains(&slug.as_str()))
+                .filter(|slug| !expected.contains(&slug.as_str()))
                 .collect();
-            wrong.push(format!(
-                "{what}: {text:?} misses {missing:?}, surplus {surplus:?}"
+            mismatches.push(format!(
+                "{category}: {text:?} misses {missing:?}, surplus {unexpected:?}"
             ));
         }
-        (wanted_hits, hits, good_hits) = (
-            wanted_hits + wanted.len(),
+        (expected_hits, hits, relevant_hits) = (
+            expected_hits + expected.len(),
             hits + found.len(),
-            good_hits + good,
+            relevant_hits + relevant,
         );
     }
     let (recall, precision) = (
-        good_hits as f64 / wanted_hits as f64,
-        good_hits as f64 / hits as f64,
+        relevant_hits as f64 / expected_hits as f64,
+        relevant_hits as f64 / hits as f64,
     );
     println!(
         "{name}: {} titles, {} queries: recall {recall:.3}, precision {precision:.3}",
         rows.len(),
         judged.len()
     );
-    println!("{}", wrong.join("\n"));
+    println!("{}", mismatches.join("\n"));
     assert!(
         recall >= RECALL_MIN && precision >= PRECISION_MIN,
         "recall {recall:.3}, precision {precision:.3}"
@@ -267,27 +267,30 @@ fn measure(name: &str, rows: &[corpus::Row], judged: &[Judged]) {
 
 #[test]
 fn nonsense_finds_nothing() {
-    let index = indexed(corpus::documents());
-    for (what, text, _) in JUDGED.iter().filter(|(what, ..)| *what == "nonsense") {
+    let index = build_index(corpus::documents());
+    for (category, text, _) in JUDGMENTS
+        .iter()
+        .filter(|(category, ..)| *category == "nonsense")
+    {
         assert_eq!(
-            found(&index.searcher(), text),
+            search_slugs(&index.searcher(), text),
             Vec::<String>::new(),
-            "{what} {text}"
+            "{category} {text}"
         );
     }
 }
 
 #[test]
 fn every_judged_slug_is_in_the_corpus() {
-    for slug in JUDGED
+    for slug in JUDGMENTS
         .iter()
-        .chain(SECOND)
-        .flat_map(|(_, _, wanted)| *wanted)
+        .chain(HELD_OUT)
+        .flat_map(|(_, _, expected)| *expected)
     {
         assert!(
             corpus::ROWS
                 .iter()
-                .chain(corpus::SECOND)
+                .chain(corpus::HELD_OUT)
                 .any(|row| row.1 == *slug),
             "{slug}"
         );

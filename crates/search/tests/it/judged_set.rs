@@ -5,10 +5,10 @@ use std::path::Path;
 
 use kreisnetz_search::{Document, LocalText, Query};
 
-use crate::indexed;
+use crate::build_index;
 
 /// Rank cutoff for precision.
-const LOOKED_AT: usize = 10;
+const RANK_CUTOFF: usize = 10;
 /// Required recall and precision at 10.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
@@ -16,7 +16,7 @@ const PRECISION_MIN: f64 = 0.90;
 const TITLES_MIN: usize = 390;
 const QUERIES_MIN: usize = 150;
 
-fn lines(name: &str) -> Vec<Vec<String>> {
+fn read_tsv(name: &str) -> Vec<Vec<String>> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/data")
         .join(name);
@@ -28,7 +28,7 @@ fn lines(name: &str) -> Vec<Vec<String>> {
 }
 
 fn documents() -> Vec<Document> {
-    lines("titles.tsv")
+    read_tsv("titles.tsv")
         .into_iter()
         .map(|row| Document {
             publisher: [1; 32],
@@ -49,19 +49,19 @@ fn documents() -> Vec<Document> {
 #[test]
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
 fn reaches_recall_and_precision_at_ten() {
-    let (documents, queries) = (documents(), lines("queries.tsv"));
+    let (documents, queries) = (documents(), read_tsv("queries.tsv"));
     assert!(
         documents.len() >= TITLES_MIN && queries.len() >= QUERIES_MIN,
         "{} titles, {} queries",
         documents.len(),
         queries.len()
     );
-    let index = indexed(documents);
-    let (mut wanted_hits, mut good_hits, mut precisions, mut wrong) =
+    let index = build_index(documents);
+    let (mut expected_hits, mut relevant_hits, mut precisions, mut mismatches) =
         (0, 0, Vec::new(), Vec::new());
     for row in &queries {
-        let wanted: Vec<&str> = row[2].split_whitespace().collect();
-        let answer = index
+        let expected: Vec<&str> = row[2].split_whitespace().collect();
+        let results = index
             .searcher()
             .search(&Query {
                 text: row[1].clone(),
@@ -69,33 +69,39 @@ fn reaches_recall_and_precision_at_ten() {
                 ..Query::default()
             })
             .unwrap();
-        let found: Vec<&str> = answer.hits.iter().map(|hit| hit.slug.as_str()).collect();
-        let good = found.iter().filter(|slug| wanted.contains(slug)).count();
-        let first = &found[..found.len().min(LOOKED_AT)];
+        let found: Vec<&str> = results.hits.iter().map(|hit| hit.slug.as_str()).collect();
+        let relevant = found.iter().filter(|slug| expected.contains(slug)).count();
+        let top = &found[..found.len().min(RANK_CUTOFF)];
         // An empty result has precision 1 if no hits are expected, and 0 otherwise.
-        let good_first = first.iter().filter(|slug| wanted.contains(slug)).count();
-        let of_nothing = if wanted.is_empty() { 1.0 } else { 0.0 };
-        precisions.push(if first.is_empty() {
-            of_nothing
+        let relevant_in_top = top.iter().filter(|slug| expected.contains(slug)).count();
+        let empty_precision = if expected.is_empty() { 1.0 } else { 0.0 };
+        precisions.push(if top.is_empty() {
+            empty_precision
         } else {
-            good_first as f64 / first.len() as f64
+            relevant_in_top as f64 / top.len() as f64
         });
-        let missing: Vec<_> = wanted.iter().filter(|slug| !found.contains(slug)).collect();
-        let surplus: Vec<_> = found.iter().filter(|slug| !wanted.contains(slug)).collect();
-        if !missing.is_empty() || !surplus.is_empty() {
-            wrong.push(format!(
-                "{}: {:?} misses {missing:?}, surplus {surplus:?}",
+        let missing: Vec<_> = expected
+            .iter()
+            .filter(|slug| !found.contains(slug))
+            .collect();
+        let unexpected: Vec<_> = found
+            .iter()
+            .filter(|slug| !expected.contains(slug))
+            .collect();
+        if !missing.is_empty() || !unexpected.is_empty() {
+            mismatches.push(format!(
+                "{}: {:?} misses {missing:?}, surplus {unexpected:?}",
                 row[0], row[1]
             ));
         }
-        (wanted_hits, good_hits) = (wanted_hits + wanted.len(), good_hits + good);
+        (expected_hits, relevant_hits) = (expected_hits + expected.len(), relevant_hits + relevant);
     }
-    let recall = f64::from(u32::try_from(good_hits).unwrap()) / wanted_hits as f64;
+    let recall = f64::from(u32::try_from(relevant_hits).unwrap()) / expected_hits as f64;
     let precision = precisions.iter().sum::<f64>() / precisions.len() as f64;
     println!(
         "{} queries: recall {recall:.3}, precision at 10 {precision:.3}\n{}",
         queries.len(),
-        wrong.join("\n")
+        mismatches.join("\n")
     );
     assert!(
         recall >= RECALL_MIN && precision >= PRECISION_MIN,

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use kreisnetz_search::{Answer, Document, Index, OpenError, Query, Searcher, WriteError};
+use kreisnetz_search::{Document, Index, OpenError, Query, SearchResults, Searcher, WriteError};
 
-use crate::{corpus, indexed};
+use crate::{build_index, corpus};
 
 const TEXTS: [&str; 9] = [
     "",
@@ -18,7 +18,7 @@ const TEXTS: [&str; 9] = [
     "Schule online Kinder",
 ];
 
-fn ask(searcher: &Searcher, text: &str) -> Answer {
+fn run_query(searcher: &Searcher, text: &str) -> SearchResults {
     searcher
         .search(&Query {
             text: text.into(),
@@ -29,7 +29,7 @@ fn ask(searcher: &Searcher, text: &str) -> Answer {
         .unwrap()
 }
 
-fn filled(index: &Index, watermark: u64) {
+fn populate(index: &Index, watermark: u64) {
     let mut writer = index.writer().unwrap();
     corpus::documents()
         .iter()
@@ -42,14 +42,14 @@ fn reopen_keeps_only_committed_state() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     assert_eq!(index.watermark().unwrap(), 0);
-    filled(&index, 7);
+    populate(&index, 7);
     let mut writer = index.writer().unwrap();
     writer.remove(&corpus::publisher("uelzen"), "kuubu");
     drop((writer, index));
 
     let index = Index::open_or_create(dir.path()).unwrap();
     assert_eq!(index.watermark().unwrap(), 7);
-    assert_eq!(ask(&index.searcher(), "kuubu").total, 1);
+    assert_eq!(run_query(&index.searcher(), "kuubu").total, 1);
     index.writer().unwrap().commit(8).unwrap();
     assert_eq!(
         Index::open_read_only(dir.path())
@@ -57,7 +57,7 @@ fn reopen_keeps_only_committed_state() {
             .watermark()
             .unwrap(),
         8,
-        "a commit without a change carries it too"
+        "an empty commit also updates the watermark"
     );
 }
 
@@ -72,32 +72,32 @@ fn merging_keeps_the_watermark() {
     }
     writer.finish().unwrap();
     assert_eq!(index.watermark().unwrap(), 40);
-    assert_eq!(ask(&index.searcher(), "").total, 40);
+    assert_eq!(run_query(&index.searcher(), "").total, 40);
 }
 
 #[test]
 fn reader_sees_new_commits_after_reload() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
-    filled(&index, 1);
+    populate(&index, 1);
     let mut writer = index.writer().unwrap();
     writer.remove_publisher(&corpus::publisher("lippe"));
 
     let reader = Index::open_read_only(dir.path()).unwrap();
     let searcher = reader.searcher();
-    assert_eq!(ask(&searcher, "Sperrmüll").total, 1);
+    assert_eq!(run_query(&searcher, "Sperrmüll").total, 1);
     writer.commit(2).unwrap();
     assert_eq!(
-        ask(&searcher, "Sperrmüll").total,
+        run_query(&searcher, "Sperrmüll").total,
         1,
-        "a reader stays where it is"
+        "a reader keeps its snapshot until it reloads"
     );
     searcher.reload().unwrap();
-    assert_eq!(ask(&searcher, "Sperrmüll").total, 0);
+    assert_eq!(run_query(&searcher, "Sperrmüll").total, 0);
     assert_eq!(
-        ask(&index.searcher(), "Sperrmüll").total,
+        run_query(&index.searcher(), "Sperrmüll").total,
         0,
-        "the writer's own searcher followed by itself"
+        "the writer's searcher reloads automatically"
     );
     assert_eq!(reader.watermark().unwrap(), 2);
 }
@@ -117,7 +117,7 @@ fn writer_is_exclusive() {
 
 #[test]
 fn replacing_and_removing_leave_nothing_behind() {
-    let index = indexed(corpus::documents());
+    let index = build_index(corpus::documents());
     let mut writer = index.writer().unwrap();
     let mut changed = corpus::documents().remove(1);
     changed.texts[0].title = "Dorfauto".into();
@@ -126,12 +126,15 @@ fn replacing_and_removing_leave_nothing_behind() {
     writer.remove(&corpus::publisher("coesfeld"), "rufbus");
     writer.remove(&corpus::publisher("coesfeld"), "unknown");
     writer.commit(2).unwrap();
-    assert_eq!(ask(&index.searcher(), "Bus").total, 0);
+    assert_eq!(run_query(&index.searcher(), "Bus").total, 0);
     assert_eq!(
-        ask(&index.searcher(), "Dorfauto").hits[0].reference,
+        run_query(&index.searcher(), "Dorfauto").hits[0].reference,
         "uelzen/buergerbus"
     );
-    assert_eq!(index.searcher().documents(), corpus::ROWS.len() as u64 - 1);
+    assert_eq!(
+        index.searcher().num_documents(),
+        corpus::ROWS.len() as u64 - 1
+    );
 }
 
 #[test]
@@ -142,12 +145,12 @@ fn slugs_are_scoped_by_publisher() {
         reference: format!("{name}/county"),
         ..Document::default()
     };
-    let index = indexed(vec![county("uelzen"), county("lippe")]);
+    let index = build_index(vec![county("uelzen"), county("lippe")]);
     let mut writer = index.writer().unwrap();
     writer.remove(&corpus::publisher("lippe"), "county");
     writer.commit(2).unwrap();
     assert_eq!(
-        ask(&index.searcher(), "")
+        run_query(&index.searcher(), "")
             .hits
             .iter()
             .map(|hit| hit.reference.as_str())
@@ -176,11 +179,11 @@ fn rebuild_preserves_results_and_scores() {
         .for_each(|document| writer.replace(document).unwrap());
     writer.commit(100).unwrap();
 
-    let rebuilt = indexed(documents);
+    let rebuilt = build_index(documents);
     for text in TEXTS {
         assert_eq!(
-            ask(&used.searcher(), text),
-            ask(&rebuilt.searcher(), text),
+            run_query(&used.searcher(), text),
+            run_query(&rebuilt.searcher(), text),
             "{text:?}"
         );
     }
@@ -189,42 +192,45 @@ fn rebuild_preserves_results_and_scores() {
 #[test]
 fn detects_missing_and_incompatible_index() {
     let dir = tempfile::tempdir().unwrap();
-    let place = dir.path().join("index");
+    let index_dir = dir.path().join("index");
     assert!(matches!(
-        Index::open_read_only(&place),
+        Index::open_read_only(&index_dir),
         Err(OpenError::Missing(_))
     ));
-    filled(&Index::open_or_create(&place).unwrap(), 1);
+    populate(&Index::open_or_create(&index_dir).unwrap(), 1);
 
-    let meta = place.join("meta.json");
-    let good = fs::read_to_string(&meta).unwrap();
+    let meta = index_dir.join("meta.json");
+    let original = fs::read_to_string(&meta).unwrap();
     for (from, to) in [
         ("kreisnetz-search ", "kreisnetz-search 99"),
         ("kreisnetz-search ", "someone else "),
         ("summary_de", "summary_xx"),
         ("segments", ""),
     ] {
-        assert!(good.contains(from), "{from}");
-        fs::write(&meta, good.replace(from, to)).unwrap();
-        for opened in [Index::open_or_create(&place), Index::open_read_only(&place)] {
+        assert!(original.contains(from), "{from}");
+        fs::write(&meta, original.replace(from, to)).unwrap();
+        for opened in [
+            Index::open_or_create(&index_dir),
+            Index::open_read_only(&index_dir),
+        ] {
             assert!(
                 matches!(
                     opened,
-                    Err(OpenError::OtherVersion { .. } | OpenError::Damaged { .. })
+                    Err(OpenError::VersionMismatch { .. } | OpenError::Corrupt { .. })
                 ),
                 "{from} to {to}"
             );
         }
     }
-    fs::write(&meta, &good).unwrap();
-    assert!(Index::open_or_create(&place).is_ok());
+    fs::write(&meta, &original).unwrap();
+    assert!(Index::open_or_create(&index_dir).is_ok());
 }
 
 #[test]
 fn detects_corrupt_and_missing_files() {
-    for harm in ["flip", "lose", "cut"] {
+    for damage in ["flip", "lose", "cut"] {
         let dir = tempfile::tempdir().unwrap();
-        filled(&Index::open_or_create(dir.path()).unwrap(), 1);
+        populate(&Index::open_or_create(dir.path()).unwrap(), 1);
         let files = fs::read_dir(dir.path())
             .unwrap()
             .map(|file| file.unwrap().path());
@@ -236,18 +242,18 @@ fn detects_corrupt_and_missing_files() {
             })
             .unwrap();
         let mut bytes = fs::read(&store).unwrap();
-        match harm {
+        match damage {
             "flip" => bytes[40] ^= 1,
             "cut" => bytes.truncate(bytes.len() / 2),
             _ => fs::remove_file(&store).unwrap(),
         }
-        if harm != "lose" {
+        if damage != "lose" {
             fs::write(&store, bytes).unwrap();
         }
         let opened = Index::open_or_create(dir.path());
         assert!(
-            matches!(opened, Err(OpenError::Damaged { .. })),
-            "{harm}: {opened:?}"
+            matches!(opened, Err(OpenError::Corrupt { .. })),
+            "{damage}: {opened:?}"
         );
     }
 }
@@ -255,7 +261,7 @@ fn detects_corrupt_and_missing_files() {
 #[test]
 fn recovers_from_interrupted_commit() {
     let dir = tempfile::tempdir().unwrap();
-    filled(&Index::open_or_create(dir.path()).unwrap(), 1);
+    populate(&Index::open_or_create(dir.path()).unwrap(), 1);
     let meta = fs::read(dir.path().join("meta.json")).unwrap();
     let remove = |watermark| {
         let index = Index::open_or_create(dir.path()).unwrap();
@@ -263,7 +269,7 @@ fn recovers_from_interrupted_commit() {
         writer.remove(&corpus::publisher("uelzen"), "kuubu");
         writer
             .commit(watermark)
-            .map(|()| ask(&index.searcher(), "kuubu").total)
+            .map(|()| run_query(&index.searcher(), "kuubu").total)
     };
     // Simulate a crash after the segment files were written but before `meta.json` was updated.
     remove(2).unwrap();
@@ -284,19 +290,21 @@ fn unusable_directory_is_not_corruption() {
 
 #[test]
 fn searches_concurrently_with_writer() {
-    let index = indexed(corpus::documents());
+    let index = build_index(corpus::documents());
     let mut writer = index.writer().unwrap();
     std::thread::scope(|scope| {
         for _ in 0..2 {
             let searcher = index.searcher();
-            scope.spawn(move || (0..20).for_each(|_| assert!(ask(&searcher, "Bus").total >= 1)));
+            scope.spawn(move || {
+                (0..20).for_each(|_| assert!(run_query(&searcher, "Bus").total >= 1))
+            });
         }
         for number in 2..8 {
             writer.replace(&corpus::documents()[1]).unwrap();
             writer.commit(number).unwrap();
         }
     });
-    assert_eq!(ask(&index.searcher(), "Bus").total, 2);
+    assert_eq!(run_query(&index.searcher(), "Bus").total, 2);
 }
 
 #[test]
@@ -314,10 +322,10 @@ fn link_lookup_skips_removed_entries() {
     }
     writer.remove(&[3; 32], "weg");
     writer.commit(1).unwrap();
-    let linked = |link: &str, limit, not: u8| {
+    let linked = |link: &str, limit, excluded: u8| {
         let mut found = index
             .searcher()
-            .linked(link, limit, |publisher| publisher[0] != not)
+            .linked(link, limit, |publisher| publisher[0] != excluded)
             .unwrap();
         found.sort();
         found
@@ -333,25 +341,25 @@ fn link_lookup_skips_removed_entries() {
     assert_eq!(linked("source code.example/kuubu", 1, 0).len(), 1);
     assert!(
         linked("source code.example", 9, 0).is_empty(),
-        "a link is looked up letter by letter"
+        "links must match exactly"
     );
 }
 
 #[test]
 fn excluded_entry_gives_no_hit_or_correction() {
-    let searcher = indexed(corpus::documents()).searcher();
+    let searcher = build_index(corpus::documents()).searcher();
     let mut query = Query {
         text: "kuubo".into(),
         limit: 1_000,
         ..Query::default()
     };
     let found = searcher.search(&query).unwrap();
-    assert_eq!(found.guesses, ["kuubu"]);
+    assert_eq!(found.substituted_words, ["kuubu"]);
     query.excluded = (found.hits.into_iter())
         .map(|hit| (hit.publisher, hit.slug))
         .collect();
     let found = searcher.search(&query).unwrap();
-    assert!(found.total == 0 && found.guesses.is_empty() && found.suggestions.is_empty());
+    assert!(found.total == 0 && found.substituted_words.is_empty() && found.suggestions.is_empty());
 }
 
 #[test]
@@ -359,11 +367,11 @@ fn requested_purge_survives_a_restart() {
     let dir = tempfile::tempdir().unwrap();
     let uelzen = corpus::publisher("uelzen");
     let is_on_disk = |index: &Index| {
-        let slugs = index.searcher().on_disk(&uelzen, Some("kuubu"));
+        let slugs = index.searcher().slugs_on_disk(&uelzen, Some("kuubu"));
         !slugs.unwrap().is_empty()
     };
     let index = Index::open_or_create(dir.path()).unwrap();
-    filled(&index, 7);
+    populate(&index, 7);
     let mut writer = index.writer().unwrap();
     writer.remove(&uelzen, "kuubu");
     writer.request_purge();
@@ -371,10 +379,10 @@ fn requested_purge_survives_a_restart() {
     drop((writer, index));
 
     let index = Index::open_or_create(dir.path()).unwrap();
-    let (mut writer, documents) = (index.writer().unwrap(), index.searcher().documents());
+    let (mut writer, documents) = (index.writer().unwrap(), index.searcher().num_documents());
     assert!(writer.needs_purge() && is_on_disk(&index));
     writer.purge(8).unwrap();
     assert!(!writer.needs_purge() && !is_on_disk(&index));
-    assert_eq!(index.searcher().documents(), documents);
+    assert_eq!(index.searcher().num_documents(), documents);
     assert_eq!(index.watermark().unwrap(), 8);
 }

@@ -1,16 +1,16 @@
 //! Integration tests for the public indexing and search API.
 #![allow(clippy::unwrap_used)]
 
-mod answers;
 mod corpus;
 mod judged;
 mod judged_set;
 mod lifecycle;
+mod queries;
 
 use kreisnetz_search::{Document, Index};
 
 /// Builds an in-memory index from `documents`.
-fn indexed(documents: Vec<Document>) -> Index {
+fn build_index(documents: Vec<Document>) -> Index {
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();
     documents

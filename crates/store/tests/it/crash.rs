@@ -9,17 +9,17 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 
 use crate::disk::{Image, Machine};
-use crate::fixtures::{assert_whole, uelzen};
+use crate::fixtures::{assert_consistent, uelzen};
 
 /// Digests of acknowledged heads by sequence number. These numbers must never be reused.
-type Told = BTreeMap<u64, Digest>;
+type AckedHeads = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;
 const IMAGES: u64 = 200;
 
 /// Publishes a series of entries, withdrawing every third, and acknowledges each head.
-fn run(machine: &Machine, store: &mut Store) -> Told {
-    let mut told = Told::new();
+fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
+    let mut acked = AckedHeads::new();
     for number in 1..=PUBLICATIONS {
         let mut changes = vec![put(
             &format!("dienst-{number}"),
@@ -29,32 +29,32 @@ fn run(machine: &Machine, store: &mut Store) -> Told {
             changes.push(withdraw(&format!("dienst-{}", number - 1), "mistake"));
         }
         let published = uelzen().publish(store, changes).unwrap();
-        told.insert(published.seq, published.digest());
+        acked.insert(published.seq, published.digest());
         machine.acknowledge(published.seq);
     }
-    told
+    acked
 }
 
 /// Returns the file of an empty, closed store, so that power cuts never hit its creation.
-fn home() -> Vec<u8> {
+fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());
     machine.file()
 }
 
 fn open(machine: &Machine) -> Store {
-    Store::open_in(machine.store()).expect("the store opens after a cut")
+    Store::open_in(machine.store()).expect("store should open after a power cut")
 }
 
 /// Asserts that no acknowledged head was lost, the store is consistent, and the next sequence
 /// number is unused.
-fn assert_recovered(image: &Image, told: &Told, seed: &str) {
+fn assert_recovered(image: &Image, acked: &AckedHeads, seed: &str) {
     let mut store = open(&image.machine);
     let county = uelzen();
-    let seq = assert_whole(store.reader(), &county.id());
+    let seq = assert_consistent(store.reader(), &county.id());
     assert!(
         seq >= image.acknowledged,
-        "{seed}: {} was acknowledged, {seq} is there",
+        "{seed}: acknowledged {}, but found {seq}",
         image.acknowledged
     );
     let before = store.reader().head(&county.id()).unwrap();
@@ -63,18 +63,18 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
         .unwrap();
     assert!(
         head.seq > seq && head.seq > image.acknowledged,
-        "{seed}: a number was used twice"
+        "{seed}: sequence number reused"
     );
     if let Some(before) = before {
         assert_eq!(
             head.prev,
             Some(before.digest()),
-            "{seed}: two heads would have one predecessor"
+            "{seed}: new head does not follow the stored one"
         );
-        let expected = told.get(&before.seq);
+        let expected = acked.get(&before.seq);
         assert!(
             expected.is_none_or(|expected| *expected == before.digest()),
-            "{seed}: another head at the number {}",
+            "{seed}: different head at seq {}",
             before.seq
         );
     }
@@ -86,7 +86,7 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
             .is_some()
     );
     assert_eq!(
-        assert_whole(store.reader(), &county.id()),
+        assert_consistent(store.reader(), &county.id()),
         head.seq,
         "{seed}"
     );
@@ -94,17 +94,17 @@ fn assert_recovered(image: &Image, told: &Told, seed: &str) {
 
 #[test]
 fn power_cut_preserves_acknowledged_heads() {
-    let start = home();
+    let start = empty_store_file();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);
-    let told = run(&machine, &mut store);
+    let acked = run(&machine, &mut store);
     for seed in 0..IMAGES {
-        let mut random = ChaCha8Rng::seed_from_u64(seed);
-        let steps = random.next_u64() as usize % (machine.steps() + 1);
-        let image = machine.cut(&start, steps, &mut random);
+        let mut rng = ChaCha8Rng::seed_from_u64(seed);
+        let steps = rng.next_u64() as usize % (machine.steps() + 1);
+        let image = machine.cut_power(&start, steps, &mut rng);
         assert_recovered(
             &image,
-            &told,
+            &acked,
             &format!("seed {seed}, cut after step {steps}"),
         );
     }
@@ -112,14 +112,14 @@ fn power_cut_preserves_acknowledged_heads() {
 
 #[test]
 fn survives_power_cut_during_repair() {
-    let start = home();
+    let start = empty_store_file();
     let machine = Machine::with_file(start.clone());
     let mut store = open(&machine);
-    let told = run(&machine, &mut store);
+    let acked = run(&machine, &mut store);
     for seed in 0..IMAGES / 2 {
-        let mut random = ChaCha8Rng::seed_from_u64(1_000 + seed);
-        let steps = random.next_u64() as usize % (machine.steps() + 1);
-        let first = machine.cut(&start, steps, &mut random);
+        let mut rng = ChaCha8Rng::seed_from_u64(1_000 + seed);
+        let steps = rng.next_u64() as usize % (machine.steps() + 1);
+        let first = machine.cut_power(&start, steps, &mut rng);
         let files = first.machine.file();
         let mut store = open(&first.machine);
         let between = uelzen()
@@ -127,21 +127,21 @@ fn survives_power_cut_during_repair() {
             .unwrap();
         first.machine.acknowledge(between.seq);
         // Unacknowledged heads from before the first cut may have been lost, so ignore them.
-        let mut told: Told = told
+        let mut acked: AckedHeads = acked
             .range(..=first.acknowledged)
             .map(|(number, head)| (*number, *head))
             .collect();
         assert_eq!(
-            told.insert(between.seq, between.digest()),
+            acked.insert(between.seq, between.digest()),
             None,
-            "seed {seed}: a number was used twice"
+            "seed {seed}: sequence number reused"
         );
-        let again = random.next_u64() as usize % (first.machine.steps() + 1);
-        let mut second = first.machine.cut(&files, again, &mut random);
+        let again = rng.next_u64() as usize % (first.machine.steps() + 1);
+        let mut second = first.machine.cut_power(&files, again, &mut rng);
         second.acknowledged = second.acknowledged.max(first.acknowledged);
         assert_recovered(
             &second,
-            &told,
+            &acked,
             &format!("seed {seed}, cut after step {steps} and again after {again}"),
         );
     }

@@ -14,14 +14,16 @@ use crate::fixtures::{County, coesfeld, uelzen};
 
 const FLIPS: u64 = 150;
 
-fn filled() -> Vec<u8> {
+fn populated_store_file() -> Vec<u8> {
     let machine = Machine::default();
     let mut store = Store::create_in(machine.store(), network()).unwrap();
     store.put_identity(coesfeld().identity()).unwrap();
     let changes = (0..8)
         .map(|number| put(&format!("radweg-{number}"), &"Coesfeld ".repeat(100)))
         .collect();
-    store.put(&coesfeld().whole(&[], changes, 1, &[])).unwrap();
+    store
+        .put(&coesfeld().full_update(&[], changes, 1, &[]))
+        .unwrap();
     for number in 0..4 {
         uelzen()
             .publish(
@@ -36,56 +38,56 @@ fn filled() -> Vec<u8> {
 
 /// All readable data of one county.
 #[derive(Debug, PartialEq)]
-struct All {
+struct CatalogData {
     head: Vec<u8>,
     leaves: Vec<kreisnetz_catalog::Leaf>,
     entries: Vec<Vec<u8>>,
 }
 
-fn read_all(reader: &Reader, county: &County) -> Result<Option<All>, ReadError> {
-    let Some(serving) = reader.delta(&county.id(), Since::Nothing)? else {
+fn read_all(reader: &Reader, county: &County) -> Result<Option<CatalogData>, ReadError> {
+    let Some(stream) = reader.delta(&county.id(), Since::Start)? else {
         return Ok(None);
     };
-    let (head, leaves) = (serving.head().bytes().to_vec(), serving.leaves().to_vec());
-    let entries = serving.collect::<Result<_, _>>()?;
-    Ok(Some(All {
+    let (head, leaves) = (stream.head().bytes().to_vec(), stream.leaves().to_vec());
+    let entries = stream.collect::<Result<_, _>>()?;
+    Ok(Some(CatalogData {
         head,
         leaves,
         entries,
     }))
 }
 
-fn flip(file: &mut [u8], random: &mut ChaCha8Rng) -> usize {
-    let place = random.next_u64() as usize % file.len();
-    file[place] ^= 1 << (random.next_u32() % 8);
-    place
+fn flip(file: &mut [u8], rng: &mut ChaCha8Rng) -> usize {
+    let offset = rng.next_u64() as usize % file.len();
+    file[offset] ^= 1 << (rng.next_u32() % 8);
+    offset
 }
 
 #[test]
 fn bit_flip_is_detected_or_harmless() {
-    let files = filled();
+    let files = populated_store_file();
     let store = Store::open_in(Machine::with_file(files.clone()).store()).unwrap();
     let before = [uelzen(), coesfeld()].map(|county| read_all(store.reader(), &county).unwrap());
-    let mut noticed = 0;
+    let mut detected = 0;
     for seed in 0..FLIPS {
         let mut damaged = files.clone();
-        let place = flip(&mut damaged, &mut ChaCha8Rng::seed_from_u64(seed));
+        let offset = flip(&mut damaged, &mut ChaCha8Rng::seed_from_u64(seed));
         let Ok(store) = Store::open_in(Machine::with_file(damaged).store()) else {
-            noticed += 1;
+            detected += 1;
             continue;
         };
         for (county, before) in [uelzen(), coesfeld()].iter().zip(&before) {
             if let Ok(after) = read_all(store.reader(), county) {
                 assert_eq!(
                     after, *before,
-                    "seed {seed}: the bit at {place} changed what is read, silently"
+                    "seed {seed}: silent corruption at offset {offset}"
                 );
             }
         }
     }
     assert!(
-        noticed > 0,
-        "no flip was noticed: the test flips nothing that matters"
+        detected > 0,
+        "no bit flip was detected, so the test is ineffective"
     );
 }
 
@@ -108,7 +110,7 @@ fn rejects_entry_with_wrong_digest() {
     let mut store = Store::create(&path, network()).unwrap();
     store.put_identity(coesfeld().identity()).unwrap();
     store
-        .put(&coesfeld().whole(&[], vec![put("radweg", "Karte")], 1, &[]))
+        .put(&coesfeld().full_update(&[], vec![put("radweg", "Karte")], 1, &[]))
         .unwrap();
     drop(store);
     let digest = Digest::of(&entry("radweg", "Karte"));
@@ -116,17 +118,17 @@ fn rejects_entry_with_wrong_digest() {
     let store = Store::open(&path).unwrap();
     assert!(matches!(
         store.reader().entry(&digest),
-        Err(ReadError::Damaged(_))
+        Err(ReadError::Corrupt(_))
     ));
     let served: Vec<_> = store
         .reader()
-        .delta(&coesfeld().id(), Since::Nothing)
+        .delta(&coesfeld().id(), Since::Start)
         .unwrap()
         .unwrap()
         .collect();
     assert!(
-        matches!(served[..], [Err(ReadError::Damaged(_))]),
-        "nor to other nodes"
+        matches!(served[..], [Err(ReadError::Corrupt(_))]),
+        "corrupt entry should not be served"
     );
 }
 
@@ -139,21 +141,21 @@ fn rejects_head_with_wrong_signer() {
     store.put_identity(uelzen.identity()).unwrap();
     store.put_identity(coesfeld.identity()).unwrap();
     store
-        .put(&coesfeld.whole(&[], vec![put("radweg", "Karte")], 1, &[]))
+        .put(&coesfeld.full_update(&[], vec![put("radweg", "Karte")], 1, &[]))
         .unwrap();
     drop(store);
-    let other = uelzen.whole(&[], vec![put("radweg", "Karte")], 1, &[]);
+    let other = uelzen.full_update(&[], vec![put("radweg", "Karte")], 1, &[]);
     let forged = cose::sign1(&Head::first(&coesfeld.signer, START), uelzen.signer.key());
     for head in [other.head().bytes(), &forged] {
         overwrite::<&[u8; 32]>(&path, "heads_1", coesfeld.id().as_bytes(), head);
         let store = Store::open(&path).unwrap();
         assert!(matches!(
             store.reader().head(&coesfeld.id()),
-            Err(ReadError::Damaged(_))
+            Err(ReadError::Corrupt(_))
         ));
         assert!(matches!(
-            store.reader().delta(&coesfeld.id(), Since::Nothing),
-            Err(ReadError::Damaged(_))
+            store.reader().delta(&coesfeld.id(), Since::Start),
+            Err(ReadError::Corrupt(_))
         ));
     }
 }

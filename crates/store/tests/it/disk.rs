@@ -23,7 +23,7 @@ pub(crate) struct Machine(Arc<Mutex<State>>);
 struct State {
     file: Vec<u8>,
     journal: Vec<Step>,
-    failure: Failure,
+    failure: InjectedFault,
 }
 
 #[derive(Clone, Debug)]
@@ -42,7 +42,7 @@ enum Step {
 
 /// Fault to inject.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) enum Failure {
+pub(crate) enum InjectedFault {
     #[default]
     None,
     /// The disk becomes full after this many steps.
@@ -88,7 +88,7 @@ impl Machine {
             .push(Step::Acknowledged(number));
     }
 
-    pub(crate) fn fail(&self, failure: Failure) {
+    pub(crate) fn fail(&self, failure: InjectedFault) {
         self.0.lock().unwrap().failure = failure;
     }
 
@@ -98,7 +98,7 @@ impl Machine {
 
     /// Simulates a power cut after `steps` journal entries. `start` is the file content at the
     /// start of the journal.
-    pub(crate) fn cut(&self, start: &[u8], steps: usize, random: &mut ChaCha8Rng) -> Image {
+    pub(crate) fn cut_power(&self, start: &[u8], steps: usize, rng: &mut ChaCha8Rng) -> Image {
         let mut durable = start.to_vec();
         let mut pending = Vec::new();
         let mut acknowledged = 0;
@@ -111,7 +111,7 @@ impl Machine {
             }
         }
         for step in pending {
-            apply_some(&mut durable, step, random);
+            apply_partially(&mut durable, step, rng);
         }
         Image {
             machine: Self::with_file(durable),
@@ -123,13 +123,15 @@ impl Machine {
 impl State {
     fn step(&mut self, step: Step) -> io::Result<()> {
         match &mut self.failure {
-            Failure::None => {}
-            Failure::FullAfter(0) => return Err(ErrorKind::StorageFull.into()),
-            Failure::OnceAfter(0) => {
-                self.failure = Failure::None;
-                return Err(io::Error::other("the cable is loose"));
+            InjectedFault::None => {}
+            InjectedFault::FullAfter(0) => return Err(ErrorKind::StorageFull.into()),
+            InjectedFault::OnceAfter(0) => {
+                self.failure = InjectedFault::None;
+                return Err(io::Error::other("injected I/O error"));
             }
-            Failure::FullAfter(left) | Failure::OnceAfter(left) => *left -= 1,
+            InjectedFault::FullAfter(remaining) | InjectedFault::OnceAfter(remaining) => {
+                *remaining -= 1
+            }
         }
         apply(&mut self.file, &step);
         self.journal.push(step);
@@ -178,19 +180,19 @@ fn apply(file: &mut Vec<u8>, step: &Step) {
 }
 
 /// Randomly keeps, drops or tears each page of an unflushed write.
-fn apply_some(file: &mut Vec<u8>, step: &Step, random: &mut ChaCha8Rng) {
+fn apply_partially(file: &mut Vec<u8>, step: &Step, rng: &mut ChaCha8Rng) {
     let Step::Write { offset, data } = step else {
-        if random.next_u32().is_multiple_of(2) {
+        if rng.next_u32().is_multiple_of(2) {
             apply(file, step);
         }
         return;
     };
     let mut offset = usize::try_from(*offset).unwrap();
     for page in data.chunks(PAGE) {
-        let kept = match random.next_u32() % 3 {
+        let kept = match rng.next_u32() % 3 {
             0 => 0,
             1 => page.len(),
-            _ => (random.next_u32() as usize % (PAGE / SECTOR) * SECTOR).min(page.len()),
+            _ => (rng.next_u32() as usize % (PAGE / SECTOR) * SECTOR).min(page.len()),
         };
         overwrite(file, offset, &page[..kept]);
         offset += page.len();

@@ -5,10 +5,10 @@ use std::process::Command;
 use kreisnetz_store::{OpenError, Reader, Store};
 use kreisnetz_testkit::{network, put};
 
-use crate::fixtures::{assert_whole, uelzen};
+use crate::fixtures::{assert_consistent, uelzen};
 
 /// Environment variable that passes the home directory to the child process.
-const VICTIM: &str = "KREISNETZ_STORE_VICTIM";
+const CHILD_HOME_VAR: &str = "KREISNETZ_STORE_VICTIM";
 
 struct Home(tempfile::TempDir);
 
@@ -38,14 +38,18 @@ fn reopens_read_only_after_close() {
             Reader::open_read_only(&home.store()),
             Err(OpenError::AlreadyOpen)
         ),
-        "the writer has it open"
+        "writer should lock out readers"
     );
     drop(store);
     let reader = Reader::open_read_only(&home.store()).unwrap();
-    assert_eq!(assert_whole(&reader, &uelzen().id()), 1);
+    assert_eq!(assert_consistent(&reader, &uelzen().id()), 1);
     assert_eq!(reader.network(), network());
     let second = Reader::open_read_only(&home.store()).unwrap();
-    assert_eq!(second.sequence().unwrap(), 1, "several may read");
+    assert_eq!(
+        second.sequence().unwrap(),
+        1,
+        "concurrent readers should be allowed"
+    );
     assert!(matches!(
         Store::open(&home.store()),
         Err(OpenError::AlreadyOpen)
@@ -59,22 +63,22 @@ fn reports_missing_and_existing_file() {
     let home = Home::new();
     assert!(matches!(
         Store::open(&home.store()),
-        Err(OpenError::Missing)
+        Err(OpenError::NotFound)
     ));
     assert!(matches!(
         Reader::open_read_only(&home.store()),
-        Err(OpenError::Missing)
+        Err(OpenError::NotFound)
     ));
     drop(home.create());
     assert!(matches!(
         Store::create(&home.store(), network()),
-        Err(OpenError::Exists)
+        Err(OpenError::AlreadyExists)
     ));
     let names: Vec<_> = std::fs::read_dir(home.0.path())
         .unwrap()
         .map(|file| file.unwrap().file_name())
         .collect();
-    assert_eq!(names.len(), 1, "nothing unfinished is left: {names:?}");
+    assert_eq!(names.len(), 1, "temporary file left behind: {names:?}");
 }
 
 #[test]
@@ -108,7 +112,7 @@ fn invalid_file_is_rejected_unmodified() {
         assert!(
             matches!(
                 error,
-                OpenError::Storage(kreisnetz_store::StorageFault::Damaged(_))
+                OpenError::Storage(kreisnetz_store::StorageError::Corrupt(_))
             ),
             "{} bytes: {error}",
             bytes.len()
@@ -167,7 +171,7 @@ fn rejects_newer_layout() {
 #[test]
 #[ignore = "the child process of another test"]
 fn a_victim_publishes_until_it_is_killed() {
-    let folder = std::path::PathBuf::from(std::env::var_os(VICTIM).unwrap());
+    let folder = std::path::PathBuf::from(std::env::var_os(CHILD_HOME_VAR).unwrap());
     let mut store = Store::open(&folder.join("store.redb")).unwrap();
     for number in 0_u64.. {
         let head = uelzen()
@@ -189,48 +193,52 @@ fn kill_preserves_acknowledged_heads() {
 
     let home = Home::new();
     drop(home.create());
-    let mut told: BTreeMap<u64, String> = BTreeMap::new();
+    let mut acked: BTreeMap<u64, String> = BTreeMap::new();
     for round in 1..=6 {
-        let mut victim = Command::new(std::env::current_exe().unwrap())
+        let mut child = Command::new(std::env::current_exe().unwrap())
             .args([
                 "--exact",
                 "--ignored",
                 "--nocapture",
                 "files::a_victim_publishes_until_it_is_killed",
             ])
-            .env(VICTIM, home.0.path())
+            .env(CHILD_HOME_VAR, home.0.path())
             .stdout(Stdio::null())
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        let lines = BufReader::new(victim.stderr.take().unwrap()).lines();
-        let mut heard = 0;
+        let lines = BufReader::new(child.stderr.take().unwrap()).lines();
+        let mut received = 0;
         for line in lines.map_while(Result::ok) {
             let Some(line) = line.strip_prefix("published ") else {
                 continue;
             };
             let (seq, digest) = line.split_once(' ').unwrap();
-            let before = told.insert(seq.parse().unwrap(), digest.to_owned());
-            assert_eq!(before, None, "the number {seq} was used twice");
-            heard += 1;
-            if heard == 2 * round {
+            let before = acked.insert(seq.parse().unwrap(), digest.to_owned());
+            assert_eq!(before, None, "sequence number {seq} reused");
+            received += 1;
+            if received == 2 * round {
                 // SIGKILL on Unix. Keep reading whatever is left in the pipe.
-                victim.kill().unwrap();
+                child.kill().unwrap();
             }
         }
-        victim.wait().unwrap();
-        assert!(heard >= 2 * round, "the victim published {heard} only");
+        child.wait().unwrap();
+        assert!(
+            received >= 2 * round,
+            "child published only {received} heads"
+        );
         assert!(matches!(
             Reader::open_read_only(&home.store()),
             Err(OpenError::NeedsRepair)
         ));
         let store = Store::open(&home.store()).unwrap();
-        let last = assert_whole(store.reader(), &uelzen().id());
-        let newest = *told.keys().next_back().unwrap();
-        assert!(last >= newest, "{newest} was acknowledged, {last} is there");
+        let last = assert_consistent(store.reader(), &uelzen().id());
+        let newest = *acked.keys().next_back().unwrap();
+        assert!(last >= newest, "acknowledged {newest}, but found {last}");
         let head = store.reader().head(&uelzen().id()).unwrap().unwrap();
         assert!(
-            told.get(&last)
+            acked
+                .get(&last)
                 .is_none_or(|digest| *digest == head.digest().to_string())
         );
     }

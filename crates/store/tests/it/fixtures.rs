@@ -9,14 +9,14 @@ use kreisnetz_catalog::{
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Timestamp, Verified};
-use kreisnetz_store::{Publication, PublishError, Reader, Serving, Store, publish};
+use kreisnetz_store::{DeltaStream, Publication, PublishError, Reader, Store, publish};
 use kreisnetz_testkit::{START, key, network};
 use redb::backends::InMemoryBackend;
 
 pub(crate) struct County {
     pub(crate) signer: Arc<Signer>,
     keys: kreisnetz_testkit::County,
-    /// Digest of the last head from [`County::whole`].
+    /// Digest of the last head from [`County::full_update`].
     last: Cell<Digest>,
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn county(seed: u8, ags: &str, name: &str) -> County {
 }
 
 /// Creates an in-memory store containing the identities of these counties.
-pub(crate) fn store_of(counties: &[&County]) -> Store {
+pub(crate) fn memory_store(counties: &[&County]) -> Store {
     let mut store = Store::create_in(InMemoryBackend::new(), network()).unwrap();
     for county in counties {
         store.put_identity(county.identity()).unwrap();
@@ -75,16 +75,16 @@ impl County {
         self.keys.verify(&self.keys.forge(edit))
     }
 
-    /// Applies `changes` to `held` and returns the result as a verified full catalog with sequence
-    /// number `seq`. `known` contains the entries of `held`.
-    pub(crate) fn whole(
+    /// Applies `changes` to `stored` and returns the result as a verified full catalog with sequence
+    /// number `seq`. `known` contains the entries of `stored`.
+    pub(crate) fn full_update(
         &self,
-        held: &[Leaf],
+        stored: &[Leaf],
         changes: Vec<Change>,
         seq: u64,
         known: &[Vec<u8>],
     ) -> VerifiedUpdate {
-        let mut by_slug: BTreeMap<Slug, Leaf> = held
+        let mut by_slug: BTreeMap<Slug, Leaf> = stored
             .iter()
             .map(|leaf| (leaf.slug().clone(), leaf.clone()))
             .collect();
@@ -103,8 +103,8 @@ impl County {
         }
         let leaves: Vec<Leaf> = by_slug.into_values().collect();
         let live = || leaves.iter().filter_map(Leaf::entry);
-        let named: BTreeSet<Digest> = live().map(|(digest, _)| digest).collect();
-        entries.retain(|bytes| named.contains(&Digest::of(bytes)));
+        let referenced: BTreeSet<Digest> = live().map(|(digest, _)| digest).collect();
+        entries.retain(|bytes| referenced.contains(&Digest::of(bytes)));
         let head = self.sign(|head| {
             (head.seq, head.prev) = (seq, (seq > 1).then(|| self.last.get()));
             (head.root, head.count) = (
@@ -116,11 +116,11 @@ impl County {
         self.last.set(head.digest());
         Delta {
             head,
-            since: Since::Nothing,
+            since: Since::Start,
             leaves,
             entries,
         }
-        .verify(held, |_| None)
+        .verify(stored, |_| None)
         .unwrap()
     }
 
@@ -154,22 +154,22 @@ impl County {
 
 /// Verifies a publisher's stored head, Merkle root and entries. Returns the sequence number, or 0
 /// if no catalog is stored.
-pub(crate) fn assert_whole(reader: &Reader, publisher: &PublisherId) -> u64 {
-    let Some(serving) = reader.delta(publisher, Since::Nothing).unwrap() else {
+pub(crate) fn assert_consistent(reader: &Reader, publisher: &PublisherId) -> u64 {
+    let Some(stream) = reader.delta(publisher, Since::Start).unwrap() else {
         return 0;
     };
-    let update = delta(serving).verify(&[], |_| None);
+    let update = delta(stream).verify(&[], |_| None);
     update
-        .expect("the stored catalog is that of its head")
+        .expect("stored catalog should match its head")
         .head()
         .seq
 }
 
-pub(crate) fn delta(serving: Serving) -> Delta {
+pub(crate) fn delta(stream: DeltaStream) -> Delta {
     Delta {
-        head: serving.head().clone(),
-        since: Since::Nothing,
-        leaves: serving.leaves().to_vec(),
-        entries: serving.map(Result::unwrap).collect(),
+        head: stream.head().clone(),
+        since: Since::Start,
+        leaves: stream.leaves().to_vec(),
+        entries: stream.map(Result::unwrap).collect(),
     }
 }

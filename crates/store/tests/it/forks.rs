@@ -3,15 +3,16 @@
 use kreisnetz_catalog::{Change, Conflict, Content, Delta, Leaf, RevisionError, Since};
 use kreisnetz_identity::Digest;
 use kreisnetz_store::{
-    LOSER_SECONDS, LOSERS_MAX, PublishError, Repair, Store, examine, recover, repair,
+    LOSER_RETENTION_SECONDS, LOSERS_MAX, PublishError, RepairOutcome, Store, inspect_head, recover,
+    repair,
 };
 use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
-use crate::fixtures::{assert_whole, delta, store_of, uelzen};
+use crate::fixtures::{assert_consistent, delta, memory_store, uelzen};
 
 /// Returns a store in which Uelzen has published `kuubu`, followed by one head per change.
-fn machine(changes: &[Change]) -> Store {
-    let mut store = store_of(&[]);
+fn store_with(changes: &[Change]) -> Store {
+    let mut store = memory_store(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {
         uelzen().publish(&mut store, vec![change.clone()]).unwrap();
     }
@@ -22,13 +23,13 @@ fn catalog(store: &Store) -> Delta {
     delta(
         store
             .reader()
-            .delta(&uelzen().id(), Since::Nothing)
+            .delta(&uelzen().id(), Since::Start)
             .unwrap()
             .unwrap(),
     )
 }
 
-fn merge(store: &mut Store, foreign: Delta) -> Repair {
+fn merge(store: &mut Store, foreign: Delta) -> RepairOutcome {
     repair(store, &uelzen().signer, foreign, START, Vec::new()).unwrap()
 }
 
@@ -55,34 +56,34 @@ fn descendant_leaves_no_loser() {
         put("kuubu", "2"),
         withdraw("a", "recall"),
     ];
-    let mut peer = store_of(&[&uelzen()]);
-    replicate(&machine(&changes[..2]), &mut peer);
-    replicate(&machine(&changes), &mut peer);
+    let mut peer = memory_store(&[&uelzen()]);
+    replicate(&store_with(&changes[..2]), &mut peer);
+    replicate(&store_with(&changes), &mut peer);
     assert_eq!(peer.reader().losers().unwrap(), []);
 }
 
 #[test]
 fn recall_survives_a_restored_snapshot() {
-    let lost = machine(&[withdraw("kuubu", "recall")]);
-    let mut restored = machine(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
-    let mut peer = store_of(&[&uelzen()]);
+    let lost = store_with(&[withdraw("kuubu", "recall")]);
+    let mut restored = store_with(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
+    let mut peer = memory_store(&[&uelzen()]);
     replicate(&lost, &mut peer);
     replicate(&restored, &mut peer);
     let loser = peer
         .reader()
         .loser(uelzen().identity(), &catalog(&lost).head.digest());
     let loser = delta(loser.unwrap().unwrap());
-    let examined = examine(&mut restored, &uelzen().signer, &loser.head, START).unwrap();
-    assert!(examined.is_unmerged && examined.conflict.is_some());
+    let inspection = inspect_head(&mut restored, &uelzen().signer, &loser.head, START).unwrap();
+    assert!(inspection.is_unmerged && inspection.conflict.is_some());
     assert!(matches!(
         merge(&mut restored, loser.clone()),
-        Repair::Signed(_)
+        RepairOutcome::Signed(_)
     ));
     assert_eq!(
         describe(&catalog(&restored).leaves),
         ["bus", "kuubu:recall", "radweg"]
     );
-    assert_eq!(assert_whole(restored.reader(), &uelzen().id()), 5);
+    assert_eq!(assert_consistent(restored.reader(), &uelzen().id()), 5);
 
     let alarm = restored.reader().foreign_heads().unwrap();
     assert_eq!(alarm.count, 1);
@@ -96,7 +97,7 @@ fn recall_survives_a_restored_snapshot() {
         Digest::of(&entry("kuubu", "2"))
     );
     assert!(
-        matches!(merge(&mut restored, loser), Repair::Unchanged),
+        matches!(merge(&mut restored, loser), RepairOutcome::Unchanged),
         "merged once"
     );
 
@@ -106,23 +107,23 @@ fn recall_survives_a_restored_snapshot() {
             .has_entry(&drafts[0].entry().unwrap().0)
             .unwrap()
     };
-    assert!(!restored.acknowledge(2).unwrap() && restored.acknowledge(1).unwrap());
+    assert!(!restored.acknowledge_alarm(2).unwrap() && restored.acknowledge_alarm(1).unwrap());
     assert!(is_stored(&restored));
-    restored.forget_lost(&drafts).unwrap();
+    restored.release_lost(&drafts).unwrap();
     assert!(!is_stored(&restored));
 }
 
 #[test]
 fn clones_converge() {
-    let (mut a, mut b) = (machine(&[put("a", "1")]), machine(&[put("b", "1")]));
+    let (mut a, mut b) = (store_with(&[put("a", "1")]), store_with(&[put("b", "1")]));
     let mut signed = Vec::new();
     for _ in 0..3 {
-        let (of_a, of_b) = (catalog(&a), catalog(&b));
-        let repairs = [merge(&mut a, of_b), merge(&mut b, of_a)];
+        let (catalog_a, catalog_b) = (catalog(&a), catalog(&b));
+        let repairs = [merge(&mut a, catalog_b), merge(&mut b, catalog_a)];
         signed.push(
             repairs
                 .iter()
-                .filter(|repair| matches!(repair, Repair::Signed(_)))
+                .filter(|repair| matches!(repair, RepairOutcome::Signed(_)))
                 .count(),
         );
     }
@@ -135,38 +136,41 @@ fn clones_converge() {
 
 #[test]
 fn own_earlier_head_raises_no_alarm() {
-    let (earlier, mut store) = (catalog(&machine(&[])), machine(&[put("a", "1")]));
+    let (earlier, mut store) = (catalog(&store_with(&[])), store_with(&[put("a", "1")]));
     assert!(
-        !examine(&mut store, &uelzen().signer, &earlier.head, START)
+        !inspect_head(&mut store, &uelzen().signer, &earlier.head, START)
             .unwrap()
             .is_unmerged
     );
-    assert!(matches!(merge(&mut store, earlier), Repair::Unchanged));
+    assert!(matches!(
+        merge(&mut store, earlier),
+        RepairOutcome::Unchanged
+    ));
     assert_eq!(store.reader().foreign_heads().unwrap().count, 0);
 }
 
 #[test]
 fn recovery_restores_the_trusted_catalog() {
-    let mut store = machine(&[]);
-    let thief = machine(&[withdraw("kuubu", "legal"), put("malware", "1")]);
+    let mut store = store_with(&[]);
+    let thief = store_with(&[withdraw("kuubu", "legal"), put("malware", "1")]);
     assert!(matches!(
         merge(&mut store, catalog(&thief)),
-        Repair::Adopted(_)
+        RepairOutcome::Adopted(_)
     ));
     uelzen()
         .publish(&mut store, vec![put("radweg", "1")])
         .unwrap();
     let last = uelzen()
-        .whole(&[], Vec::new(), u64::MAX, &[])
+        .full_update(&[], Vec::new(), u64::MAX, &[])
         .head()
         .clone();
     let last = Delta {
         head: last,
-        since: Since::Nothing,
+        since: Since::Start,
         leaves: Vec::new(),
         entries: Vec::new(),
     };
-    assert!(matches!(merge(&mut store, last), Repair::Adopted(_)));
+    assert!(matches!(merge(&mut store, last), RepairOutcome::Adopted(_)));
     let refused = uelzen().publish(&mut store, Vec::new());
     assert!(matches!(
         refused,
@@ -194,43 +198,46 @@ fn recovery_restores_the_trusted_catalog() {
     )
     .unwrap();
     assert_eq!(describe(&catalog(&store).leaves), ["kuubu", "radweg"]);
-    assert_eq!(assert_whole(store.reader(), &owner.id()), 1);
+    assert_eq!(assert_consistent(store.reader(), &owner.id()), 1);
     assert_eq!(store.reader().foreign_heads().unwrap().count, 0);
     let again = repair(
         &mut store,
         &owner.signer,
-        catalog(&machine(&[put("x", "1")])),
+        catalog(&store_with(&[put("x", "1")])),
         START,
         Vec::new(),
     );
     assert!(
-        matches!(again, Ok(Repair::Unchanged)),
+        matches!(again, Ok(RepairOutcome::Unchanged)),
         "the old epoch is ignored"
     );
 }
 
 #[test]
 fn higher_epoch_stops_signing() {
-    let (mut old, mut new) = (machine(&[put("a", "1")]), store_of(&[]));
+    let (mut old, mut new) = (store_with(&[put("a", "1")]), memory_store(&[]));
     uelzen()
         .in_epoch(2)
         .publish(&mut new, vec![put("b", "1")])
         .unwrap();
-    assert!(matches!(merge(&mut old, catalog(&new)), Repair::Adopted(_)));
+    assert!(matches!(
+        merge(&mut old, catalog(&new)),
+        RepairOutcome::Adopted(_)
+    ));
     assert_eq!(describe(&catalog(&old).leaves), ["b"]);
     assert!(matches!(
         uelzen().publish(&mut old, Vec::new()),
-        Err(PublishError::Moved { epoch: 2 })
+        Err(PublishError::DelegationChanged { epoch: 2 })
     ));
 }
 
 #[test]
 fn flood_of_foreign_heads_is_bounded() {
-    let mut store = machine(&[]);
+    let mut store = store_with(&[]);
     for seq in 2..100 {
         let head = uelzen().sign(|head| (head.seq, head.prev) = (seq, Some(Digest::default())));
         assert!(
-            examine(&mut store, &uelzen().signer, &head, START)
+            inspect_head(&mut store, &uelzen().signer, &head, START)
                 .unwrap()
                 .is_unmerged
         );
@@ -240,9 +247,9 @@ fn flood_of_foreign_heads_is_bounded() {
 
 #[test]
 fn losers_are_few_and_expire() {
-    let mut peer = store_of(&[&uelzen()]);
+    let mut peer = memory_store(&[&uelzen()]);
     for seq in 1..10 {
-        peer.put(&uelzen().whole(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
+        peer.put(&uelzen().full_update(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
             .unwrap();
         peer.expire_losers(START.plus(seq)).unwrap();
     }
@@ -255,8 +262,15 @@ fn losers_are_few_and_expire() {
         .collect();
     kept.sort_unstable();
     assert_eq!((kept.len(), kept[0]), (LOSERS_MAX, 5));
-    assert!(!peer.expire_losers(START.plus(LOSER_SECONDS)).unwrap());
-    assert!(peer.expire_losers(START.plus(9 + LOSER_SECONDS)).unwrap());
+    assert!(
+        !peer
+            .expire_losers(START.plus(LOSER_RETENTION_SECONDS))
+            .unwrap()
+    );
+    assert!(
+        peer.expire_losers(START.plus(9 + LOSER_RETENTION_SECONDS))
+            .unwrap()
+    );
     assert_eq!(peer.reader().losers().unwrap(), []);
 }
 
@@ -266,18 +280,18 @@ fn keeps_highest_conflict_of_current_epoch() {
         let head = |text| {
             uelzen()
                 .in_epoch(epoch)
-                .whole(&[], vec![put("kuubu", text)], seq, &[])
+                .full_update(&[], vec![put("kuubu", text)], seq, &[])
         };
-        Conflict::of(head("a").head(), head("b").head()).unwrap()
+        Conflict::between(head("a").head(), head("b").head()).unwrap()
     };
-    let mut peer = store_of(&[&uelzen()]);
-    peer.put(&uelzen().in_epoch(2).whole(&[], Vec::new(), 9, &[]))
+    let mut peer = memory_store(&[&uelzen()]);
+    peer.put(&uelzen().in_epoch(2).full_update(&[], Vec::new(), 9, &[]))
         .unwrap();
     let kept = [(1, 9), (3, 9), (2, 4), (2, 3), (2, 5)]
         .map(|(epoch, seq)| peer.put_conflict(&conflict(epoch, seq)).unwrap());
     assert_eq!(kept, [false, false, true, false, true]);
     assert_eq!(peer.reader().conflicts().unwrap(), [conflict(2, 5)]);
-    peer.put(&uelzen().in_epoch(3).whole(&[], Vec::new(), 1, &[]))
+    peer.put(&uelzen().in_epoch(3).full_update(&[], Vec::new(), 1, &[]))
         .unwrap();
     assert_eq!(peer.reader().conflicts().unwrap(), []);
 }
@@ -285,33 +299,36 @@ fn keeps_highest_conflict_of_current_epoch() {
 #[test]
 fn merged_predecessor_cannot_revive_recall() {
     let recall = [withdraw("kuubu", "recall")];
-    let fixed = machine(&[recall[0].clone(), put("kuubu", "2")]);
-    let mut restored = machine(&[]);
+    let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
+    let mut restored = store_with(&[]);
     assert!(matches!(
         merge(&mut restored, catalog(&fixed)),
-        Repair::Adopted(_)
+        RepairOutcome::Adopted(_)
     ));
     assert_eq!(
         restored.reader().foreign_heads().unwrap().listed[0].skipped,
         1
     );
     assert!(matches!(
-        merge(&mut restored, catalog(&machine(&recall))),
-        Repair::Unchanged
+        merge(&mut restored, catalog(&store_with(&recall))),
+        RepairOutcome::Unchanged
     ));
     assert_eq!(describe(&catalog(&restored).leaves), ["kuubu"]);
 }
 
 #[test]
 fn alarm_lists_first_and_latest_heads() {
-    let mut store = machine(&[]);
+    let mut store = store_with(&[]);
     for seq in 2..50 {
-        let head = uelzen().whole(&[], Vec::new(), seq, &[]).head().clone();
+        let head = uelzen()
+            .full_update(&[], Vec::new(), seq, &[])
+            .head()
+            .clone();
         merge(
             &mut store,
             Delta {
                 head,
-                since: Since::Nothing,
+                since: Since::Start,
                 leaves: Vec::new(),
                 entries: Vec::new(),
             },

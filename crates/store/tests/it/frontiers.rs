@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{FrontierItem, Position, Sight, Witness, seen_root};
+use kreisnetz_catalog::{FrontierItem, HeadRelation, Position, Witness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::{OWN_FRONTIERS_MAX, Store};
 use kreisnetz_testkit::{START, network, put};
 use proptest::prelude::*;
 
-use crate::fixtures::{coesfeld, store_of, uelzen};
+use crate::fixtures::{coesfeld, memory_store, uelzen};
 
 fn item(publisher: u8, seq: u64) -> FrontierItem {
     FrontierItem {
@@ -27,7 +27,7 @@ const fn at(seq: u64) -> Position {
     Position { epoch: 1, seq }
 }
 
-fn sees(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
+fn publish_frontier(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
     uelzen()
         .publish_at(store, Vec::new(), START, seen)
         .unwrap()
@@ -36,9 +36,9 @@ fn sees(store: &mut Store, seen: Vec<FrontierItem>) -> u64 {
 
 #[test]
 fn only_the_last_frontiers_are_kept() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     for seq in 1..=OWN_FRONTIERS_MAX + 3 {
-        sees(&mut store, vec![item(1, 1), item(2, seq)]);
+        publish_frontier(&mut store, vec![item(1, 1), item(2, seq)]);
     }
     let reader = store.reader();
     assert_eq!(reader.own_frontier(at(3)).unwrap(), None);
@@ -58,7 +58,7 @@ fn only_the_last_frontiers_are_kept() {
 
 #[test]
 fn selects_newest_and_earliest_witness() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     for seen in [
         vec![item(1, 5)],
         vec![item(1, 6)],
@@ -66,7 +66,7 @@ fn selects_newest_and_earliest_witness() {
         vec![item(2, 1)],
         vec![item(1, 6), item(2, 2)],
     ] {
-        sees(&mut store, seen);
+        publish_frontier(&mut store, seen);
     }
     let (reader, subject) = (store.reader(), PublisherId::from_bytes([1; 32]));
     let newest = reader.witness(&subject).unwrap().unwrap();
@@ -75,7 +75,7 @@ fn selects_newest_and_earliest_witness() {
         reader
             .witness_since(&subject, Position { epoch: 1, seq })
             .unwrap()
-            .map(|word| word.head().seq)
+            .map(|witness| witness.head().seq)
     };
     assert_eq!(
         [since(4), since(5), since(6), since(7)],
@@ -92,21 +92,21 @@ fn selects_newest_and_earliest_witness() {
 
 #[test]
 fn witnesses_stored_head() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
-    let head = coesfeld().whole(&[], vec![put("kuubu", "1")], 1, &[]);
+    let head = coesfeld().full_update(&[], vec![put("kuubu", "1")], 1, &[]);
     store.put(&head).unwrap();
     let head = head.head().clone();
-    let seen = FrontierItem::of(&head);
-    sees(&mut store, vec![seen]);
+    let seen = FrontierItem::from_head(&head);
+    publish_frontier(&mut store, vec![seen]);
     assert_eq!(
         store
             .reader()
             .witness(&coesfeld().id())
             .unwrap()
             .unwrap()
-            .sight(&head),
-        Some(Sight::This)
+            .relation_to(&head),
+        Some(HeadRelation::Same)
     );
 }
 
@@ -115,8 +115,8 @@ fn detects_corrupt_frontier() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();
-    store.set_own(&uelzen().id()).unwrap();
-    sees(&mut store, vec![item(1, 1)]);
+    store.set_own_publisher(&uelzen().id()).unwrap();
+    publish_frontier(&mut store, vec![item(1, 1)]);
     drop(store);
     let database = redb::Database::open(&path).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -148,15 +148,15 @@ proptest! {
     fn kept_frontiers_match_seen_root(
         steps in proptest::collection::vec(proptest::collection::btree_map(0_u8..12, 1_u64..4, 0..12), 1..90),
     ) {
-        let mut store = store_of(&[]);
-        let mut told: BTreeMap<u64, Vec<FrontierItem>> = BTreeMap::new();
+        let mut store = memory_store(&[]);
+        let mut expected: BTreeMap<u64, Vec<FrontierItem>> = BTreeMap::new();
         for step in &steps {
             let seen: Vec<_> = step.iter().map(|(publisher, seq)| item(*publisher, *seq)).collect();
-            told.insert(sees(&mut store, seen.clone()), seen);
+            expected.insert(publish_frontier(&mut store, seen.clone()), seen);
         }
         let reader = store.reader();
-        let oldest = (told.len() as u64).saturating_sub(OWN_FRONTIERS_MAX);
-        for (seq, seen) in told {
+        let oldest = (expected.len() as u64).saturating_sub(OWN_FRONTIERS_MAX);
+        for (seq, seen) in expected {
             let kept = reader.own_frontier(at(seq)).unwrap();
             prop_assert_eq!(kept.as_ref(), (seq > oldest).then_some(&seen), "of {}", seq);
         }

@@ -1,23 +1,23 @@
 //! A full disk or a single I/O error at every step of a series of publications.
 
-use kreisnetz_store::{OpenError, PublishError, StorageFault, Store};
+use kreisnetz_store::{OpenError, PublishError, StorageError, Store};
 use kreisnetz_testkit::{network, put};
 
-use crate::disk::{Failure, Machine};
-use crate::fixtures::{assert_whole, uelzen};
+use crate::disk::{InjectedFault, Machine};
+use crate::fixtures::{assert_consistent, uelzen};
 
-fn home() -> Vec<u8> {
+fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());
     machine.file()
 }
 
 /// Publishes until an error occurs. Returns the last acknowledged sequence number and the error.
-fn publish_until_it_fails(machine: &Machine) -> (u64, Option<StorageFault>) {
+fn publish_until_error(machine: &Machine) -> (u64, Option<StorageError>) {
     let mut acknowledged = 0;
     let mut store = match Store::open_in(machine.store()) {
         Ok(opened) => opened,
-        Err(OpenError::Storage(fault)) => return (0, Some(fault)),
+        Err(OpenError::Storage(storage_error)) => return (0, Some(storage_error)),
         Err(error) => panic!("{error}"),
     };
     for number in 1..=4 {
@@ -26,27 +26,27 @@ fn publish_until_it_fails(machine: &Machine) -> (u64, Option<StorageFault>) {
             vec![put(&format!("dienst-{number}"), &"x".repeat(9_000))],
         ) {
             Ok(published) => acknowledged = published.seq,
-            Err(PublishError::Storage(fault)) => {
+            Err(PublishError::Storage(storage_error)) => {
                 let again = uelzen().publish(&mut store, vec![put("trotzdem", "geht nicht")]);
                 assert!(
                     again.is_err(),
-                    "after a failing disk nothing is published before the store is opened again"
+                    "publishing should fail until the store is reopened"
                 );
-                return (acknowledged, Some(fault));
+                return (acknowledged, Some(storage_error));
             }
-            Err(error) => panic!("a failing disk is told as such, not as: {error}"),
+            Err(error) => panic!("expected a storage error, got: {error}"),
         }
     }
     (acknowledged, None)
 }
 
-fn assert_goes_on(machine: &Machine, acknowledged: u64, context: &str) {
-    machine.fail(Failure::None);
+fn assert_recovers(machine: &Machine, acknowledged: u64, context: &str) {
+    machine.fail(InjectedFault::None);
     let mut store = Store::open_in(machine.store()).expect(context);
-    let seq = assert_whole(store.reader(), &uelzen().id());
+    let seq = assert_consistent(store.reader(), &uelzen().id());
     assert!(
         seq >= acknowledged,
-        "{context}: {acknowledged} was acknowledged, {seq} is there"
+        "{context}: acknowledged {acknowledged}, but found {seq}"
     );
     let head = uelzen()
         .publish(&mut store, vec![put("wieder", "Platz")])
@@ -56,19 +56,21 @@ fn assert_goes_on(machine: &Machine, acknowledged: u64, context: &str) {
 
 #[test]
 fn reports_and_recovers_from_full_disk() {
-    let start = home();
+    let start = empty_store_file();
     let mut failures = 0;
     for step in 0.. {
         let machine = Machine::with_file(start.clone());
-        machine.fail(Failure::FullAfter(step));
-        let (acknowledged, fault) = publish_until_it_fails(&machine);
+        machine.fail(InjectedFault::FullAfter(step));
+        let (acknowledged, storage_error) = publish_until_error(&machine);
         let context = format!("full after step {step}");
-        let Some(fault) = fault else { break };
+        let Some(storage_error) = storage_error else {
+            break;
+        };
         assert!(
-            matches!(fault, StorageFault::DiskFull),
-            "{context}: {fault}"
+            matches!(storage_error, StorageError::DiskFull),
+            "{context}: {storage_error}"
         );
-        assert_goes_on(&machine, acknowledged, &context);
+        assert_recovers(&machine, acknowledged, &context);
         failures += 1;
     }
     assert!(failures > 20, "only {failures} steps were tried");
@@ -76,16 +78,18 @@ fn reports_and_recovers_from_full_disk() {
 
 #[test]
 fn single_io_error_loses_nothing() {
-    let start = home();
+    let start = empty_store_file();
     for step in 0.. {
         let machine = Machine::with_file(start.clone());
-        machine.fail(Failure::OnceAfter(step));
-        let (acknowledged, fault) = publish_until_it_fails(&machine);
+        machine.fail(InjectedFault::OnceAfter(step));
+        let (acknowledged, storage_error) = publish_until_error(&machine);
         let context = format!("one failure after step {step}");
-        if fault.is_none() && acknowledged == 4 && machine.steps() < usize::try_from(step).unwrap()
+        if storage_error.is_none()
+            && acknowledged == 4
+            && machine.steps() < usize::try_from(step).unwrap()
         {
             break;
         }
-        assert_goes_on(&machine, acknowledged, &context);
+        assert_recovers(&machine, acknowledged, &context);
     }
 }

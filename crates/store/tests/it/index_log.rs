@@ -3,7 +3,7 @@
 use kreisnetz_store::{CHANGES_MAX, Changes, Store};
 use kreisnetz_testkit::{put, slug, withdraw};
 
-use crate::fixtures::{County, store_of, uelzen};
+use crate::fixtures::{County, memory_store, uelzen};
 
 fn slugs_since(store: &Store, watermark: u64) -> Vec<(u64, String)> {
     match store.reader().changes_since(watermark, 100).unwrap() {
@@ -11,16 +11,16 @@ fn slugs_since(store: &Store, watermark: u64) -> Vec<(u64, String)> {
             .into_iter()
             .map(|change| (change.sequence, change.slug.to_string()))
             .collect(),
-        Changes::Rebuild => panic!("the log reaches back to {watermark}"),
+        Changes::Rebuild => panic!("log should cover watermark {watermark}"),
     }
 }
 
 #[test]
 fn returns_changes_since_watermark() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
+    let mut store = memory_store(&[&uelzen]);
     assert_eq!(slugs_since(&store, 0), []);
-    let first = uelzen.whole(
+    let first = uelzen.full_update(
         &[],
         vec![put("kuubu", "Nachnutzung"), put("radweg", "Karte")],
         1,
@@ -28,7 +28,7 @@ fn returns_changes_since_watermark() {
     );
     store.put(&first).unwrap();
     store
-        .put(&uelzen.whole(
+        .put(&uelzen.full_update(
             first.leaves(),
             vec![withdraw("radweg", "mistake")],
             2,
@@ -46,18 +46,18 @@ fn returns_changes_since_watermark() {
     assert_eq!(slugs_since(&store, 2), [(3, "radweg".into())]);
     assert_eq!(slugs_since(&store, 3), []);
     let Changes::Since(one) = store.reader().changes_since(0, 1).unwrap() else {
-        panic!("the log reaches back")
+        panic!("unexpected rebuild")
     };
     assert_eq!(
         (one[0].sequence, &one[0].publisher, &one[0].slug),
         (1, &uelzen.id(), &slug("kuubu"))
     );
-    assert_eq!(one.len(), 1, "no more than asked for");
+    assert_eq!(one.len(), 1, "limit should be respected");
 }
 
 #[test]
 fn foreign_watermark_requires_rebuild() {
-    let store = store_of(&[]);
+    let store = memory_store(&[]);
     assert_eq!(
         store.reader().changes_since(7, 100).unwrap(),
         Changes::Rebuild
@@ -67,7 +67,7 @@ fn foreign_watermark_requires_rebuild() {
 #[test]
 fn stale_watermark_requires_rebuild() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
+    let mut store = memory_store(&[&uelzen]);
     let mut sequence = 0;
     for seq in 1.. {
         store.put(&full_catalog(&uelzen, seq)).unwrap();
@@ -86,14 +86,14 @@ fn stale_watermark_requires_rebuild() {
             .changes_since(sequence - CHANGES_MAX - 1_000, 1)
             .unwrap(),
         Changes::Rebuild,
-        "a whole row more is gone"
+        "older rows should be trimmed"
     );
     let Changes::Since(oldest) = store
         .reader()
         .changes_since(sequence - CHANGES_MAX, 1)
         .unwrap()
     else {
-        panic!("just kept")
+        panic!("oldest retained change should be readable")
     };
     assert_eq!(oldest[0].sequence, sequence - CHANGES_MAX + 1);
 }
@@ -103,22 +103,24 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
     let changes = (0..kreisnetz_catalog::ENTRIES_MAX)
         .map(|number| put(&format!("dienst-{number}"), "kurz"))
         .collect();
-    county.whole(&[], changes, seq, &[])
+    county.full_update(&[], changes, seq, &[])
 }
 
 #[test]
 fn new_epoch_omits_unchanged_revs() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
+    let mut store = memory_store(&[&uelzen]);
     let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];
     store
-        .put(&uelzen.whole(&[], entries("Karte"), 2, &[]))
+        .put(&uelzen.full_update(&[], entries("Karte"), 2, &[]))
         .unwrap();
-    let held = store.reader().leaves(&uelzen.id()).unwrap();
-    let recovered = uelzen.in_epoch(2).whole(&held, entries("Plan"), 1, &[]);
+    let stored = store.reader().leaves(&uelzen.id()).unwrap();
+    let recovered = uelzen
+        .in_epoch(2)
+        .full_update(&stored, entries("Plan"), 1, &[]);
     store.put(&recovered).unwrap();
     let Changes::Since(changes) = store.reader().changes_since(2, 100).unwrap() else {
-        panic!("the log reaches back")
+        panic!("unexpected rebuild")
     };
     let revs: Vec<_> = changes.iter().map(|change| change.rev).collect();
     assert_eq!(revs, [None, Some(1)]);

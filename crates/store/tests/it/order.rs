@@ -2,12 +2,12 @@
 
 use kreisnetz_catalog::{Leaf, VerifiedUpdate};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_store::{LOSER_SECONDS, PutError, Refusal};
+use kreisnetz_store::{LOSER_RETENTION_SECONDS, PutError, Rejection};
 use kreisnetz_testkit::{put, withdraw};
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::fixtures::{assert_whole, coesfeld, store_of, uelzen};
+use crate::fixtures::{assert_consistent, coesfeld, memory_store, uelzen};
 
 /// Generates catalogs of two counties from a small set of epochs, sequence numbers and slugs, so
 /// that collisions are frequent.
@@ -23,7 +23,7 @@ fn update() -> impl Strategy<Value = VerifiedUpdate> {
             let county = if is_uelzen { uelzen() } else { coesfeld() };
             county
                 .in_epoch(epoch)
-                .whole(&[], changes.collect(), seq, &[])
+                .full_update(&[], changes.collect(), seq, &[])
         },
     )
 }
@@ -43,10 +43,10 @@ proptest! {
     #[test]
     fn any_order_gives_the_same_catalog((updates, order) in deliveries()) {
         let counties = [uelzen(), coesfeld()];
-        let mut store = store_of(&counties.each_ref());
+        let mut store = memory_store(&counties.each_ref());
         for index in order {
             let outcome = store.put(&updates[index]);
-            let is_expected = matches!(outcome, Ok(_) | Err(PutError::Refused(Refusal::Superseded { .. })));
+            let is_expected = matches!(outcome, Ok(_) | Err(PutError::Rejected(Rejection::Superseded { .. })));
             prop_assert!(is_expected, "{:?}", outcome);
         }
         let mut listed = Vec::new();
@@ -57,12 +57,12 @@ proptest! {
             let head = store.reader().head(&county.id()).unwrap();
             prop_assert_eq!(head.as_ref(), highest.map(VerifiedUpdate::head));
             prop_assert_eq!(store.reader().leaves(&county.id()).unwrap(), leaves);
-            assert_whole(store.reader(), &county.id());
+            assert_consistent(store.reader(), &county.id());
             listed.extend(leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| digest));
         }
-        prop_assert_eq!(store.reader().figures().unwrap().entries, listed.len() as u64);
+        prop_assert_eq!(store.reader().stats().unwrap().entries, listed.len() as u64);
         // Once the losers have expired, only entries of the winning heads remain.
-        for now in [0, LOSER_SECONDS] {
+        for now in [0, LOSER_RETENTION_SECONDS] {
             store.expire_losers(Timestamp::from_seconds(now)).unwrap();
         }
         for digest in updates.iter().flat_map(|update| update.entries().keys()) {

@@ -4,11 +4,11 @@ use kreisnetz_catalog::{Change, RevisionError};
 use kreisnetz_store::{PublishError, Store};
 use kreisnetz_testkit::{DAY, START, entry, put, slug, withdraw};
 
-use crate::fixtures::{assert_whole, store_of, uelzen};
+use crate::fixtures::{assert_consistent, memory_store, uelzen};
 
 #[test]
 fn renewal_keeps_the_root() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     let first = uelzen()
         .publish(&mut store, vec![put("kuubu", "1")])
         .unwrap();
@@ -19,16 +19,16 @@ fn renewal_keeps_the_root() {
         (renewed.seq, renewed.prev, renewed.root),
         (2, Some(first.digest()), first.root)
     );
-    assert_eq!(assert_whole(store.reader(), &uelzen().id()), 2);
+    assert_eq!(assert_consistent(store.reader(), &uelzen().id()), 2);
 }
 
 #[test]
 fn rejected_change_consumes_no_seq() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     let refused = uelzen().publish(&mut store, vec![withdraw("kuubu", "mistake")]);
     assert!(matches!(
         refused,
-        Err(PublishError::Revision(RevisionError::NotThere(_)))
+        Err(PublishError::Revision(RevisionError::NotFound(_)))
     ));
     let mislabelled = Change::Put {
         slug: slug("kuubu"),
@@ -51,7 +51,7 @@ fn rejected_change_consumes_no_seq() {
 
 #[test]
 fn purges_ordinary_tombstones_after_180_days() {
-    let (county, mut store) = (uelzen(), store_of(&[]));
+    let (county, mut store) = (uelzen(), memory_store(&[]));
     let reasons = ["legal", "mistake", "personal-data", "recall"];
     county
         .publish(&mut store, reasons.map(|name| put(name, "1")).into())
@@ -73,12 +73,12 @@ fn purges_ordinary_tombstones_after_180_days() {
         store.reader().leaf(&county.id(), &slug("mistake")).unwrap(),
         None
     );
-    assert_whole(store.reader(), &county.id());
+    assert_consistent(store.reader(), &county.id());
 }
 
 #[test]
 fn withdrawal_upgrades_to_recall_only() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));
     assert!(publish(withdraw("kuubu", "recall")));

@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use kreisnetz_catalog::{Delta, Leaf, Since, parse_head};
 use kreisnetz_identity::Digest;
-use kreisnetz_store::{Applied, HISTORY_HEADS_MAX, PutError, Refusal, Store};
+use kreisnetz_store::{ApplyOutcome, HISTORY_HEADS_MAX, PutError, Rejection, Store};
 use kreisnetz_testkit::{entry, put, slug, withdraw};
 
-use crate::fixtures::{assert_whole, coesfeld, county, store_of, uelzen};
+use crate::fixtures::{assert_consistent, coesfeld, county, memory_store, uelzen};
 
 #[test]
 fn update_round_trips() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let update = uelzen.whole(
+    let mut store = memory_store(&[&uelzen]);
+    let update = uelzen.full_update(
         &[],
         vec![put("kuubu", "Nachnutzung"), put("radweg", "Karte")],
         1,
@@ -21,7 +21,7 @@ fn update_round_trips() {
     );
     assert_eq!(
         store.put(&update).unwrap(),
-        Applied::Newer {
+        ApplyOutcome::Stored {
             sequence: 2,
             changed: 2,
             has_loser: false
@@ -44,8 +44,8 @@ fn update_round_trips() {
         reader.identity(&uelzen.id()).unwrap().unwrap(),
         *uelzen.identity()
     );
-    assert_eq!(assert_whole(reader, &uelzen.id()), 1);
-    let figures = reader.figures().unwrap();
+    assert_eq!(assert_consistent(reader, &uelzen.id()), 1);
+    let figures = reader.stats().unwrap();
     assert_eq!(
         (
             figures.catalogs,
@@ -60,32 +60,32 @@ fn update_round_trips() {
 #[test]
 fn put_is_idempotent() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let update = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
+    let mut store = memory_store(&[&uelzen]);
+    let update = uelzen.full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&update).unwrap();
-    assert_eq!(store.put(&update).unwrap(), Applied::Held);
+    assert_eq!(store.put(&update).unwrap(), ApplyOutcome::AlreadyStored);
     assert_eq!(store.reader().sequence().unwrap(), 1);
 }
 
 #[test]
 fn rejects_unknown_identity() {
-    let mut store = store_of(&[&coesfeld()]);
-    let update = uelzen().whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
+    let mut store = memory_store(&[&coesfeld()]);
+    let update = uelzen().full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     assert!(matches!(
         store.put(&update),
-        Err(PutError::Refused(Refusal::IdentityMissing))
+        Err(PutError::Rejected(Rejection::IdentityMissing))
     ));
-    assert_eq!(store.reader().figures().unwrap().entries, 0);
+    assert_eq!(store.reader().stats().unwrap().entries, 0);
 }
 
 #[test]
 fn withdrawal_deletes_entry_and_keeps_tombstone() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let first = uelzen.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
+    let mut store = memory_store(&[&uelzen]);
+    let first = uelzen.full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&first).unwrap();
     store
-        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
+        .put(&uelzen.full_update(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
     let digest = Digest::of(&entry("kuubu", "Nachnutzung"));
     assert_eq!(store.reader().entry(&digest).unwrap(), None);
@@ -104,16 +104,16 @@ fn withdrawal_deletes_entry_and_keeps_tombstone() {
 #[test]
 fn shared_entry_survives_until_last_withdrawal() {
     let counties = [uelzen(), coesfeld()];
-    let mut store = store_of(&counties.each_ref());
+    let mut store = memory_store(&counties.each_ref());
     let firsts = counties
         .each_ref()
-        .map(|county| county.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]));
+        .map(|county| county.full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]));
     let digest = Digest::of(&entry("kuubu", "Nachnutzung"));
     let outcomes = store.put_all(&firsts).unwrap();
     assert!(outcomes.iter().all(Result::is_ok));
-    assert_eq!(store.reader().figures().unwrap().entries, 2);
+    assert_eq!(store.reader().stats().unwrap().entries, 2);
     store
-        .put(&counties[0].whole(
+        .put(&counties[0].full_update(
             firsts[0].leaves(),
             vec![withdraw("kuubu", "mistake")],
             2,
@@ -122,10 +122,10 @@ fn shared_entry_survives_until_last_withdrawal() {
         .unwrap();
     assert!(
         store.reader().entry(&digest).unwrap().is_some(),
-        "Coesfeld lists it still"
+        "Coesfeld still lists the entry"
     );
     store
-        .put(&counties[1].whole(
+        .put(&counties[1].full_update(
             firsts[1].leaves(),
             vec![withdraw("kuubu", "mistake")],
             2,
@@ -138,26 +138,26 @@ fn shared_entry_survives_until_last_withdrawal() {
 #[test]
 fn rejects_update_with_missing_entry() {
     let counties = [uelzen(), coesfeld()];
-    let mut store = store_of(&counties.each_ref());
-    let first = counties[0].whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
+    let mut store = memory_store(&counties.each_ref());
+    let first = counties[0].full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&first).unwrap();
-    let whole = counties[1].whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
-    let head = whole.head().clone();
+    let full = counties[1].full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
+    let head = full.head().clone();
     let without_bytes = Delta {
         head,
-        since: Since::Nothing,
-        leaves: whole.leaves().to_vec(),
+        since: Since::Start,
+        leaves: full.leaves().to_vec(),
         entries: Vec::new(),
     };
     let update = without_bytes
         .verify(&[], |digest| store.reader().entry(digest).unwrap())
         .unwrap();
     store
-        .put(&counties[0].whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
+        .put(&counties[0].full_update(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
     let missing = slug("kuubu");
     assert!(
-        matches!(store.put(&update), Err(PutError::Refused(Refusal::EntryMissing(slug))) if slug == missing)
+        matches!(store.put(&update), Err(PutError::Rejected(Rejection::EntryMissing(slug))) if slug == missing)
     );
     assert!(store.reader().leaves(&counties[1].id()).unwrap().is_empty());
 }
@@ -169,85 +169,86 @@ fn rejected_update_does_not_fail_batch() {
         coesfeld(),
         county(30, "03354", "Landkreis Lüchow-Dannenberg"),
     ];
-    let mut store = store_of(&[&counties[0], &counties[2]]);
+    let mut store = memory_store(&[&counties[0], &counties[2]]);
     let updates = counties
         .each_ref()
-        .map(|county| county.whole(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]));
+        .map(|county| county.full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]));
     let outcomes = store.put_all(&updates).unwrap();
     assert!(outcomes[0].is_ok() && outcomes[2].is_ok());
     assert_eq!(
         outcomes[1],
-        Err(Refusal::IdentityMissing),
-        "Coesfeld is not known here"
+        Err(Rejection::IdentityMissing),
+        "Coesfeld's identity is not stored"
     );
 }
 
 #[test]
 fn delta_contains_only_newer_entries() {
     let uelzen = uelzen();
-    let (mut here, mut there) = (store_of(&[&uelzen]), store_of(&[&uelzen]));
-    let first = uelzen.whole(
+    let (mut source, mut target) = (memory_store(&[&uelzen]), memory_store(&[&uelzen]));
+    let first = uelzen.full_update(
         &[],
         vec![put("kuubu", "alt"), put("radweg", "Karte")],
         1,
         &[],
     );
-    let second = uelzen.whole(
+    let second = uelzen.full_update(
         first.leaves(),
         vec![put("kuubu", "neu")],
         2,
         &[entry("radweg", "Karte")],
     );
-    here.put(&first).unwrap();
-    there.put(&first).unwrap();
-    here.put(&second).unwrap();
-    let serving = here
+    source.put(&first).unwrap();
+    target.put(&first).unwrap();
+    source.put(&second).unwrap();
+    let stream = source
         .reader()
-        .delta(&uelzen.id(), Since::Held(1))
+        .delta(&uelzen.id(), Since::Seq(1))
         .unwrap()
         .unwrap();
-    let (head, leaves) = (serving.head().clone(), serving.leaves().to_vec());
-    let entries: Vec<_> = serving.map(Result::unwrap).collect();
+    let (head, leaves) = (stream.head().clone(), stream.leaves().to_vec());
+    let entries: Vec<_> = stream.map(Result::unwrap).collect();
     assert_eq!(
         entries,
         [entry("kuubu", "neu")],
-        "one entry changed, one is sent"
+        "only the changed entry should be sent"
     );
-    let held = there.reader().leaves(&uelzen.id()).unwrap();
+    let stored = target.reader().leaves(&uelzen.id()).unwrap();
     let delta = Delta {
         head,
-        since: Since::Held(1),
+        since: Since::Seq(1),
         leaves,
         entries,
     };
-    there
+    target
         .put(
             &delta
-                .verify(&held, |digest| there.reader().entry(digest).unwrap())
+                .verify(&stored, |digest| target.reader().entry(digest).unwrap())
                 .unwrap(),
         )
         .unwrap();
     assert_eq!(
-        there.reader().leaves(&uelzen.id()).unwrap(),
+        target.reader().leaves(&uelzen.id()).unwrap(),
         second.leaves()
     );
     assert!(
-        here.reader()
-            .delta(&coesfeld().id(), Since::Nothing)
+        source
+            .reader()
+            .delta(&coesfeld().id(), Since::Start)
             .unwrap()
             .is_none(),
-        "nothing is held of Coesfeld"
+        "Coesfeld has no stored catalog"
     );
 }
 
 #[test]
 fn serves_entries_in_leaf_order() {
     let counties = [uelzen(), coesfeld()];
-    let mut store = store_of(&counties.each_ref());
+    let mut store = memory_store(&counties.each_ref());
     let expect = |store: &Store, expected: &BTreeMap<String, String>| {
         let served: Vec<_> = store
             .reader()
-            .delta(&counties[0].id(), Since::Nothing)
+            .delta(&counties[0].id(), Since::Start)
             .unwrap()
             .unwrap()
             .map(Result::unwrap)
@@ -263,7 +264,7 @@ fn serves_entries_in_leaf_order() {
     // Store Coesfeld's entries first, so that Uelzen's are not contiguous. One entry is shared by
     // both.
     store
-        .put(&counties[1].whole(
+        .put(&counties[1].full_update(
             &[],
             vec![put("angebot-03", "alt"), put("radweg", "Karte")],
             1,
@@ -273,7 +274,7 @@ fn serves_entries_in_leaf_order() {
     let mut expected: BTreeMap<String, String> = (0..20)
         .map(|number| (format!("angebot-{number:02}"), "alt".to_owned()))
         .collect();
-    let mut last = counties[0].whole(
+    let mut last = counties[0].full_update(
         &[],
         expected
             .iter()
@@ -286,11 +287,11 @@ fn serves_entries_in_leaf_order() {
     expect(&store, &expected);
     for (seq, number) in (2..).zip([7, 8, 9, 0, 19, 3, 12, 7]) {
         let (name, text) = (format!("angebot-{number:02}"), format!("neu {seq}"));
-        let held: Vec<_> = expected
+        let stored: Vec<_> = expected
             .iter()
             .map(|(name, text)| entry(name, text))
             .collect();
-        last = counties[0].whole(last.leaves(), vec![put(&name, &text)], seq, &held);
+        last = counties[0].full_update(last.leaves(), vec![put(&name, &text)], seq, &stored);
         store.put(&last).unwrap();
         expected.insert(name, text);
         expect(&store, &expected);
@@ -300,20 +301,20 @@ fn serves_entries_in_leaf_order() {
 #[test]
 fn served_delta_is_a_snapshot() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
-    let first = uelzen.whole(&[], vec![put("kuubu", "alt")], 1, &[]);
+    let mut store = memory_store(&[&uelzen]);
+    let first = uelzen.full_update(&[], vec![put("kuubu", "alt")], 1, &[]);
     store.put(&first).unwrap();
-    let serving = store
+    let stream = store
         .reader()
-        .delta(&uelzen.id(), Since::Nothing)
+        .delta(&uelzen.id(), Since::Start)
         .unwrap()
         .unwrap();
     store
-        .put(&uelzen.whole(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
+        .put(&uelzen.full_update(first.leaves(), vec![withdraw("kuubu", "mistake")], 2, &[]))
         .unwrap();
-    assert_eq!(serving.head().seq, 1);
+    assert_eq!(stream.head().seq, 1);
     assert_eq!(
-        serving.map(Result::unwrap).collect::<Vec<_>>(),
+        stream.map(Result::unwrap).collect::<Vec<_>>(),
         [entry("kuubu", "alt")]
     );
 }
@@ -321,12 +322,17 @@ fn served_delta_is_a_snapshot() {
 #[test]
 fn trims_history_of_other_publishers_only() {
     let counties = [uelzen(), coesfeld()];
-    let mut store = store_of(&counties.each_ref());
-    store.set_own(&counties[0].id()).unwrap();
-    assert_eq!(store.reader().own().unwrap(), Some(counties[0].id()));
+    let mut store = memory_store(&counties.each_ref());
+    store.set_own_publisher(&counties[0].id()).unwrap();
+    assert_eq!(
+        store.reader().own_publisher().unwrap(),
+        Some(counties[0].id())
+    );
     for seq in 1..=HISTORY_HEADS_MAX as u64 + 6 {
         for county in &counties {
-            store.put(&county.whole(&[], Vec::new(), seq, &[])).unwrap();
+            store
+                .put(&county.full_update(&[], Vec::new(), seq, &[]))
+                .unwrap();
         }
     }
     let [own, other] = counties
@@ -345,34 +351,34 @@ fn trims_history_of_other_publishers_only() {
 }
 
 #[test]
-fn remember_replaces_previous_value() {
-    let mut store = store_of(&[]);
-    store.remember("anchors", b"Coesfeld").unwrap();
-    store.remember("anchors", b"Uelzen").unwrap();
+fn peer_state_is_overwritten() {
+    let mut store = memory_store(&[]);
+    store.put_peer_state("anchors", b"Coesfeld").unwrap();
+    store.put_peer_state("anchors", b"Uelzen").unwrap();
     assert_eq!(
-        store.reader().memory("anchors").unwrap().unwrap(),
+        store.reader().peer_state("anchors").unwrap().unwrap(),
         b"Uelzen"
     );
-    assert_eq!(store.reader().memory("standing").unwrap(), None);
+    assert_eq!(store.reader().peer_state("standing").unwrap(), None);
 }
 
 #[test]
 fn leaf_cache_ignores_aborted_transaction() {
     let uelzen = uelzen();
-    let mut store = store_of(&[&uelzen]);
+    let mut store = memory_store(&[&uelzen]);
     let all = |text| {
         (0..300)
             .map(|number| put(&format!("karte-{number}"), text))
             .collect()
     };
-    let first = uelzen.whole(&[], all("alt"), 1, &[]);
-    let second = uelzen.whole(first.leaves(), all("neu"), 2, &[]);
-    let held = |store: &Store| store.reader().held(&uelzen.id()).unwrap();
+    let first = uelzen.full_update(&[], all("alt"), 1, &[]);
+    let second = uelzen.full_update(first.leaves(), all("neu"), 2, &[]);
+    let stored = |store: &Store| store.reader().catalog(&uelzen.id()).unwrap();
     store.put(&first).unwrap();
-    let base = held(&store).base();
-    store.group().unwrap().put(&second, base).unwrap().unwrap();
-    assert_eq!(held(&store).leaves(), first.leaves());
-    store.put_on(&second, base).unwrap();
-    assert_eq!(held(&store).leaves(), second.leaves());
-    assert_eq!(assert_whole(store.reader(), &uelzen.id()), 2);
+    let base = stored(&store).base();
+    store.batch().unwrap().put(&second, base).unwrap().unwrap();
+    assert_eq!(stored(&store).leaves(), first.leaves());
+    store.put_with_base(&second, base).unwrap();
+    assert_eq!(stored(&store).leaves(), second.leaves());
+    assert_eq!(assert_consistent(store.reader(), &uelzen.id()), 2);
 }

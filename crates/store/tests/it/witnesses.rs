@@ -2,15 +2,15 @@
 
 use kreisnetz_catalog::{FrontierItem, VerifiedWitness, seen_root};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_store::WitnessKept;
+use kreisnetz_store::WitnessOutcome;
 use kreisnetz_testkit::{DAY, START};
 
-use crate::fixtures::{County, coesfeld, county, store_of};
+use crate::fixtures::{County, coesfeld, county, memory_store};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
 /// Returns a witness, signed by `by` on `day`, for Uelzen's head `seq`.
-fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
+fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,
         rank: (1, seq, Digest::of(&seq.to_be_bytes())).into(),
@@ -18,27 +18,27 @@ fn word(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     };
     let head =
         by.sign(|head| (head.issued, head.seen_root) = (START.plus(day * DAY), seen_root(&[item])));
-    VerifiedWitness::of(head, &[item], &UELZEN).unwrap()
+    VerifiedWitness::from_frontier(head, &[item], &UELZEN).unwrap()
 }
 
 #[test]
 fn prefers_newer_head_then_earlier_witness() {
     let coesfeld = coesfeld();
-    let mut store = store_of(&[&coesfeld]);
+    let mut store = memory_store(&[&coesfeld]);
     let steps = [
-        (word(&coesfeld, 2, 5), WitnessKept::New),
-        (word(&coesfeld, 2, 5), WitnessKept::Held),
-        (word(&coesfeld, 1, 3), WitnessKept::Held),
-        (word(&coesfeld, 2, 9), WitnessKept::Held),
-        (word(&coesfeld, 2, 4), WitnessKept::New),
-        (word(&coesfeld, 3, 9), WitnessKept::New),
+        (witness_by(&coesfeld, 2, 5), WitnessOutcome::Stored),
+        (witness_by(&coesfeld, 2, 5), WitnessOutcome::NotPreferred),
+        (witness_by(&coesfeld, 1, 3), WitnessOutcome::NotPreferred),
+        (witness_by(&coesfeld, 2, 9), WitnessOutcome::NotPreferred),
+        (witness_by(&coesfeld, 2, 4), WitnessOutcome::Stored),
+        (witness_by(&coesfeld, 3, 9), WitnessOutcome::Stored),
     ];
-    for (place, (witness, kept)) in steps.into_iter().enumerate() {
-        assert_eq!(store.keep_witness(&witness).unwrap(), kept, "step {place}");
+    for (index, (witness, kept)) in steps.into_iter().enumerate() {
+        assert_eq!(store.put_witness(&witness).unwrap(), kept, "step {index}");
     }
     assert_eq!(
         store.reader().witnesses(&UELZEN).unwrap(),
-        [word(&coesfeld, 3, 9).encode()]
+        [witness_by(&coesfeld, 3, 9).encode()]
     );
     assert_eq!(
         store.reader().witnesses(&coesfeld.id()).unwrap(),
@@ -48,10 +48,10 @@ fn prefers_newer_head_then_earlier_witness() {
 
 #[test]
 fn rejects_witness_with_unknown_identity() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     assert_eq!(
-        store.keep_witness(&word(&coesfeld(), 1, 1)).unwrap(),
-        WitnessKept::IdentityMissing
+        store.put_witness(&witness_by(&coesfeld(), 1, 1)).unwrap(),
+        WitnessOutcome::IdentityMissing
     );
     assert_eq!(
         store.reader().witnesses(&UELZEN).unwrap(),
@@ -61,32 +61,36 @@ fn rejects_witness_with_unknown_identity() {
 
 #[test]
 fn evicts_witness_of_oldest_head() {
-    let mut store = store_of(&[]);
+    let mut store = memory_store(&[]);
     let counties: Vec<County> = (0..514)
         .map(|number| county(10, "03360", &format!("Kreis {number}")))
         .collect();
     for (county, seq) in counties[..512].iter().zip(2..) {
         store.put_identity(county.identity()).unwrap();
         assert_eq!(
-            store.keep_witness(&word(county, seq, 1)).unwrap(),
-            WitnessKept::New
+            store.put_witness(&witness_by(county, seq, 1)).unwrap(),
+            WitnessOutcome::Stored
         );
     }
     for county in &counties[512..] {
         store.put_identity(county.identity()).unwrap();
     }
     assert_eq!(
-        store.keep_witness(&word(&counties[512], 1, 1)).unwrap(),
-        WitnessKept::Full
+        store
+            .put_witness(&witness_by(&counties[512], 1, 1))
+            .unwrap(),
+        WitnessOutcome::Full
     );
     assert_eq!(
-        store.keep_witness(&word(&counties[513], 600, 1)).unwrap(),
-        WitnessKept::New
+        store
+            .put_witness(&witness_by(&counties[513], 600, 1))
+            .unwrap(),
+        WitnessOutcome::Stored
     );
     let kept = store.reader().witnesses(&UELZEN).unwrap();
     assert_eq!(kept.len(), 512);
     assert!(
-        !kept.contains(&word(&counties[0], 2, 1).encode()),
-        "the oldest went"
+        !kept.contains(&witness_by(&counties[0], 2, 1).encode()),
+        "oldest witness should be evicted"
     );
 }

@@ -36,9 +36,9 @@ pub(super) struct FieldError {
 
 /// Submitted name-value pairs, with control characters removed. Controls are named after their
 /// draft path, such as `costs-0-eur` for `costs[0].eur`.
-pub(super) struct Answers(Vec<(String, String)>);
+pub(super) struct FormValues(Vec<(String, String)>);
 
-impl Answers {
+impl FormValues {
     /// Returns the initial values of a new form.
     pub(super) fn suggested(ui: &Ui<'_>) -> Self {
         let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
@@ -61,7 +61,7 @@ impl Answers {
     }
 
     pub(super) fn all(&self, name: &str) -> Vec<&str> {
-        let named = self.0.iter().filter(|(given, _)| given == name);
+        let named = self.0.iter().filter(|(key, _)| key == name);
         named.map(|(_, value)| value.as_str()).collect()
     }
 
@@ -83,7 +83,7 @@ impl Answers {
     fn filled_rows(&self) -> impl Iterator<Item = usize> {
         (0..self.cost_rows()).filter(|row| {
             let [what, euros] = ["what", "eur"].map(|part| self.one(&cost_control(*row, part)));
-            !what.is_empty() || !euros.chars().all(|sign| "0,.-€ ".contains(sign))
+            !what.is_empty() || !euros.chars().all(|c| "0,.-€ ".contains(c))
         })
     }
 
@@ -93,11 +93,11 @@ impl Answers {
 
     /// Builds a proposal from the submitted values and the fields derived from them.
     pub(super) fn proposal(&self, ui: &Ui<'_>, form: &Form, about: Option<&Entry>) -> Proposal {
-        let answered = form
+        let submitted = form
             .questions
             .iter()
             .filter_map(|question| Some((question.key, self.value(ui, question)?)));
-        let mut fields: Vec<_> = answered.collect();
+        let mut fields: Vec<_> = submitted.collect();
         let mut name = self.line("title");
         // County entries require German text, regardless of the author's UI language.
         let german = |key, args: &Args| json!(Language::German.text(key, args));
@@ -166,8 +166,8 @@ impl Answers {
             } else {
                 problems
                     .iter()
-                    .find(|problem| is_at(problem, path))
-                    .map(|problem| sentence(ui, problem))
+                    .find(|problem| is_within_path(problem, path))
+                    .map(|problem| problem_message(ui, problem))
             };
             errors.extend(text.map(|text| FieldError {
                 control,
@@ -221,13 +221,13 @@ pub(super) fn cost_control(row: usize, part: &str) -> String {
     format!("costs-{row}-{part}")
 }
 
-fn is_at(problem: &Problem, path: &str) -> bool {
+fn is_within_path(problem: &Problem, path: &str) -> bool {
     let rest = problem.key.as_ref().and_then(|key| key.strip_prefix(path));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
 /// Formats a problem, preferring a form-specific message over one that mentions TOML or keys.
-fn sentence(ui: &Ui<'_>, problem: &Problem) -> String {
+fn problem_message(ui: &Ui<'_>, problem: &Problem) -> String {
     let mut args = Args::default();
     for (name, value) in &problem.args {
         args.set(name, value);

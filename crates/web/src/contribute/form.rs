@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-use super::answers::{Answers, FieldError, cost_control};
+use super::answers::{FieldError, FormValues, cost_control};
 use super::questions::{CONTACT_PARTS, COST_PARTS, COST_ROWS_MAX, Form, Input, Question, tabs};
 use crate::links::Link;
 use crate::ui::Ui;
@@ -16,7 +16,7 @@ pub(super) struct Page<'a> {
     pub(super) user: &'a str,
     /// The entry that the proposal refers to.
     pub(super) about: Option<Link>,
-    pub(super) answers: &'a Answers,
+    pub(super) answers: &'a FormValues,
     pub(super) errors: &'a [FieldError],
     /// Why a valid form could not be saved.
     pub(super) alert: Option<String>,
@@ -46,8 +46,8 @@ impl Control {
     /// Returns the `aria-describedby` value: the ids of the hint and the error.
     fn described_by(&self) -> String {
         let notes = [("hint", &self.hint), ("error", &self.error)];
-        let shown = notes.iter().filter(|(_, text)| !text.is_empty());
-        shown
+        let present = notes.iter().filter(|(_, text)| !text.is_empty());
+        present
             .map(|(note, _)| format!("{}-{note}", self.name))
             .collect::<Vec<_>>()
             .join(" ")

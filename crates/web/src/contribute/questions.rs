@@ -20,7 +20,7 @@ pub(super) struct Question {
     /// The key in a draft, which is also the name of the control.
     pub(super) key: &'static str,
     /// Suffix of the message keys for its label and hint.
-    pub(super) wording: &'static str,
+    pub(super) message_key: &'static str,
     pub(super) input: Input,
     pub(super) is_required: bool,
 }
@@ -89,19 +89,19 @@ pub(super) const FORMS: [Form; 3] = [
     },
 ];
 
-const fn required(key: &'static str, wording: &'static str, input: Input) -> Question {
+const fn required(key: &'static str, message_key: &'static str, input: Input) -> Question {
     Question {
         key,
-        wording,
+        message_key,
         input,
         is_required: true,
     }
 }
 
-const fn optional(key: &'static str, wording: &'static str, input: Input) -> Question {
+const fn optional(key: &'static str, message_key: &'static str, input: Input) -> Question {
     Question {
         is_required: false,
-        ..required(key, wording, input)
+        ..required(key, message_key, input)
     }
 }
 
@@ -117,11 +117,11 @@ impl Form {
 
 impl Question {
     pub(super) fn label(&self, ui: &Ui<'_>) -> String {
-        ui.say(&format!("form-label-{}", self.wording))
+        ui.say(&format!("form-label-{}", self.message_key))
     }
 
     pub(super) fn hint(&self, ui: &Ui<'_>) -> String {
-        ui.say(&format!("form-hint-{}", self.wording))
+        ui.say(&format!("form-hint-{}", self.message_key))
     }
 }
 

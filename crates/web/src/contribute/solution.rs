@@ -31,7 +31,7 @@ pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     words.clone_into(&mut request.q);
     request.sort = words.is_empty().then(|| "adopters".to_owned());
     let hits = match ui.source.search(&request) {
-        Ok(answer) => answer.data.items,
+        Ok(response) => response.data.items,
         // Treat an invalid query as having no hits.
         Err(failure) if failure.http_status() < 500 => Vec::new(),
         Err(failure) => return Err(failure),
@@ -40,7 +40,7 @@ pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let solutions = entries
         .filter(|entry| is_reportable(ui, entry))
         .map(|entry| {
-            let href = ui.address(&ui.path, [("ref", entry.reference.as_str())]);
+            let href = ui.href(&ui.path, [("ref", entry.reference.as_str())]);
             (
                 Link::new(line(&entry.title), href).note(line(&entry.publisher.name)),
                 entry.lang,

@@ -2,11 +2,11 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, day_of};
+use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::entry::age_notes;
-use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{comparison, costs};
 
 use crate::exchange::Response;
@@ -17,7 +17,7 @@ use crate::ui::Ui;
 const COLUMNS_MAX: usize = 4;
 
 /// Rows omitted for solutions, because the headings, sources or cost ranges cover them.
-const REDUNDANT: [&str; 4] = ["five_years", "once", "year", "updated"];
+const REDUNDANT_ROWS: [&str; 4] = ["five_years", "once", "year", "updated"];
 
 /// Row groups for solutions. Unlisted rows go in the last group.
 const GROUPS: [(&str, &[&str]); 3] = [
@@ -63,12 +63,12 @@ struct Page<'a> {
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let (data, language) = (&compared(ui)?, ui.language);
+    let (data, language) = (&load_comparison(ui)?, ui.language);
     let are_solutions = data.items.iter().all(Entry::is_solution);
     let mut sorted = comparison::rows(language, data);
     sorted.retain(|row| !["title", "publisher"].contains(&row.key));
     if are_solutions {
-        sorted.retain(|row| !REDUNDANT.contains(&row.key));
+        sorted.retain(|row| !REDUNDANT_ROWS.contains(&row.key));
         sorted.sort_by_key(|row| position(row.key));
     }
     let (mut rows, mut common, mut last_group) = (Vec::new(), Vec::new(), None);
@@ -86,7 +86,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     }
     let mut headings = vec![ui.heading("web-compare-property")];
     headings.extend(data.items.iter().map(|item| {
-        let origin = joined(
+        let origin = join_nonempty(
             [
                 Some(line(&item.publisher.name)),
                 item.version.as_ref().map(line),
@@ -108,18 +108,18 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 .filter(|other| other.reference != item.reference);
             Link::new(
                 line(&item.title),
-                ui.address(
+                ui.href(
                     "/compare",
                     others.map(|other| ("ref", other.reference.as_str())),
                 ),
             )
         });
     let sources = data.items.iter().map(|item| {
-        ui.text("web-compare-source", &args!["ref" => &item.reference, "name" => &item.publisher.name, "day" => day_of(language, item.updated), "digest" => format!("{:.12}", item.digest)])
+        ui.text("web-compare-source", &args!["ref" => &item.reference, "name" => &item.publisher.name, "day" => utc_day(language, item.updated), "digest" => format!("{:.12}", item.digest)])
     });
     Response::html(&Page {
         ui,
-        names: joined(data.items.iter().map(|item| line(&item.title)), ", "),
+        names: join_nonempty(data.items.iter().map(|item| line(&item.title)), ", "),
         basis: are_solutions
             .then(|| ui.fill("web-compare-basis", costs::basis(language, data.population))),
         age_notes: age_notes(language, &data.items),
@@ -141,14 +141,14 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 }
 
 pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let sheet = sheet::comparison::sheet(&compared(ui)?, ui.language);
+    let sheet = sheet::comparison::sheet(&load_comparison(ui)?, ui.language);
     Ok(Response::csv(
         &ui.say("web-file-comparison"),
         sheet.csv(ui.language),
     ))
 }
 
-fn compared(ui: &Ui<'_>) -> Result<CompareData, Failure> {
+fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     let references = ui.all("ref");
     if references.len() > COLUMNS_MAX {
         return Err(Failure::new(ErrorCode::Usage));

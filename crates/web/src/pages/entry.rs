@@ -5,15 +5,15 @@ mod usage;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{args, day_of};
-use kreisnetz_api::{Answer, Freshness, InboxKind, ShowData};
+use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::{ApiResponse, Freshness, InboxKind, ShowData};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_present::wording::entry::age_warnings;
-use kreisnetz_present::wording::text::{capital, joined, line, quoted};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_present::wording::{self, findings, labels};
 
 use crate::exchange::Response;
-use crate::links::{Link, external_host, segments};
+use crate::links::{Link, encode_segments, external_host};
 use crate::rich_text::{self, Block};
 use crate::table::{Detail, Figure, Table};
 use crate::ui::{Ui, full_name};
@@ -63,13 +63,13 @@ impl Page<'_> {
     /// Returns a link to another page about this entry.
     fn about(&self, path: &str) -> String {
         self.ui
-            .address(path, [("ref", self.data.entry.reference.as_str())])
+            .href(path, [("ref", self.data.entry.reference.as_str())])
     }
 }
 
 pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
-    let answer = ui.show(reference)?;
-    let (data, language) = (&answer.data, ui.language);
+    let response = ui.show(reference)?;
+    let (data, language) = (&response.data, ui.language);
     let entry = &data.entry;
     let kicker = [
         Some(labels::kind(language, &entry.kind)),
@@ -85,8 +85,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         data,
-        notices: notices(ui, &answer),
-        kicker: joined(kicker, " · "),
+        notices: notices(ui, &response),
+        kicker: join_nonempty(kicker, " · "),
         publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
         meta: meta.into_iter().flatten().collect(),
         figures: usage::figures(ui, data),
@@ -99,7 +99,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files_summary: wording::entry::files(language, data).map(|fact| fact.text),
         files: files(ui, data),
         links: links(ui, data),
-        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => day_of(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
+        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => utc_day(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
         check_digits: id.check_digits().to_string(),
     })
 }
@@ -110,20 +110,20 @@ pub(crate) fn proof(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 fn proof_name(reference: &str) -> String {
-    format!("{}.proof", segments(reference).replace('/', "-"))
+    format!("{}.proof", encode_segments(reference).replace('/', "-"))
 }
 
-fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
-    let (data, entry) = (&answer.data, &answer.data.entry);
+fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
+    let (data, entry) = (&response.data, &response.data.entry);
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
     if entry.freshness == Freshness::Withdrawn {
         add("bad", ui.say("web-recalled"), None);
     }
     for text in age_warnings(ui.language, entry) {
-        add("warn", capital(&text), None);
+        add("warn", capitalize(&text), None);
     }
-    for warning in answer.warnings.iter().take(3) {
+    for warning in response.warnings.iter().take(3) {
         match (warning.slug.as_str(), &warning.place) {
             ("recalled", _) => {}
             ("mirror_superseded", Some(original)) => {
@@ -162,9 +162,9 @@ fn notices(ui: &Ui<'_>, answer: &Answer<ShowData>) -> Vec<Notice> {
 fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
     const CHARS_MAX: usize = 600;
     let reports = data.findings().into_iter().map(|note| Finding {
-        text: capital(&findings::finding(ui.language, note, CHARS_MAX)),
+        text: capitalize(&findings::finding(ui.language, note, CHARS_MAX)),
         source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
-        notes: findings::limits(ui.language, note, CHARS_MAX)
+        notes: findings::scope(ui.language, note, CHARS_MAX)
             .into_iter()
             .chain(findings::replies(ui.language, note))
             .collect(),
@@ -230,13 +230,13 @@ fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
 }
 
 fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
-    let described = data
+    let metadata = data
         .body
         .get("files")?
         .as_array()?
         .iter()
         .find(|file| file["path"] == path)?;
-    let (_, label) = wording::fields::translated(ui.language, &described["label"])?;
+    let (_, label) = wording::fields::best_translation(ui.language, &metadata["label"])?;
     Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
 }
 

@@ -19,7 +19,7 @@ struct Page<'a> {
 }
 
 pub(crate) fn status(failure: &Failure) -> u16 {
-    match failure.slug() {
+    match failure.code() {
         ErrorCode::Withdrawn => 410,
         ErrorCode::Blocked if failure.context().contains_key("ref") => 410,
         ErrorCode::Ambiguous | ErrorCode::NotAdmitted | ErrorCode::Blocked => 404,
@@ -33,7 +33,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     let context = |name| failure.context().get(name).map_or("", String::as_str);
     let case = match status(failure) {
         404 => "missing",
-        410 if failure.slug() == ErrorCode::Blocked => "blocked",
+        410 if failure.code() == ErrorCode::Blocked => "blocked",
         410 => "withdrawn",
         500.. => "failed",
         _ if ui.path.starts_with("/compare") => "compare",
@@ -45,7 +45,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     if status(failure) == 410 {
         text = format!("{}. {text}", failure.message(ui.language));
     }
-    let named = ui.all("ref");
+    let references = ui.all("ref");
     Response::html(&Page {
         ui,
         title: ui.say(&format!("web-error-title-{case}")),
@@ -54,7 +54,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
         suggestions: failure
             .suggestions()
             .iter()
-            .chain(&named)
+            .chain(&references)
             .filter_map(|reference| ui.entry_link(reference))
             .collect(),
     })

@@ -8,7 +8,7 @@ use kreisnetz_present::wording::text::line;
 
 use super::error;
 use crate::exchange::Response;
-use crate::links::{Link, segments};
+use crate::links::{Link, encode_segments};
 use crate::ui::Ui;
 
 #[derive(Template)]
@@ -32,7 +32,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     let (status, case) = match &list {
         Ok(list) if list.files.is_empty() => (404, "none"),
         Ok(_) => (200, "list"),
-        Err(failure) => match (failure.slug(), error::status(failure)) {
+        Err(failure) => match (failure.code(), error::status(failure)) {
             (ErrorCode::NoHolder | ErrorCode::FilesIncomplete, _) => (503, "unreachable"),
             (ErrorCode::NodeBusy, _) => (503, "slow"),
             (ErrorCode::Quota | ErrorCode::DiskFull, _) => (507, "space"),
@@ -70,7 +70,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
 pub(crate) fn link(ui: &Ui<'_>, reference: &str, file: &File) -> Link {
     let path = format!(
         "/entries/{reference}/files/{}",
-        segments(file.path.as_untrusted())
+        encode_segments(file.path.as_untrusted())
     );
     Link::new(line(&file.path), ui.to(&path)).note(size(ui.language, file.size_bytes))
 }

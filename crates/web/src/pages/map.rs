@@ -49,7 +49,7 @@ enum Role {
     Member,
 }
 
-struct Place {
+struct MapItem {
     publisher: Publisher,
     role: Role,
     fact: String,
@@ -63,7 +63,7 @@ struct View {
     topics: Vec<Link>,
     /// The entry whose adopters are shown.
     entry: Option<Link>,
-    places: Vec<Place>,
+    places: Vec<MapItem>,
 }
 
 impl Role {
@@ -94,7 +94,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .collect();
     let marked: BTreeSet<_> = drawn.iter().map(|(.., shape)| shape.ags).collect();
     let roles: BTreeSet<_> = drawn.iter().map(|(_, place, _)| place.role).collect();
-    let is_numbered = |place: &Place| {
+    let is_numbered = |place: &MapItem| {
         view.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
     };
     let rows = (1..).zip(&view.places).map(|(number, place)| {
@@ -149,9 +149,12 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         zoom: match view.geometry.land {
             "" => laender
                 .into_iter()
-                .map(|land| Link::new(labels::land(land), ui.with("land", land)))
+                .map(|land| Link::new(labels::land(land), ui.with_parameter("land", land)))
                 .collect(),
-            _ => vec![Link::new(ui.say("web-map-germany"), ui.with("land", ""))],
+            _ => vec![Link::new(
+                ui.say("web-map-germany"),
+                ui.with_parameter("land", ""),
+            )],
         },
     })
 }
@@ -176,7 +179,7 @@ impl View {
     fn new(ui: &Ui<'_>) -> Result<Self, Failure> {
         let land = ui
             .parameter("land")
-            .map_or(Ok(String::new()), |land| value_of("land", land))?;
+            .map_or(Ok(String::new()), |land| parse_facet_value("land", land))?;
         let show = ui
             .parameter("show")
             .unwrap_or(if ui.parameter("ref").is_some() {
@@ -187,7 +190,7 @@ impl View {
         let tab = |key, value| {
             Link::new(
                 ui.say(key),
-                ui.address("/map", [("show", value), ("land", land.as_str())]),
+                ui.href("/map", [("show", value), ("land", land.as_str())]),
             )
             .current(show == value)
         };
@@ -230,7 +233,10 @@ impl View {
             .facets
             .remove("publisher")
             .unwrap_or_default();
-        let counts: BTreeMap<_, _> = counts.into_iter().map(|of| (of.value, of.count)).collect();
+        let counts: BTreeMap<_, _> = counts
+            .into_iter()
+            .map(|facet_value| (facet_value.value, facet_value.count))
+            .collect();
         for member in ui.distinct_members() {
             let count = counts
                 .get(member.stable_slug())
@@ -243,13 +249,13 @@ impl View {
                     Role::Member
                 };
                 self.places
-                    .push(Place::new(ui, member, role, ui.number(count)));
+                    .push(MapItem::new(ui, member, role, ui.number(count)));
             }
         }
         Ok(())
     }
 
-    fn add_topic(&mut self, ui: &Ui<'_>, chosen: Option<&str>) -> Result<(), Failure> {
+    fn add_topic(&mut self, ui: &Ui<'_>, selected: Option<&str>) -> Result<(), Failure> {
         let topics = ui
             .source
             .search(&ui.search_request(0))?
@@ -257,46 +263,46 @@ impl View {
             .facets
             .remove("topic")
             .unwrap_or_default();
-        let Some(chosen) = chosen.or(topics.first().map(|topic| topic.value.as_str())) else {
+        let Some(selected) = selected.or(topics.first().map(|topic| topic.value.as_str())) else {
             return Ok(());
         };
-        let chosen = value_of("topic", chosen)?;
-        self.title = ui.fill("web-map-topic", labels::topic(ui.language, &chosen));
+        let selected = parse_facet_value("topic", selected)?;
+        self.title = ui.fill("web-map-topic", labels::topic(ui.language, &selected));
         self.topics = topics
             .iter()
             .map(|topic| {
                 Link::new(
                     labels::topic(ui.language, &topic.value),
-                    ui.with("ref", &topic.value),
+                    ui.with_parameter("ref", &topic.value),
                 )
-                .current(topic.value == chosen)
+                .current(topic.value == selected)
             })
             .collect();
-        self.add_members(ui, Some(&chosen))
+        self.add_members(ui, Some(&selected))
     }
 
     fn add_adopters(&mut self, ui: &Ui<'_>, reference: &str) -> Result<(), Failure> {
-        let shown = ui.show(reference)?.data;
-        self.title = ui.fill("web-map-who", &shown.entry.title);
+        let entry_data = ui.show(reference)?.data;
+        self.title = ui.fill("web-map-who", &entry_data.entry.title);
         self.tabs
             .push(Link::new(ui.say("web-adopters"), ui.same_at("/map")).current(true));
         self.entry = Some(Link::new(
-            line(&shown.entry.title),
-            ui.entry_href(&shown.entry.reference),
+            line(&entry_data.entry.title),
+            ui.entry_href(&entry_data.entry.reference),
         ));
-        self.places.push(Place::new(
+        self.places.push(MapItem::new(
             ui,
-            &shown.entry.publisher,
+            &entry_data.entry.publisher,
             Role::Provider,
             ui.say("web-map-provider"),
         ));
-        for adopter in shown.all_adopters() {
+        for adopter in entry_data.all_adopters() {
             let role = match adopter.stage.as_str() {
                 "operation" => Role::Running,
                 "ended" => Role::Ended,
                 _ => Role::Preparing,
             };
-            self.places.push(Place::new(
+            self.places.push(MapItem::new(
                 ui,
                 &adopter.publisher,
                 role,
@@ -308,7 +314,7 @@ impl View {
             .iter()
             .all(|place| place.publisher.id != ui.overview.own.id)
         {
-            self.places.push(Place::new(
+            self.places.push(MapItem::new(
                 ui,
                 &ui.overview.own,
                 Role::Own,
@@ -328,13 +334,13 @@ impl View {
     }
 }
 
-impl Place {
+impl MapItem {
     fn new(ui: &Ui<'_>, publisher: &Publisher, role: Role, fact: String) -> Self {
         Self {
             publisher: publisher.clone(),
             role,
             fact,
-            kilometres: kilometres(&ui.overview.own, publisher),
+            kilometres: distance_km(&ui.overview.own, publisher),
         }
     }
 
@@ -357,7 +363,7 @@ impl Place {
 }
 
 /// Returns the distance between the centres of two counties, rounded up to 10 km.
-pub(super) fn kilometres(one: &Publisher, other: &Publisher) -> Option<u64> {
+pub(super) fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
     let position = |publisher| {
         let (latitude, longitude) = county_of(publisher)?.position();
         Some((
@@ -371,8 +377,8 @@ pub(super) fn kilometres(one: &Publisher, other: &Publisher) -> Option<u64> {
     Some(((degrees * KILOMETRES_PER_DEGREE) as u64).next_multiple_of(10))
 }
 
-fn value_of(facet: &str, word: &str) -> Result<String, Failure> {
-    Facet::named(facet)
+fn parse_facet_value(facet: &str, word: &str) -> Result<String, Failure> {
+    Facet::by_name(facet)
         .and_then(|facet| facet.value(word))
         .ok_or(Failure::new(ErrorCode::NotFound))
 }

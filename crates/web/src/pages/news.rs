@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{args, day_of};
+use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{difference, labels, notices};
@@ -67,7 +67,7 @@ impl Message {
             day: match item.what {
                 // A block has no date.
                 InboxKind::Blocked => String::new(),
-                _ => day_of(ui.language, item.at),
+                _ => utc_day(ui.language, item.at),
             },
             label: ui.say(&format!("web-news-label-{what}")),
             is_recall: matches!(
@@ -130,9 +130,9 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
                 diff: true,
                 lang: ui.lang(),
             };
-            let shown = ui.source.show_brief(&request).ok()?.data;
-            let changes = shown.diff.iter().flatten().filter_map(|change| {
-                difference::change_text(&shown.entry.kind, change, ui.language)
+            let entry_data = ui.source.show_brief(&request).ok()?.data;
+            let changes = entry_data.diff.iter().flatten().filter_map(|change| {
+                difference::change_text(&entry_data.entry.kind, change, ui.language)
             });
             Some(vec![
                 Detail::new(ui.say("web-changes"), changes),

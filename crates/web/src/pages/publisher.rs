@@ -2,10 +2,10 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, day_of};
+use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{Admission, PublisherData, PublisherRequest, SearchRequest, ShowData};
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_present::wording::text::{capital, joined, line, listed};
+use kreisnetz_present::wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_present::wording::{heads, labels, related};
 
 use crate::exchange::Response;
@@ -15,7 +15,7 @@ use crate::teaser::Teaser;
 use crate::ui::{Ui, county_of, full_name};
 
 /// Maximum number of entries per list.
-const ROWS: u64 = 8;
+const ROWS_MAX: u64 = 8;
 
 #[derive(Template)]
 #[template(path = "publisher.html")]
@@ -53,7 +53,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     let profile = ui.profile(publisher);
     let by_use = SearchRequest {
         sort: Some("adopters".to_owned()),
-        ..ui.search_request(ROWS)
+        ..ui.search_request(ROWS_MAX)
     };
     let mut offered = ui
         .source
@@ -63,7 +63,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         })?
         .data;
     offered.items.retain(|hit| {
-        schema::named(&hit.entry.kind).is_none_or(|schema| schema.listing >= Listing::Publisher)
+        schema::by_name(&hit.entry.kind).is_none_or(|schema| schema.listing >= Listing::Publisher)
     });
     let adopted = ui
         .source
@@ -110,12 +110,15 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 
     Response::html(&Page {
         ui,
-        kicker: joined(
+        kicker: join_nonempty(
             [
                 publisher.land.as_deref().map(labels::land),
                 Some(labels::admission(language, publisher.admission)),
                 data.silent_since.map(|since| {
-                    ui.text("freshness-silent", &args!["day" => day_of(language, since)])
+                    ui.text(
+                        "freshness-silent",
+                        &args!["day" => utc_day(language, since)],
+                    )
                 }),
             ],
             " · ",
@@ -133,15 +136,15 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             ("web-county-offers", &offered),
             ("web-county-uses", &adopted),
         ]
-        .map(|(key, found)| {
+        .map(|(key, results)| {
             (
                 ui.fill(key, &publisher.name),
-                Teaser::list(ui, &found.items),
+                Teaser::list(ui, &results.items),
             )
         }),
         everything: Link::new(
             ui.fill("web-only-from", &publisher.name),
-            ui.address("/entries", [("publisher", publisher.slug.as_str())]),
+            ui.href("/entries", [("publisher", publisher.slug.as_str())]),
         ),
         details: details(ui, &data, profile.as_ref()),
         similar: profile
@@ -161,7 +164,7 @@ fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
 }
 
 fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<Detail> {
-    let vouchers = listed(
+    let vouchers = format_list(
         ui.language,
         data.path.vouchers.iter().map(|voucher| line(&voucher.name)),
         5,
@@ -199,16 +202,16 @@ fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
         let adopted = other
             .adopted
             .iter()
-            .take(ROWS as usize)
+            .take(ROWS_MAX as usize)
             .map(|reference| Some(ui.entry_link(reference)?.text));
-        let more = (other.adopted.len() > ROWS as usize).then(|| "…".to_owned());
+        let more = (other.adopted.len() > ROWS_MAX as usize).then(|| "…".to_owned());
         let cells = vec![
             ui.publisher_cell(&other.publisher)
                 .note(labels::land(other.publisher.land.as_ref()?)),
             Cell::new(ui.number(size.population)),
             Cell::new(ui.number(size.density.round() as u64)),
-            Cell::new(capital(&related::size(ui.language, size))),
-            Cell::new(joined(adopted.chain([more]), ", ")),
+            Cell::new(capitalize(&related::size(ui.language, size))),
+            Cell::new(join_nonempty(adopted.chain([more]), ", ")),
         ];
         Some(Row::new(cells, other.publisher.admission == Admission::Own))
     });

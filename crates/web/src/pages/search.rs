@@ -9,16 +9,16 @@ use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use crate::exchange::Response;
 use crate::links::Link;
 use crate::teaser::Teaser;
 use crate::ui::{Ui, full_name};
 
-const PAGE_HITS: u64 = 20;
+const PAGE_SIZE: u64 = 20;
 /// Maximum number of CSV rows, equal to the limit of a single search.
-const CSV_HITS: u64 = 1_000;
+const CSV_ROWS_MAX: u64 = 1_000;
 /// Maximum page number.
 const PAGES_MAX: u64 = 500;
 
@@ -46,9 +46,9 @@ struct Page<'a> {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let request = request(ui);
-    let answer = ui.source.search(&request)?;
-    let (data, words) = (&answer.data, request.q.as_str());
-    let mut notes: Vec<_> = answer
+    let response = ui.source.search(&request)?;
+    let (data, words) = (&response.data, request.q.as_str());
+    let mut notes: Vec<_> = response
         .warnings
         .iter()
         .map(|warning| warning.text(ui.language))
@@ -62,11 +62,11 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let orders = ["relevance", "adopters", "similar", "fresh"].map(|order| {
         Link::new(
             ui.say(&format!("web-order-{order}")),
-            ui.with("sort", order),
+            ui.with_parameter("sort", order),
         )
         .current(ui.parameter("sort").unwrap_or("relevance") == order)
     });
-    let (count, chosen) = (ui.fill("web-hits", data.total), facets::chosen(ui));
+    let (count, chosen) = (ui.fill("web-hits", data.total), facets::active_filters(ui));
     let title = [count.clone(), words.to_owned()]
         .into_iter()
         .chain(chosen.iter().map(|filter| filter.text.clone()))
@@ -74,18 +74,18 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         words,
-        title: joined(title, " – "),
+        title: join_nonempty(title, " – "),
         count,
         notes,
-        places: places(ui, words),
+        places: place_shortcuts(ui, words),
         tabs: tabs(ui, data),
         orders: orders.into(),
         chosen,
         hits: Teaser::list(ui, &data.items),
-        more: more(ui, data),
+        more: pagination_links(ui, data),
         csv: Link::new(
-            if data.total > CSV_HITS {
-                ui.fill("web-csv-first", CSV_HITS)
+            if data.total > CSV_ROWS_MAX {
+                ui.fill("web-csv-first", CSV_ROWS_MAX)
             } else {
                 ui.say("web-csv")
             },
@@ -95,15 +95,15 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         suggestions: data
             .suggestions
             .iter()
-            .map(|word| Link::new(line(word), ui.with("q", word.as_untrusted())))
+            .map(|word| Link::new(line(word), ui.with_parameter("q", word.as_untrusted())))
             .collect(),
-        request_href: ui.address("/contribute/request", [("title", words)]),
+        request_href: ui.href("/contribute/request", [("title", words)]),
     })
 }
 
 pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
     let request = SearchRequest {
-        limit: Some(CSV_HITS),
+        limit: Some(CSV_ROWS_MAX),
         offset: 0,
         ..request(ui)
     };
@@ -123,8 +123,8 @@ fn request(ui: &Ui<'_>) -> SearchRequest {
         q: ui.parameter("q").unwrap_or_default().to_owned(),
         all: ui.parameter("all").is_some(),
         sort: ui.parameter("sort").map(str::to_owned),
-        offset: (page_number(ui) - 1) * PAGE_HITS,
-        ..ui.search_request(PAGE_HITS)
+        offset: (page_number(ui) - 1) * PAGE_SIZE,
+        ..ui.search_request(PAGE_SIZE)
     };
     facets::apply_filters(ui, request)
 }
@@ -142,7 +142,7 @@ fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     // not sum to it, because services are collapsed into their solution.
     let total = chosen.map_or_else(|| ui.number(data.total), |_| String::new());
     let mut tabs = vec![
-        Link::new(ui.say("web-everything"), ui.with("kind", ""))
+        Link::new(ui.say("web-everything"), ui.with_parameter("kind", ""))
             .note(total)
             .current(chosen.is_none()),
     ];
@@ -153,11 +153,11 @@ fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
         .flatten()
         .filter(|kind| listed.contains(&kind.value))
     {
-        let label = schema::named(&kind.value).map_or_else(
+        let label = schema::by_name(&kind.value).map_or_else(
             || ui.say("web-kinds-other"),
-            |schema| schema.label(ui.language.tag()).many.to_owned(),
+            |schema| schema.label(ui.language.tag()).plural.to_owned(),
         );
-        let link = Link::new(label, ui.with("kind", &kind.value));
+        let link = Link::new(label, ui.with_parameter("kind", &kind.value));
         tabs.push(
             link.note(ui.number(kind.count))
                 .current(chosen == Some(&kind.value)),
@@ -166,26 +166,26 @@ fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     tabs
 }
 
-fn more(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let (page, last) = (
         page_number(ui),
-        data.total.div_ceil(PAGE_HITS).min(PAGES_MAX),
+        data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX),
     );
-    let to = |key, page: u64| Link::new(ui.say(key), ui.with("page", &page.to_string()));
+    let to = |key, page: u64| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
     let links = [
         (page > 1).then(|| to("web-previous", last.min(page - 1))),
         (page < last).then(|| to("web-next", page + 1)),
         (data.hidden_expired > 0).then(|| {
             Link::new(
                 ui.fill("web-search-expired", data.hidden_expired),
-                ui.with("all", "yes"),
+                ui.with_parameter("all", "yes"),
             )
         }),
     ];
     links.into_iter().flatten().collect()
 }
 
-fn places(ui: &Ui<'_>, words: &str) -> Vec<Link> {
+fn place_shortcuts(ui: &Ui<'_>, words: &str) -> Vec<Link> {
     let mut links = Vec::new();
     if words.is_empty() {
         return links;
@@ -200,13 +200,13 @@ fn places(ui: &Ui<'_>, words: &str) -> Vec<Link> {
         ));
         links.push(Link::new(
             ui.fill("web-only-from", &member.name),
-            ui.address("/entries", [("publisher", member.slug.as_str())]),
+            ui.href("/entries", [("publisher", member.slug.as_str())]),
         ));
-    } else if let Some(land) = Facet::named("land").and_then(|facet| facet.value(words)) {
+    } else if let Some(land) = Facet::by_name("land").and_then(|facet| facet.value(words)) {
         for (key, path) in [("web-search-map", "/map"), ("web-only-from", "/entries")] {
             links.push(Link::new(
                 ui.fill(key, labels::land(&land)),
-                ui.address(path, [("land", land.as_str())]),
+                ui.href(path, [("land", land.as_str())]),
             ));
         }
     }

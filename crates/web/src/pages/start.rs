@@ -32,14 +32,14 @@ struct Page<'a> {
 }
 
 /// Returns the first hits that are neither discontinued nor past the end of their maintenance.
-fn supported(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
+fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
     let mut hits = Vec::new();
     while hits.len() < ROWS && request.offset < HITS_MAX {
-        let found = ui.source.search(&request)?.data;
-        let is_supported = |hit: &SearchHit| notices::unsupported(ui.language, hit).is_none();
-        hits.extend(found.items.into_iter().filter(is_supported));
+        let results = ui.source.search(&request)?.data;
+        let is_supported = |hit: &SearchHit| notices::unsupported_badge(ui.language, hit).is_none();
+        hits.extend(results.items.into_iter().filter(is_supported));
         request.offset += ROWS as u64;
-        if request.offset >= found.total {
+        if request.offset >= results.total {
             break;
         }
     }
@@ -51,7 +51,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let facets = ui.source.search(&ui.search_request(0))?.data.facets;
     let topics = facets.get("topic").map_or(&[][..], Vec::as_slice);
     let list = |key, request: SearchRequest| {
-        Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported(ui, request)?)))
+        Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported_hits(ui, request)?)))
     };
     let kinds = schema::names(|schema| schema.listing == Listing::Start);
     let solutions = SearchRequest {
@@ -71,7 +71,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let examples = topics.iter().take(4).filter_map(|topic| {
         let label = labels::topic(ui.language, &topic.value);
         let word = label.rsplit(' ').next()?;
-        Some(Link::new(word, ui.address("/entries", [("q", word)])))
+        Some(Link::new(word, ui.href("/entries", [("q", word)])))
     });
     let germany = &MAPS[0];
     Response::html(&Page {
@@ -96,7 +96,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .map(|topic| {
                 Link::new(
                     labels::topic(ui.language, &topic.value),
-                    ui.address("/entries", [("topic", topic.value.as_str())]),
+                    ui.href("/entries", [("topic", topic.value.as_str())]),
                 )
                 .note(ui.number(topic.count))
             })

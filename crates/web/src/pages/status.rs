@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{ago, day_of};
+use kreisnetz_api::i18n::{ago, utc_day};
 use kreisnetz_api::{ForeignHeads, Level, StatusRequest};
 use kreisnetz_present::wording::heads;
 
@@ -29,7 +29,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .filter(|check| check.level != Level::Ok)
         .map(|check| check.id)
         .collect();
-    let compared = status.replica.reconciled_at.map_or_else(
+    let reconciled = status.replica.reconciled_at.map_or_else(
         || ui.say("web-status-never"),
         |at| ago(ui.language, at, ui.now),
     );
@@ -37,7 +37,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         (ui.number(status.members.admitted), "web-status-members"),
         (ui.number(status.peers.connected), "web-status-peers"),
         (ui.number(ui.overview.entries), "web-entries"),
-        (compared, "web-status-compared"),
+        (reconciled, "web-status-compared"),
     ];
     let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
         (true, _) => Some(ui.say("web-status-moved")),
@@ -61,7 +61,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             Detail::new(ui.say("web-status-network"), [status.network.name]),
             Detail::new(
                 ui.say("web-status-signed"),
-                status.catalog.issued.map(|at| day_of(ui.language, at)),
+                status.catalog.issued.map(|at| utc_day(ui.language, at)),
             ),
             Detail::new(ui.say("web-check-digits"), [status.keys.check_digits]),
             Detail::new(ui.say("web-status-version"), [status.version]),

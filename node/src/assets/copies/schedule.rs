@@ -29,17 +29,17 @@ const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 /// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
 /// Grace period before a reachable steward that lacks the files is replaced.
-const LACKING_GRACE: Duration = Duration::from_secs(15 * 60);
+const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 
 /// An asset's publisher and manifest digest.
 pub(super) type AssetKey = (PublisherId, Digest);
 pub(super) type Members = BTreeSet<PublisherId>;
 /// Whether each member that was reached passed its challenge.
-pub(super) type Results = BTreeMap<PublisherId, bool>;
+pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
 /// An asset that this node stores or is shortlisted for.
 #[derive(Clone, Debug)]
-pub(super) struct Watched {
+pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
     pub(super) is_own: bool,
     /// The members expected to hold the files.
@@ -53,7 +53,7 @@ pub(super) struct Watched {
 
 /// The challenges for one asset in a round.
 #[derive(Clone, Debug)]
-pub(super) struct Due {
+pub(super) struct DueAudit {
     pub(super) key: AssetKey,
     pub(super) members: Members,
     /// Whether the result replaces the stored audit instead of amending it.
@@ -62,8 +62,8 @@ pub(super) struct Due {
 
 #[derive(Debug, Default)]
 pub(super) struct Schedule {
-    assets: BTreeMap<AssetKey, Asset>,
-    peers: BTreeMap<PublisherId, Peer>,
+    assets: BTreeMap<AssetKey, AssetState>,
+    peers: BTreeMap<PublisherId, PeerState>,
     connected: Members,
     /// When the rate limit on renewals will have recovered completely.
     renewals_until: Option<Instant>,
@@ -71,7 +71,7 @@ pub(super) struct Schedule {
 }
 
 #[derive(Debug, Default)]
-struct Asset {
+struct AssetState {
     replicas: BTreeMap<PublisherId, Replica>,
     /// Whether a full audit has run since startup.
     is_audited: bool,
@@ -81,14 +81,14 @@ struct Asset {
 #[derive(Debug, Default)]
 struct Replica {
     is_confirmed: bool,
-    is_passed_over: bool,
-    lacking_since: Option<Instant>,
+    is_excluded: bool,
+    missing_since: Option<Instant>,
     backoff: Backoff,
 }
 
 /// A member that failed a challenge for any asset.
 #[derive(Debug)]
-struct Peer {
+struct PeerState {
     failed_at: Instant,
     unreachable_since: Option<Instant>,
     backoff: Backoff,
@@ -108,7 +108,7 @@ impl Backoff {
     }
 }
 
-impl Peer {
+impl PeerState {
     fn is_unreachable(&self) -> bool {
         self.unreachable_since.is_some()
     }
@@ -118,7 +118,7 @@ impl Peer {
             since.is_some_and(|since| self.failed_at >= since + grace)
         };
         exceeds(self.unreachable_since, UNREACHABLE_GRACE)
-            || exceeds(replica.lacking_since, LACKING_GRACE)
+            || exceeds(replica.missing_since, MISSING_FILES_GRACE)
     }
 }
 
@@ -126,16 +126,16 @@ impl Schedule {
     /// Sets the connected members. A new connection ends the back-off of an unreachable member.
     pub(super) fn set_connected(&mut self, connected: Members) {
         // Failures while this node was offline do not count.
-        let is_back = self.connected.is_empty() && !connected.is_empty();
+        let is_back_online = self.connected.is_empty() && !connected.is_empty();
         self.peers.retain(|id, peer| {
             let is_new = connected.contains(id) && !self.connected.contains(id);
-            !(peer.is_unreachable() && (is_back || is_new))
+            !(peer.is_unreachable() && (is_back_online || is_new))
         });
         self.connected = connected;
     }
 
     /// Returns the next round, and forgets all assets that are not in `watched`.
-    pub(super) fn plan(&mut self, watched: &[Watched], now: Instant) -> Vec<Due> {
+    pub(super) fn plan(&mut self, watched: &[WatchedAsset], now: Instant) -> Vec<DueAudit> {
         self.synchronize(watched);
         let renewals = self.renewals(watched, now);
         let mut candidates = Vec::new();
@@ -147,7 +147,7 @@ impl Schedule {
             } else {
                 self.unconfirmed(asset, now)
             };
-            let due = Due {
+            let due = DueAudit {
                 key: asset.key,
                 members,
                 is_full,
@@ -162,7 +162,7 @@ impl Schedule {
                 .retain(|id| !self.is_unreachable(id) || probed.insert(*id) || due.is_full);
             (due.is_full || !due.members.is_empty()).then_some(due)
         });
-        let round: Vec<Due> = round.take(ROUND_ASSETS_MAX).collect();
+        let round: Vec<DueAudit> = round.take(ROUND_ASSETS_MAX).collect();
         if round.iter().any(|due| renewals.contains(&due.key)) {
             self.renewals_until = Some(self.renewals_until.unwrap_or(now).max(now) + RENEW_PAUSE);
         }
@@ -170,7 +170,12 @@ impl Schedule {
     }
 
     /// Records the results of a round.
-    pub(super) fn record(&mut self, round: &[Due], results: &[Results], now: Instant) {
+    pub(super) fn record(
+        &mut self,
+        round: &[DueAudit],
+        results: &[ChallengeResults],
+        now: Instant,
+    ) {
         let [mut unreachable, mut reached, mut lacking, mut changed] =
             [(); 4].map(|()| Members::new());
         for (due, results) in round.iter().zip(results) {
@@ -188,10 +193,10 @@ impl Schedule {
                         };
                     }
                     Some(false) => {
-                        changed.extend(replica.lacking_since.is_none().then_some(*id));
+                        changed.extend(replica.missing_since.is_none().then_some(*id));
                         lacking.insert(*id);
                         replica.is_confirmed = false;
-                        replica.lacking_since.get_or_insert(now);
+                        replica.missing_since.get_or_insert(now);
                         replica.backoff.fail(now);
                     }
                     None if due.members.contains(id) => {
@@ -209,7 +214,7 @@ impl Schedule {
             peer.unreachable_since = None;
         }
         for id in unreachable.union(&lacking) {
-            let peer = self.peers.entry(*id).or_insert(Peer {
+            let peer = self.peers.entry(*id).or_insert(PeerState {
                 failed_at: now,
                 unreachable_since: None,
                 backoff: Backoff::default(),
@@ -233,8 +238,8 @@ impl Schedule {
     }
 
     /// Returns the members that have failed for longer than their grace period.
-    pub(super) fn passed_over(&self, key: &AssetKey) -> Members {
-        self.members(key, |replica| replica.is_passed_over)
+    pub(super) fn excluded(&self, key: &AssetKey) -> Members {
+        self.members(key, |replica| replica.is_excluded)
     }
 
     fn members(&self, key: &AssetKey, filter: impl Fn(&Replica) -> bool) -> Members {
@@ -244,13 +249,13 @@ impl Schedule {
     }
 
     fn is_unreachable(&self, id: &PublisherId) -> bool {
-        self.peers.get(id).is_some_and(Peer::is_unreachable)
+        self.peers.get(id).is_some_and(PeerState::is_unreachable)
     }
 
-    /// Tracks exactly the targets of the watched assets, and passes over those that keep failing.
-    fn synchronize(&mut self, watched: &[Watched]) {
+    /// Tracks exactly the targets of the watched assets, and excludes those that keep failing.
+    fn synchronize(&mut self, watched: &[WatchedAsset]) {
         let mut before = std::mem::take(&mut self.assets);
-        for Watched {
+        for WatchedAsset {
             key,
             targets,
             holders,
@@ -265,7 +270,7 @@ impl Schedule {
                     ..Replica::default()
                 });
                 let peer = self.peers.get(id).filter(|_| !self.connected.is_empty());
-                replica.is_passed_over |=
+                replica.is_excluded |=
                     !replica.is_confirmed && peer.is_some_and(|it| it.has_exceeded_grace(replica));
             }
             self.assets.insert(*key, asset);
@@ -273,15 +278,15 @@ impl Schedule {
     }
 
     /// Returns the assets to renew now, oldest audit first. A restart makes all audits due.
-    fn renewals(&self, watched: &[Watched], now: Instant) -> BTreeSet<AssetKey> {
+    fn renewals(&self, watched: &[WatchedAsset], now: Instant) -> BTreeSet<AssetKey> {
         if self.renewals_until > Some(now + RENEW_BURST * RENEW_PAUSE) {
             return BTreeSet::new();
         }
-        let is_due = |asset: &&Watched| {
+        let is_due = |asset: &&WatchedAsset| {
             let is_audited = self.assets[&asset.key].is_audited;
             (asset.age).is_some_and(|age| age > RENEW_SECONDS || !is_audited)
         };
-        let mut due: Vec<&Watched> = watched.iter().filter(is_due).collect();
+        let mut due: Vec<&WatchedAsset> = watched.iter().filter(is_due).collect();
         due.sort_by_key(|asset| Reverse(asset.age));
         let oldest = due.into_iter().take(ROUND_ASSETS_MAX);
         oldest.map(|asset| asset.key).collect()
@@ -289,9 +294,9 @@ impl Schedule {
 
     /// Returns all targets except unreachable ones in back-off. A new asset of our own skips no
     /// target, because its stewards may depend on the connection to fetch it.
-    fn all_reachable(&self, asset: &Watched, now: Instant) -> Members {
+    fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
-        let is_skipped = |peer: &Peer| peer.is_unreachable() && peer.backoff.until > Some(now);
+        let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
         let targets = asset.targets.iter().copied();
         targets
             .filter(|id| is_new || !self.peers.get(id).is_some_and(is_skipped))
@@ -299,13 +304,13 @@ impl Schedule {
     }
 
     /// Returns the unconfirmed targets that are due, and the lowest failure count among them.
-    fn unconfirmed(&mut self, asset: &Watched, now: Instant) -> (u32, Members) {
+    fn unconfirmed(&mut self, asset: &WatchedAsset, now: Instant) -> (u32, Members) {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))
             && holders.len() >= asset.targets.len().min(STEWARDS);
         let (mut failures, mut members) = (u32::MAX, Members::new());
         for (id, replica) in &self.assets[&asset.key].replicas {
-            let is_retry = replica.lacking_since.is_some() || self.is_unreachable(id);
+            let is_retry = replica.missing_since.is_some() || self.is_unreachable(id);
             if replica.is_confirmed || (is_retry && is_complete) {
                 continue;
             }
@@ -338,9 +343,9 @@ mod tests {
     /// An auditor in virtual time, whose assets all have the same three stewards.
     struct Auditor {
         schedule: Schedule,
-        watched: Vec<Watched>,
+        watched: Vec<WatchedAsset>,
         /// How each reachable member responds.
-        responses: Results,
+        responses: ChallengeResults,
         now: Instant,
     }
 
@@ -361,7 +366,7 @@ mod tests {
 
         fn publish(&mut self) -> AssetKey {
             let key = (GOOD, Digest::of(&self.watched.len().to_be_bytes()));
-            self.watched.push(Watched {
+            self.watched.push(WatchedAsset {
                 key,
                 is_own: true,
                 targets: [GOOD, LACKING, DEAD].into(),
@@ -377,12 +382,12 @@ mod tests {
             let (end, mut challenged) = (self.now + duration, Vec::<PublisherId>::new());
             while self.now < end {
                 let round = self.schedule.plan(&self.watched, self.now);
-                let respond = |due: &Due| {
+                let respond = |due: &DueAudit| {
                     let mut results = self.responses.clone();
                     results.retain(|id, _| due.members.contains(id));
                     results
                 };
-                let results: Vec<Results> = round.iter().map(respond).collect();
+                let results: Vec<ChallengeResults> = round.iter().map(respond).collect();
                 self.schedule.record(&round, &results, self.now);
                 for due in &round {
                     challenged.extend(&due.members);
@@ -471,15 +476,15 @@ mod tests {
         let key = auditor.publish();
         for (duration, expected) in [
             (UNREACHABLE_GRACE, vec![]),
-            (LACKING_GRACE - UNREACHABLE_GRACE, vec![DEAD]),
-            (LACKING_GRACE, vec![LACKING, DEAD]),
+            (MISSING_FILES_GRACE - UNREACHABLE_GRACE, vec![DEAD]),
+            (MISSING_FILES_GRACE, vec![LACKING, DEAD]),
         ] {
             auditor.run(duration);
-            assert_eq!(Vec::from_iter(auditor.schedule.passed_over(&key)), expected);
+            assert_eq!(Vec::from_iter(auditor.schedule.excluded(&key)), expected);
         }
         auditor.responses.extend([(LACKING, true), (DEAD, true)]);
         auditor.run(HOUR);
-        assert_eq!(auditor.schedule.passed_over(&key), Members::new());
+        assert_eq!(auditor.schedule.excluded(&key), Members::new());
         assert_eq!(auditor.schedule.retry_at(), None);
     }
 
@@ -492,6 +497,6 @@ mod tests {
         auditor.run(HOUR);
         auditor.schedule.set_connected([GOOD].into());
         auditor.run(UNREACHABLE_GRACE);
-        assert_eq!(auditor.schedule.passed_over(&key), Members::new());
+        assert_eq!(auditor.schedule.excluded(&key), Members::new());
     }
 }

@@ -17,23 +17,23 @@ const LINES_MAX: usize = 100;
 
 /// Appends log lines to a rotating file.
 #[derive(Debug)]
-pub(super) struct Recent {
+pub(super) struct RecentLog {
     path: PathBuf,
     file: Option<File>,
     bytes: u64,
 }
 
-impl Recent {
-    pub(super) fn of(home: &Home) -> Self {
+impl RecentLog {
+    pub(super) fn new(home: &Home) -> Self {
         let path = home.recent_log();
         let (file, bytes) = open(&path);
         Self { path, file, bytes }
     }
 
     /// Appends a line. Write errors are ignored, since the line also goes to stderr.
-    pub(super) fn add(&mut self, line: &str) {
+    pub(super) fn append(&mut self, line: &str) {
         if self.bytes > FILE_BYTES_MAX {
-            let _ = fs::rename(&self.path, before(&self.path));
+            let _ = fs::rename(&self.path, rotated_path(&self.path));
             (self.file, self.bytes) = open(&self.path);
         }
         if let Some(file) = &mut self.file {
@@ -54,7 +54,7 @@ fn open(path: &Path) -> (Option<File>, u64) {
     (file, bytes.map_or(0, |data| data.len()))
 }
 
-fn before(path: &Path) -> PathBuf {
+fn rotated_path(path: &Path) -> PathBuf {
     path.with_extension("before")
 }
 
@@ -62,7 +62,7 @@ fn before(path: &Path) -> PathBuf {
 pub(crate) fn last_lines(home: &Home) -> Vec<String> {
     let path = home.recent_log();
     let read = |path: &Path| read_text(path, READ_BYTES_MAX).unwrap_or_default();
-    let text = read(&before(&path)) + &read(&path);
+    let text = read(&rotated_path(&path)) + &read(&path);
     let lines: Vec<String> = text.lines().map(str::to_owned).collect();
     lines[lines.len().saturating_sub(LINES_MAX)..].to_vec()
 }

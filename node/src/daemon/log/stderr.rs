@@ -14,7 +14,7 @@ use rustix::fs::fstat;
 use tracing::{Level, Metadata};
 use tracing_subscriber::fmt::MakeWriter;
 
-use super::recent::Recent;
+use super::recent::RecentLog;
 use kreisnetz_home::config::LogAddresses;
 
 /// Set by systemd to the `device:inode` of the stream connected to the journal.
@@ -28,19 +28,19 @@ const COLOUR_END: &str = "\u{1b}[0m";
 pub(super) struct Stderr {
     addresses: Arc<Mutex<LogAddresses>>,
     has_priority: bool,
-    recent: Arc<Mutex<Recent>>,
+    recent: Arc<Mutex<RecentLog>>,
 }
 
 /// Writes one line.
 #[derive(Debug)]
-pub(super) struct Line {
+pub(super) struct LineWriter {
     addresses: LogAddresses,
     priority: Option<u8>,
-    recent: Arc<Mutex<Recent>>,
+    recent: Arc<Mutex<RecentLog>>,
 }
 
 impl Stderr {
-    pub(super) fn new(addresses: LogAddresses, has_priority: bool, recent: Recent) -> Self {
+    pub(super) fn new(addresses: LogAddresses, has_priority: bool, recent: RecentLog) -> Self {
         Self {
             addresses: Arc::new(Mutex::new(addresses)),
             has_priority,
@@ -58,10 +58,10 @@ impl Stderr {
 }
 
 impl MakeWriter<'_> for Stderr {
-    type Writer = Line;
+    type Writer = LineWriter;
 
-    fn make_writer(&self) -> Line {
-        Line {
+    fn make_writer(&self) -> LineWriter {
+        LineWriter {
             addresses: *self
                 .addresses
                 .lock()
@@ -71,32 +71,32 @@ impl MakeWriter<'_> for Stderr {
         }
     }
 
-    fn make_writer_for(&self, metadata: &Metadata<'_>) -> Line {
-        Line {
+    fn make_writer_for(&self, metadata: &Metadata<'_>) -> LineWriter {
+        LineWriter {
             priority: self.has_priority.then(|| priority(*metadata.level())),
             ..self.make_writer()
         }
     }
 }
 
-impl Line {
+impl LineWriter {
     /// Saves a line for diagnostic reports, which are shared with third parties.
-    fn keep(&self, text: &str) {
+    fn save(&self, text: &str) {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         if self.priority.is_some() {
             // Lines formatted for the journal have no timestamp, so add one.
-            recent.add(&format!("{} {text}", Moment::now()));
+            recent.append(&format!("{} {text}", Moment::now()));
         } else {
-            recent.add(text);
+            recent.append(text);
         }
     }
 }
 
-impl Write for Line {
+impl Write for LineWriter {
     /// Expects a complete line, which is what the `tracing_subscriber` formatters write.
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
         let text = String::from_utf8_lossy(line);
-        self.keep(&without_addresses(&text));
+        self.save(&without_addresses(&text));
         let text = mask_addresses(&text, self.addresses);
         let text = match self.priority {
             Some(priority) => Cow::Owned(with_priority(&text, priority)),
@@ -160,21 +160,22 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
     let (mut text, mut copied, mut at) = (String::new(), 0, 0);
     while let Some(found) = line.as_bytes()[at..].iter().position(is_part) {
-        let begin = at + found;
-        let (before, rest) = line.split_at(begin);
+        let start = at + found;
+        let (before, rest) = line.split_at(start);
         let length = rest.bytes().take_while(|byte| is_part(byte)).count();
         let (part, after) = rest.split_at(length);
         // In coloured output, a value directly follows the reset sequence.
-        let begins = before.ends_with(COLOUR_END) || !before.as_bytes().last().is_some_and(is_word);
-        if begins
+        let at_boundary =
+            before.ends_with(COLOUR_END) || !before.as_bytes().last().is_some_and(is_word);
+        if at_boundary
             && !after.as_bytes().first().is_some_and(is_word)
-            && let Some((address, length)) = address_in(part)
+            && let Some((address, length)) = parse_address(part)
         {
-            text += &line[copied..begin];
-            text += &cut(address, addresses);
-            copied = begin + length;
+            text += &line[copied..start];
+            text += &mask(address, addresses);
+            copied = start + length;
         }
-        at = begin + length;
+        at = start + length;
     }
     if copied == 0 {
         Cow::Borrowed(line)
@@ -185,14 +186,14 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
 
 /// Parses an IP address at the start of `text` and returns it with its length. A port or
 /// punctuation may follow.
-fn address_in(text: &str) -> Option<(IpAddr, usize)> {
-    let whole = text.trim_end_matches(['.', ':']);
+fn parse_address(text: &str) -> Option<(IpAddr, usize)> {
+    let trimmed = text.trim_end_matches(['.', ':']);
     let with_port = || {
-        let address = *whole.parse::<SocketAddrV4>().ok()?.ip();
-        Some((address.into(), whole.rfind(':')?))
+        let address = *trimmed.parse::<SocketAddrV4>().ok()?.ip();
+        Some((address.into(), trimmed.rfind(':')?))
     };
     // Some IPv6 addresses end with colons.
-    let found = [text, whole]
+    let found = [text, trimmed]
         .into_iter()
         .find_map(|text| Some((text.parse::<IpAddr>().ok()?, text.len())));
     found
@@ -200,7 +201,7 @@ fn address_in(text: &str) -> Option<(IpAddr, usize)> {
         .filter(|(address, _)| !address.is_unspecified())
 }
 
-fn cut(address: IpAddr, addresses: LogAddresses) -> String {
+fn mask(address: IpAddr, addresses: LogAddresses) -> String {
     match (addresses, address) {
         (LogAddresses::Full, address) => address.to_string(),
         (LogAddresses::None, _) => "(address)".to_owned(),
@@ -252,7 +253,7 @@ mod tests {
         for (line, short, none) in lines {
             assert_eq!(
                 [LogAddresses::Full, LogAddresses::Short, LogAddresses::None]
-                    .map(|how| mask_addresses(line, how)),
+                    .map(|mode| mask_addresses(line, mode)),
                 [line, short, none]
             );
         }

@@ -4,7 +4,7 @@ use axum::body::{Body, Bytes};
 use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::{HeaderMap, Uri, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
-use kreisnetz_api::Expected;
+use kreisnetz_api::ExpectedHead;
 use kreisnetz_api::endpoint::{self, Endpoint};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Digest;
@@ -97,7 +97,8 @@ impl Call {
         match key.to_str() {
             Ok(key) if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) => {
                 let condition = self.headers.get(header::IF_MATCH);
-                let condition = condition.map_or(&[][..], |value| value.as_bytes());
+                // A header cannot contain NUL, so an absent one differs from an empty one.
+                let condition = condition.map_or(&b"\0"[..], |value| value.as_bytes());
                 Ok(Some(Key {
                     header: key.to_owned(),
                     fingerprint: Digest::of_parts(&[condition, b"\n", &self.json]),
@@ -121,7 +122,7 @@ async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
 }
 
 /// Parses `If-Match: "<epoch>.<seq>"`, the equivalent of `--expect`.
-fn if_match(headers: &HeaderMap) -> Result<Option<Expected>, Failure> {
+fn if_match(headers: &HeaderMap) -> Result<Option<ExpectedHead>, Failure> {
     let Some(value) = headers.get(header::IF_MATCH) else {
         return Ok(None);
     };
@@ -159,7 +160,7 @@ mod tests {
         let call = with_if_match("\"7.2\"", r#"{"expect": 1}"#);
         assert_eq!(
             call.parse::<WithdrawRequest>().unwrap().expect,
-            Some(Expected::Position { epoch: 7, seq: 2 })
+            Some(ExpectedHead::Position { epoch: 7, seq: 2 })
         );
         let invalid = with_if_match("\"x.2\"", "{}");
         assert!(invalid.parse::<WithdrawRequest>().is_err());
@@ -170,6 +171,6 @@ mod tests {
     async fn limits_body() {
         assert_eq!(read_body("1234".into(), 4).await.unwrap(), "1234");
         let failure = read_body("12345".into(), 4).await.unwrap_err();
-        assert_eq!(failure.slug(), ErrorCode::TooLarge);
+        assert_eq!(failure.code(), ErrorCode::TooLarge);
     }
 }

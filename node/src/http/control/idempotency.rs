@@ -113,7 +113,7 @@ mod tests {
         post(&cache, "key", "first").await;
         let request = async { Ok(Reply::default()) };
         let reply = cache.get_or_run("/", key_of("key", "other"), request).await;
-        assert_eq!(reply.unwrap_err().slug(), ErrorCode::Usage);
+        assert_eq!(reply.unwrap_err().code(), ErrorCode::Usage);
     }
 
     #[tokio::test]

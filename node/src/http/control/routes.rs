@@ -15,8 +15,8 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::call::{Call, Serve};
 use super::idempotency::ResponseCache;
-use crate::http::holding;
 use crate::http::reply::{self, IntoReply, Reply};
+use crate::http::with_permit;
 use crate::service::{Handler, Node};
 
 impl<Q: Query<Response: IntoReply>> Serve<kind::Query> for Q {
@@ -118,7 +118,7 @@ impl Socket {
             return busy;
         };
         let result = self.serve(endpoint, request).await;
-        holding(result.into_reply(), permits)
+        with_permit(result.into_reply(), permits)
     }
 
     fn acquire(
@@ -157,7 +157,7 @@ async fn read_only_openapi(call: Call) -> Result<Reply, Failure> {
 }
 
 async fn unknown_route(method: Method, uri: Uri) -> Reply {
-    reply::failed(
+    reply::error(
         &Failure::new(ErrorCode::NotFound)
             .detail("route")
             .with("route", format!("{method} {}", uri.path())),

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::failure::Failure;
 
-use crate::http::socket::{GROUP_MODE, KeptSocket, open};
-use kreisnetz_home::config::Loaded;
+use crate::http::socket::{GROUP_MODE, SocketListener, open};
+use kreisnetz_home::config::LoadedConfig;
 
 /// Mode of the full-access socket: owner only.
 const CONTROL_MODE: u32 = 0o600;
@@ -11,9 +11,9 @@ const CONTROL_MODE: u32 = 0o600;
 /// The sockets of the control API, ready to accept connections.
 #[derive(Debug)]
 pub(crate) struct Sockets {
-    pub(super) read: KeptSocket,
-    pub(super) control: KeptSocket,
-    pub(super) group: Option<KeptSocket>,
+    pub(super) read: SocketListener,
+    pub(super) control: SocketListener,
+    pub(super) group: Option<SocketListener>,
 }
 
 impl Sockets {
@@ -23,10 +23,10 @@ impl Sockets {
     ///
     /// `config_invalid` if a path is too long, `address_in_use` if another process is listening,
     /// `permission_denied` or `internal` if a socket cannot be created.
-    pub(crate) async fn open(loaded: &Loaded) -> Result<Self, Failure> {
+    pub(crate) async fn open(loaded: &LoadedConfig) -> Result<Self, Failure> {
         let group = match loaded.group_socket() {
-            Some(path) => KeptSocket::open(path, GROUP_MODE).await.map_err(|(path, error)| {
-                tracing::info!(path = %path.display(), %error, "the node's group has no socket; systemd makes its folder");
+            Some(path) => SocketListener::open(path, GROUP_MODE).await.map_err(|(path, error)| {
+                tracing::info!(path = %path.display(), %error, "not opening the group socket; its directory is normally created by systemd");
             }),
             None => Err(()),
         };

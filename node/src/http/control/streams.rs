@@ -51,7 +51,7 @@ impl Serve<Stream> for ExportRequest {
 
 impl Serve<Stream> for ImportRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        let (sender, receiver) = chunks::queue();
+        let (sender, receiver) = chunks::channel();
         let import = node.import(call.parse()?, ChunkReader::new(receiver));
         let (result, ()) = tokio::join!(import, forward_bundle(call.stream, sender));
         Ok(result?.into_reply())

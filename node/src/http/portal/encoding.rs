@@ -21,7 +21,7 @@ const COMPRESSED_BYTES_MIN: usize = 256;
 pub(super) struct Gzipped(Bytes);
 
 impl Gzipped {
-    pub(super) fn of(bytes: &[u8]) -> io::Result<Self> {
+    pub(super) fn compress(bytes: &[u8]) -> io::Result<Self> {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
         encoder.write_all(bytes)?;
         Ok(Self(encoder.finish()?.into()))
@@ -31,19 +31,20 @@ impl Gzipped {
 /// Middleware that adds an `ETag` and compresses the body. Skips streams, and error responses,
 /// which may still be rewritten.
 pub(super) async fn encode(request: Request, next: Next) -> Reply {
-    let asked = request.headers().clone();
-    let answer = next.run(request).await;
-    if answer.body().size_hint().exact().is_none() || answer.extensions().get::<Failure>().is_some()
+    let request_headers = request.headers().clone();
+    let response = next.run(request).await;
+    if response.body().size_hint().exact().is_none()
+        || response.extensions().get::<Failure>().is_some()
     {
-        return answer;
+        return response;
     }
-    encoded(&asked, answer)
+    encode_response(&request_headers, response)
         .await
-        .unwrap_or_else(|failure| reply::failed(&failure))
+        .unwrap_or_else(|failure| reply::error(&failure))
 }
 
-async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
-    let (mut head, body) = answer.into_parts();
+async fn encode_response(request_headers: &HeaderMap, response: Reply) -> Result<Reply, Failure> {
+    let (mut head, body) = response.into_parts();
     // No limit needed: we produced the body and it is already in memory.
     let mut body = to_bytes(body, usize::MAX)
         .await
@@ -56,18 +57,18 @@ async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
         let tag = format!("\"{:.32}\"", Digest::of(&body).to_string());
         let weak = HeaderValue::try_from(format!("W/{tag}")).map_err(Failure::internal)?;
         head.headers.insert(header::ETAG, weak);
-        if items(asked, header::IF_NONE_MATCH)
-            .any(|held| held == "*" || held.trim_start_matches("W/") == tag)
+        if header_items(request_headers, header::IF_NONE_MATCH)
+            .any(|candidate| candidate == "*" || candidate.trim_start_matches("W/") == tag)
         {
             head.status = StatusCode::NOT_MODIFIED;
             return Ok(Reply::from_parts(head, Body::empty()));
         }
     }
-    if body.len() >= COMPRESSED_BYTES_MIN && accepts_gzip(asked) {
+    if body.len() >= COMPRESSED_BYTES_MIN && accepts_gzip(request_headers) {
         let plain = body.clone();
         let Gzipped(compressed) = match head.extensions.remove() {
             Some(compressed) => compressed,
-            None => tokio::task::spawn_blocking(move || Gzipped::of(&plain))
+            None => tokio::task::spawn_blocking(move || Gzipped::compress(&plain))
                 .await
                 .map_err(Failure::internal)?
                 .map_err(Failure::internal)?,
@@ -82,8 +83,8 @@ async fn encoded(asked: &HeaderMap, answer: Reply) -> Result<Reply, Failure> {
 }
 
 /// Whether `Accept-Encoding` lists gzip with a non-zero weight (RFC 9110, 12.5.3).
-fn accepts_gzip(asked: &HeaderMap) -> bool {
-    items(asked, header::ACCEPT_ENCODING).any(|item| {
+fn accepts_gzip(request_headers: &HeaderMap) -> bool {
+    header_items(request_headers, header::ACCEPT_ENCODING).any(|item| {
         let (coding, weight) = item.split_once(';').unwrap_or((item, "q=1"));
         let weight = weight
             .split_once('=')
@@ -92,7 +93,7 @@ fn accepts_gzip(asked: &HeaderMap) -> bool {
     })
 }
 
-fn items(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
+fn header_items(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
     headers
         .get_all(name)
         .into_iter()

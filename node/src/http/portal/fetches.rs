@@ -16,7 +16,7 @@ use crate::service::Node;
 const FETCHES_MAX: usize = 2;
 /// Timeout applied separately to the manifest and the file, so that the total stays below the usual
 /// web server timeout of one minute. Partial data is kept, and the next request resumes from it.
-const FETCH_WITHIN: Duration = Duration::from_secs(25);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
 /// Maximum total size of assets fetched for portal users per day. An asset counts with its full
 /// size, as it does for storage quotas.
 const DAILY_BYTES_MAX: u64 = 1024 * 1024 * 1024;
@@ -25,7 +25,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// Fetch limits shared by all listeners.
 #[derive(Debug)]
 pub(crate) struct Fetches {
-    places: Semaphore,
+    permits: Semaphore,
     /// Time of the first request and size of each asset, by manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
 }
@@ -33,7 +33,7 @@ pub(crate) struct Fetches {
 impl Default for Fetches {
     fn default() -> Self {
         Self {
-            places: Semaphore::new(FETCHES_MAX),
+            permits: Semaphore::new(FETCHES_MAX),
             recent: Mutex::default(),
         }
     }
@@ -69,7 +69,7 @@ impl Fetches {
             .manifest
             .filter(|_| is_listed)
             .ok_or(ErrorCode::NotFound)?;
-        if !self.admit(manifest, list.total_bytes, Instant::now()) {
+        if !self.try_charge(manifest, list.total_bytes, Instant::now()) {
             return Err(ErrorCode::Quota.into());
         }
         let request = FetchRequest {
@@ -82,18 +82,18 @@ impl Fetches {
 
     async fn run(&self, node: &Node, request: FetchRequest) -> Result<FetchData, Failure> {
         let fetch = async {
-            let _place = self.places.acquire().await.map_err(Failure::internal)?;
+            let _permit = self.permits.acquire().await.map_err(Failure::internal)?;
             Ok(node.fetch(request, watch::Sender::default()).await?.data)
         };
-        timeout(FETCH_WITHIN, fetch)
+        timeout(FETCH_TIMEOUT, fetch)
             .await
             .map_err(|_| ErrorCode::NodeBusy)?
     }
 
     /// Charges an asset against the daily limit. Returns `false` if it does not fit.
-    fn admit(&self, manifest: String, bytes: u64, now: Instant) -> bool {
+    fn try_charge(&self, manifest: String, bytes: u64, now: Instant) -> bool {
         let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
-        recent.retain(|_, (asked, _)| now.duration_since(*asked) < DAY);
+        recent.retain(|_, (requested_at, _)| now.duration_since(*requested_at) < DAY);
         let used: u64 = recent.values().map(|(_, bytes)| bytes).sum();
         let fits = recent.contains_key(&manifest) || used.saturating_add(bytes) <= DAILY_BYTES_MAX;
         if fits {
@@ -110,10 +110,11 @@ mod tests {
     #[test]
     fn asset_counts_once_per_day() {
         let (fetches, now) = (Fetches::default(), Instant::now());
-        let admit = |name: &str, at| fetches.admit(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);
-        assert!(admit("kuubu", now));
-        assert!(admit("kuubu", now));
-        assert!(!admit("rufbus", now + DAY / 2));
-        assert!(admit("rufbus", now + DAY));
+        let try_charge =
+            |name: &str, at| fetches.try_charge(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);
+        assert!(try_charge("kuubu", now));
+        assert!(try_charge("kuubu", now));
+        assert!(!try_charge("rufbus", now + DAY / 2));
+        assert!(try_charge("rufbus", now + DAY));
     }
 }

@@ -9,7 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
 use kreisnetz_web::Request;
 
-use super::{Owned, Shared, pages};
+use super::{Shared, SharedState, pages};
 use crate::http::download;
 use crate::http::reply::Reply;
 
@@ -18,13 +18,13 @@ pub(super) const DOWNLOADS_MAX: usize = 32;
 
 /// `GET /entries/{county}/{slug}/files`.
 pub(super) async fn list(
-    State(shared): Owned,
+    State(shared): SharedState,
     Path((county, slug)): Path<(String, String)>,
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
     let list = match shared.staff_downloads.try_acquire() {
-        Ok(_place) => {
+        Ok(_permit) => {
             shared
                 .fetches
                 .list(&shared.node, &format!("{county}/{slug}"))
@@ -37,7 +37,7 @@ pub(super) async fn list(
 
 /// `GET /entries/{county}/{slug}/files/{path}`.
 pub(super) async fn file(
-    State(shared): Owned,
+    State(shared): SharedState,
     Path((county, slug, path)): Path<(String, String, String)>,
     uri: Uri,
     headers: HeaderMap,
@@ -54,7 +54,7 @@ async fn attachment(
     path: &str,
     headers: &HeaderMap,
 ) -> Result<Reply, Failure> {
-    let place = Arc::clone(&shared.staff_downloads)
+    let permit = Arc::clone(&shared.staff_downloads)
         .try_acquire_owned()
         .map_err(|_| ErrorCode::NodeBusy)?;
     let node = &shared.node;
@@ -66,7 +66,7 @@ async fn attachment(
         })
     };
     let (file, size) = match open().await {
-        Err(failure) if failure.slug() == ErrorCode::FilesIncomplete => {
+        Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
             shared.fetches.file(node, reference, path).await?;
             open().await?
         }
@@ -75,13 +75,13 @@ async fn attachment(
     // Bidi control characters could disguise the file extension. RFC 8187 does not allow a bare
     // `@`.
     let name = terminal::line(path.rsplit('/').next().unwrap_or(path));
-    let saved = format!(
+    let disposition = format!(
         "attachment; filename*=UTF-8''{}",
         encode_path(&name).replace('@', "%40")
     );
     Ok((
-        [(header::CONTENT_DISPOSITION, saved)],
-        download::reply(file, size, headers, place),
+        [(header::CONTENT_DISPOSITION, disposition)],
+        download::reply(file, size, headers, permit),
     )
         .into_response())
 }

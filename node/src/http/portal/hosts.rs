@@ -26,38 +26,38 @@ impl Hosts {
     /// Whether `host` is an accepted name. The port is ignored, since it differs behind a reverse
     /// proxy.
     #[must_use]
-    pub fn knows(&self, host: &str) -> bool {
+    pub fn accepts(&self, host: &str) -> bool {
         let name = without_port(host).to_ascii_lowercase();
         matches!(name.as_str(), "localhost" | "127.0.0.1" | "[::1]") || self.0.contains(&name)
     }
 
     /// Whether `host` is one of the configured names.
-    pub(super) fn lists(&self, host: &str) -> bool {
+    pub(super) fn is_configured(&self, host: &str) -> bool {
         self.0.contains(&without_port(host).to_ascii_lowercase())
     }
 
     /// Whether `host` is an accepted name or any IP address. Addresses are safe because DNS
     /// rebinding requires a name.
     #[must_use]
-    pub fn knows_or_is_address(&self, host: &str) -> bool {
+    pub fn accepts_name_or_ip(&self, host: &str) -> bool {
         let name = without_port(host);
         let address = name
             .strip_prefix('[')
             .and_then(|name| name.strip_suffix(']'))
             .unwrap_or(name);
-        self.knows(host) || address.parse::<IpAddr>().is_ok()
+        self.accepts(host) || address.parse::<IpAddr>().is_ok()
     }
 }
 
 /// Returns a 421 Misdirected Request response.
 pub(crate) fn misdirected(host: &str) -> Reply {
-    let mut refused = reply::failed(
+    let mut response = reply::error(
         &Failure::new(ErrorCode::NotFound)
             .detail("host")
             .with("host", host),
     );
-    *refused.status_mut() = StatusCode::MISDIRECTED_REQUEST;
-    refused
+    *response.status_mut() = StatusCode::MISDIRECTED_REQUEST;
+    response
 }
 
 fn without_port(host: &str) -> &str {
@@ -88,7 +88,7 @@ mod tests {
             "[::1]:8480",
             "daten.kreis-coesfeld.example:443",
         ] {
-            assert!(hosts.knows(known), "{known}");
+            assert!(hosts.accepts(known), "{known}");
         }
         for foreign in [
             "",
@@ -98,7 +98,7 @@ mod tests {
             ":8480",
             "[::2]",
         ] {
-            assert!(!hosts.knows(foreign), "{foreign}");
+            assert!(!hosts.accepts(foreign), "{foreign}");
         }
         for address in [
             "10.0.0.7:8481",
@@ -107,7 +107,7 @@ mod tests {
             "localhost",
             "daten.kreis-coesfeld.example",
         ] {
-            assert!(hosts.knows_or_is_address(address), "{address}");
+            assert!(hosts.accepts_name_or_ip(address), "{address}");
         }
         for name in [
             "",
@@ -115,7 +115,7 @@ mod tests {
             "10.0.0.7.evil.example",
             "[evil.example]",
         ] {
-            assert!(!hosts.knows_or_is_address(name), "{name}");
+            assert!(!hosts.accepts_name_or_ip(name), "{name}");
         }
     }
 }

@@ -20,10 +20,10 @@ use crate::http::reply::Reply;
 /// web traffic cannot starve the command line.
 const RENDERING_MAX: usize = 4;
 /// Maximum time to wait for a render slot.
-const TURN_WITHIN: Duration = Duration::from_secs(20);
+const SLOT_TIMEOUT: Duration = Duration::from_secs(20);
 
 pub(super) struct Pages {
-    turns: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     /// Cache of compressed static files, by path.
     compressed: Mutex<BTreeMap<String, Option<Gzipped>>>,
 }
@@ -31,7 +31,7 @@ pub(super) struct Pages {
 impl Pages {
     pub(super) fn new() -> Self {
         Self {
-            turns: Arc::new(Semaphore::new(RENDERING_MAX)),
+            permits: Arc::new(Semaphore::new(RENDERING_MAX)),
             compressed: Mutex::default(),
         }
     }
@@ -44,7 +44,7 @@ impl Pages {
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .entry(path.to_owned())
-            .or_insert_with(|| Gzipped::of(asset.bytes).ok())
+            .or_insert_with(|| Gzipped::compress(asset.bytes).ok())
             .clone();
         let headers = [
             (header::CONTENT_TYPE, asset.content_type),
@@ -58,16 +58,17 @@ impl Pages {
         &self,
         page: impl Future<Output = Result<Response, Failure>> + Send + 'static,
     ) -> Reply {
-        let Ok(turn) = timeout(TURN_WITHIN, Arc::clone(&self.turns).acquire_owned()).await else {
+        let Ok(permit) = timeout(SLOT_TIMEOUT, Arc::clone(&self.permits).acquire_owned()).await
+        else {
             return unavailable(&ErrorCode::NodeBusy.into());
         };
         // Rendering continues if the client disconnects, so hold the permit in a separate task.
         let page = tokio::spawn(async move {
-            let _turn = turn;
+            let _permit = permit;
             page.await
         });
         match page.await.map_err(Failure::internal).flatten() {
-            Ok(page) => answer(page),
+            Ok(page) => to_reply(page),
             Err(failure) => unavailable(&failure),
         }
     }
@@ -84,26 +85,26 @@ pub(super) fn request(uri: &Uri, headers: &HeaderMap) -> Request {
     }
 }
 
-pub(super) fn answer(page: Response) -> Reply {
+pub(super) fn to_reply(page: Response) -> Reply {
     let status = StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let headers = [
         ("content-type", page.content_type),
         ("vary", "Accept-Language"),
         ("x-robots-tag", "noindex, nofollow"),
     ];
-    let saved = page.file_name.map(|name| {
+    let disposition = page.file_name.map(|name| {
         [(
             header::CONTENT_DISPOSITION,
             format!("attachment; filename=\"{name}\""),
         )]
     });
-    (status, headers, saved, page.body).into_response()
+    (status, headers, disposition, page.body).into_response()
 }
 
 /// Plain-text fallback for when even the error page cannot be rendered. The cause may contain file
 /// names, so it is only logged.
 fn unavailable(failure: &Failure) -> Reply {
-    tracing::warn!(event = "page_failed", %failure, "a page could not be made");
+    tracing::warn!(event = "page_failed", %failure, "failed to render a page");
     let text = Language::ALL.map(|language| {
         format!(
             "{}. {}\n",

@@ -14,7 +14,7 @@ use axum::response::{IntoResponse, Redirect};
 use axum::serve::Listener;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::terminal;
-use kreisnetz_web::{FormRequest, Outcome, Refusal};
+use kreisnetz_web::{FormRequest, Outcome, Rejection};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
@@ -24,9 +24,9 @@ use crate::service::Node;
 
 const CONNECTIONS_MAX: usize = 16;
 const BODY_BYTES_MAX: usize = 64 * 1024;
-const BODY_WITHIN: Duration = Duration::from_secs(10);
+const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 const USER_BYTES_MAX: usize = 256;
-const FORM: &str = "application/x-www-form-urlencoded";
+const FORM_MEDIA_TYPE: &str = "application/x-www-form-urlencoded";
 /// The other pages use `no-referrer`, which would make browsers send `Origin: null` with a POST
 /// (Fetch Standard).
 const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
@@ -46,7 +46,7 @@ pub(crate) async fn serve(
 }
 
 async fn handle(State((node, hosts)): State<(Node, Hosts)>, request: Request) -> Reply {
-    let mut reply = answer(&node, &hosts, request).await;
+    let mut reply = respond(&node, &hosts, request).await;
     let allow =
         (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
     for (name, value) in kreisnetz_web::HEADERS
@@ -61,13 +61,13 @@ async fn handle(State((node, hosts)): State<(Node, Hosts)>, request: Request) ->
     reply
 }
 
-async fn answer(node: &Node, hosts: &Hosts, request: Request) -> Reply {
-    let host = single(request.headers(), "host").unwrap_or_default();
-    if !hosts.knows(host) {
+async fn respond(node: &Node, hosts: &Hosts, request: Request) -> Reply {
+    let host = single_header(request.headers(), "host").unwrap_or_default();
+    if !hosts.accepts(host) {
         return misdirected(host);
     }
     let page = pages::request(request.uri(), request.headers());
-    let form_request = admit(hosts, request).await.inspect_err(|reason| {
+    let form_request = validate(hosts, request).await.inspect_err(|reason| {
         tracing::info!(
             event = "proposal_refused",
             ?reason,
@@ -80,27 +80,27 @@ async fn answer(node: &Node, hosts: &Hosts, request: Request) -> Reply {
         return reply::with_type(StatusCode::OK, asset.content_type, asset.bytes.to_vec());
     }
     match node.contribute(page, form_request).await {
-        Ok(Outcome::Page(page)) => pages::answer(page),
+        Ok(Outcome::Page(page)) => pages::to_reply(page),
         Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
-        Err(failure) => reply::failed(&failure),
+        Err(failure) => reply::error(&failure),
     }
 }
 
-async fn admit(hosts: &Hosts, request: Request) -> Result<FormRequest, Refusal> {
-    let user = user(request.headers()).ok_or(Refusal::Login)?.to_owned();
+async fn validate(hosts: &Hosts, request: Request) -> Result<FormRequest, Rejection> {
+    let user = user(request.headers()).ok_or(Rejection::Login)?.to_owned();
     let form = match *request.method() {
         Method::GET | Method::HEAD => None,
         Method::POST => {
-            require_own_site(hosts, request.headers())?;
+            require_same_origin(hosts, request.headers())?;
             Some(read_form(request).await?)
         }
-        _ => return Err(Refusal::Method),
+        _ => return Err(Rejection::Method),
     };
     Ok(FormRequest { user, form })
 }
 
 fn user(headers: &HeaderMap) -> Option<&str> {
-    single(headers, "remote-user")
+    single_header(headers, "remote-user")
         .map(str::trim)
         .filter(|user| {
             // Proxies join repeated headers with commas, and Apache renders an unset variable as
@@ -112,11 +112,11 @@ fn user(headers: &HeaderMap) -> Option<&str> {
         })
 }
 
-fn require_own_site(hosts: &Hosts, headers: &HeaderMap) -> Result<(), Refusal> {
-    let host = single(headers, "host")
-        .filter(|host| hosts.lists(host))
-        .ok_or(Refusal::Host)?;
-    let origin = single(headers, "origin").ok_or(Refusal::Origin)?;
+fn require_same_origin(hosts: &Hosts, headers: &HeaderMap) -> Result<(), Rejection> {
+    let host = single_header(headers, "host")
+        .filter(|host| hosts.is_configured(host))
+        .ok_or(Rejection::Host)?;
+    let origin = single_header(headers, "origin").ok_or(Rejection::Origin)?;
     let is_ours =
         [("https://", ":443"), ("http://", ":80")]
             .iter()
@@ -131,29 +131,29 @@ fn require_own_site(hosts: &Hosts, headers: &HeaderMap) -> Result<(), Refusal> {
         .all(|site| site == "same-origin");
     (is_ours && is_same_origin)
         .then_some(())
-        .ok_or(Refusal::Origin)
+        .ok_or(Rejection::Origin)
 }
 
-async fn read_form(request: Request) -> Result<Vec<u8>, Refusal> {
+async fn read_form(request: Request) -> Result<Vec<u8>, Rejection> {
     let media_type =
-        single(request.headers(), "content-type").and_then(|value| value.split(';').next());
-    if !media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(FORM)) {
-        return Err(Refusal::Body);
+        single_header(request.headers(), "content-type").and_then(|value| value.split(';').next());
+    if !media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(FORM_MEDIA_TYPE)) {
+        return Err(Rejection::Body);
     }
     match timeout(
-        BODY_WITHIN,
+        BODY_TIMEOUT,
         Limited::new(request.into_body(), BODY_BYTES_MAX).collect(),
     )
     .await
     {
         Ok(Ok(body)) => Ok(body.to_bytes().into()),
-        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(Refusal::Size),
-        _ => Err(Refusal::Body),
+        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(Rejection::Size),
+        _ => Err(Rejection::Body),
     }
 }
 
 /// Returns the value of a header that occurs exactly once and is UTF-8.
-fn single<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+fn single_header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let mut values = headers.get_all(name).iter();
     let value = values.next().filter(|_| values.next().is_none())?;
     str::from_utf8(value.as_bytes()).ok()

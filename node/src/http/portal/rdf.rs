@@ -12,7 +12,7 @@ use kreisnetz_api::{CatalogueRequest, FileRequest, ProofRequest};
 use kreisnetz_entries::Slug;
 use kreisnetz_interop::dcat::{Format, Profile};
 
-use super::Owned;
+use super::SharedState;
 use crate::http::download;
 use crate::http::reply::{self, IntoReply};
 use crate::service::Handler;
@@ -28,30 +28,30 @@ const PROOF: &str = "proof";
 /// The extension selects the format. A URL without one identifies the catalog itself and uses
 /// content negotiation.
 pub(super) async fn catalogue(
-    State(shared): Owned,
+    State(shared): SharedState,
     Path(document): Path<String>,
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    let (name, ending) = parted(&document);
-    let (Some(profile), Some(format)) = (profile(name), format(ending, &headers)) else {
-        return reply::failed(&unknown(&document));
+    let (name, extension) = split_extension(&document);
+    let (Some(profile), Some(format)) = (profile(name), format(extension, &headers)) else {
+        return reply::error(&not_found(&document));
     };
-    let answer = async {
-        let after = Some(after(uri.query())?);
+    let result = async {
+        let after = Some(parse_cursor(uri.query())?);
         shared
             .node
             .query(CatalogueRequest {
                 after,
-                ..of_self(profile, format)
+                ..own_catalog_request(profile, format)
             })
             .await
     };
-    let answer = answer.await;
+    let result = result.await;
     if let Ok(Rdf {
         left_out: files @ 1..,
         ..
-    }) = answer
+    }) = result
     {
         tracing::warn!(
             event = "dcat_incomplete",
@@ -59,49 +59,49 @@ pub(super) async fn catalogue(
             "the DCAT catalog omits files and their datasets; set export_url in drafts/node.toml and publish"
         );
     }
-    written(answer, format)
+    rdf_response(result, format)
 }
 
 /// Serves one entry at the URL by which other catalogs refer to it. The format is selected by the
 /// extension, or else by `Accept`.
 pub(super) async fn entry(
-    State(shared): Owned,
+    State(shared): SharedState,
     Path(document): Path<String>,
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    if let Err(failure) = page::none(uri.query()) {
-        return reply::failed(&failure);
+    if let Err(failure) = page::reject_parameters(uri.query()) {
+        return reply::error(&failure);
     }
-    let (slug, ending) = parted(&document);
-    if ending == Some(PROOF) {
+    let (slug, extension) = split_extension(&document);
+    if extension == Some(PROOF) {
         let reference = slug.to_owned();
         return ProofRequest { reference }
             .handle(&shared.node)
             .await
             .into_reply();
     }
-    let Some(format) = format(ending, &headers) else {
-        return reply::failed(&unknown(&document));
+    let Some(format) = format(extension, &headers) else {
+        return reply::error(&not_found(&document));
     };
     let request = CatalogueRequest {
         slug: Some(slug.to_owned()),
-        ..of_self(Profile::Full, format)
+        ..own_catalog_request(Profile::Full, format)
     };
-    written(shared.node.query(request).await, format)
+    rdf_response(shared.node.query(request).await, format)
 }
 
 /// Serves an asset file at the download URL given in its RDF record. Supports `Range: bytes=N-`.
 pub(super) async fn file(
-    State(shared): Owned,
+    State(shared): SharedState,
     Path((slug, path)): Path<(String, String)>,
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    if let Err(failure) = page::none(uri.query()) {
-        return reply::failed(&failure);
+    if let Err(failure) = page::reject_parameters(uri.query()) {
+        return reply::error(&failure);
     }
-    let Ok(place) = Arc::clone(&shared.downloads).try_acquire_owned() else {
+    let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
         return reply::busy();
     };
     let request = FileRequest {
@@ -110,12 +110,12 @@ pub(super) async fn file(
         path,
     };
     match shared.node.open_file(request).await {
-        Ok((file, size)) => download::reply(file, size, &headers, place),
-        Err(failure) => reply::failed(&failure),
+        Ok((file, size)) => download::reply(file, size, &headers, permit),
+        Err(failure) => reply::error(&failure),
     }
 }
 
-fn of_self(profile: Profile, format: Format) -> CatalogueRequest {
+fn own_catalog_request(profile: Profile, format: Format) -> CatalogueRequest {
     CatalogueRequest {
         profile: Some(profile.name().to_owned()),
         format: Some(format.name().to_owned()),
@@ -124,7 +124,7 @@ fn of_self(profile: Profile, format: Format) -> CatalogueRequest {
     }
 }
 
-fn written(rdf: Result<Rdf, Failure>, format: Format) -> Response {
+fn rdf_response(rdf: Result<Rdf, Failure>, format: Format) -> Response {
     match rdf {
         // CKAN chooses its parser by media type alone.
         Ok(rdf) => (
@@ -132,11 +132,11 @@ fn written(rdf: Result<Rdf, Failure>, format: Format) -> Response {
             reply::with_type(StatusCode::OK, format.media_type(), rdf.bytes),
         )
             .into_response(),
-        Err(failure) => reply::failed(&failure),
+        Err(failure) => reply::error(&failure),
     }
 }
 
-fn unknown(document: &str) -> Failure {
+fn not_found(document: &str) -> Failure {
     Failure::new(ErrorCode::NotFound)
         .detail("route")
         .with("route", format!("GET /dcat/{document}"))
@@ -145,53 +145,55 @@ fn unknown(document: &str) -> Failure {
 fn profile(document: &str) -> Option<Profile> {
     Profile::ALL
         .into_iter()
-        .find(|profile| profile.document() == Some(document))
+        .find(|profile| profile.file_stem() == Some(document))
 }
 
 /// Splits a document name into stem and extension.
-fn parted(document: &str) -> (&str, Option<&str>) {
+fn split_extension(document: &str) -> (&str, Option<&str>) {
     document
         .split_once('.')
-        .map_or((document, None), |(name, ending)| (name, Some(ending)))
+        .map_or((document, None), |(name, extension)| {
+            (name, Some(extension))
+        })
 }
 
 /// Selects the format by extension, or by `Accept` if there is none. Returns `None` for an unknown
 /// extension.
-fn format(ending: Option<&str>, headers: &HeaderMap) -> Option<Format> {
-    let Some(ending) = ending else {
-        return Some(taken(headers));
+fn format(extension: Option<&str>, headers: &HeaderMap) -> Option<Format> {
+    let Some(extension) = extension else {
+        return Some(negotiate_format(headers));
     };
     Format::ALL
         .into_iter()
-        .find(|format| format.ending() == ending)
+        .find(|format| format.extension() == extension)
 }
 
 /// Returns the first supported format in `Accept`, defaulting to Turtle. Weights are ignored, since
 /// all formats carry the same data.
-fn taken(headers: &HeaderMap) -> Format {
+fn negotiate_format(headers: &HeaderMap) -> Format {
     let accepts = headers
         .get(header::ACCEPT)
         .and_then(|accept| accept.to_str().ok())
         .unwrap_or_default();
-    let mut named = accepts.split(',').filter_map(|range| {
+    let mut supported = accepts.split(',').filter_map(|range| {
         let kind = range.split(';').next().unwrap_or_default().trim();
         Format::ALL
             .into_iter()
             .find(|format| format.media_type() == kind)
     });
-    named.next().unwrap_or_default()
+    supported.next().unwrap_or_default()
 }
 
 /// Parses the pagination cursor `after`, a slug that is empty for the first page. Any other
 /// parameter is an error.
-fn after(query: Option<&str>) -> Result<String, Failure> {
+fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in page::parameters(query) {
         if name != "after" {
-            return Err(page::unknown(&name, "after"));
+            return Err(page::unknown_parameter(&name, "after"));
         }
         if !value.is_empty() && value.parse::<Slug>().is_err() {
-            return Err(page::wrong("after", &value, "a-z 0-9 -"));
+            return Err(page::invalid_value("after", &value, "a-z 0-9 -"));
         }
         after = value.into_owned();
     }
@@ -207,7 +209,7 @@ mod tests {
 
     #[test]
     fn document_name_selects_profile_and_format() {
-        let format = |ending| format(Some(ending), &HeaderMap::new());
+        let format = |extension| format(Some(extension), &HeaderMap::new());
         assert_eq!(
             (profile("catalog"), format("ttl")),
             (Some(Profile::De3), Some(Format::Turtle))
@@ -232,7 +234,7 @@ mod tests {
         ] {
             let headers =
                 HeaderMap::from_iter([(header::ACCEPT, HeaderValue::from_static(accept))]);
-            assert_eq!(taken(&headers), format, "{accept}");
+            assert_eq!(negotiate_format(&headers), format, "{accept}");
         }
     }
 
@@ -240,14 +242,14 @@ mod tests {
     fn parses_page_cursor() {
         assert_eq!(
             (
-                after(None).unwrap().as_str(),
-                after(Some("after=")).unwrap().as_str()
+                parse_cursor(None).unwrap().as_str(),
+                parse_cursor(Some("after=")).unwrap().as_str()
             ),
             ("", "")
         );
-        assert_eq!(after(Some("after=rufbus")).unwrap(), "rufbus");
-        for wrong in ["after=%20", "after=../x", "page=2"] {
-            assert!(after(Some(wrong)).is_err(), "{wrong}");
+        assert_eq!(parse_cursor(Some("after=rufbus")).unwrap(), "rufbus");
+        for invalid in ["after=%20", "after=../x", "page=2"] {
+            assert!(parse_cursor(Some(invalid)).is_err(), "{invalid}");
         }
     }
 }

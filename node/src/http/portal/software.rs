@@ -12,7 +12,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use serde::Serialize;
 
-use super::Owned;
+use super::SharedState;
 use crate::http::reply;
 use kreisnetz_query::{PageRequest, QueryView, page};
 
@@ -29,34 +29,38 @@ struct Problem {
     status: Option<u16>,
 }
 
-pub(super) async fn list(State(shared): Owned, uri: Uri) -> Response {
-    let read = move |catalogs: &QueryView| catalogs.software(&PageRequest::of(uri.query())?);
+pub(super) async fn list(State(shared): SharedState, uri: Uri) -> Response {
+    let read = move |catalogs: &QueryView| catalogs.software(&PageRequest::parse(uri.query())?);
     reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn one(State(shared): Owned, Path(id): Path<String>, uri: Uri) -> Response {
+pub(super) async fn get(State(shared): SharedState, Path(id): Path<String>, uri: Uri) -> Response {
     let read = move |catalogs: &QueryView| {
-        page::none(uri.query())?;
-        catalogs.one_software(&id)?.ok_or_else(|| not_found(&id))
+        page::reject_parameters(uri.query())?;
+        catalogs.software_by_id(&id)?.ok_or_else(|| not_found(&id))
     };
     reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn publishers(State(shared): Owned, uri: Uri) -> Response {
+pub(super) async fn publishers(State(shared): SharedState, uri: Uri) -> Response {
     let read = move |catalogs: &QueryView| {
-        let request = PageRequest::of(uri.query())?;
+        let request = PageRequest::parse(uri.query())?;
         if request.url.is_some() {
             let known = "all, from, page[after], page[before], page[size], to";
-            return Err(page::unknown("url", known));
+            return Err(page::unknown_parameter("url", known));
         }
         catalogs.software_publishers(&request)
     };
     reply::json(shared.node.read(read).await)
 }
 
-pub(super) async fn publisher(State(shared): Owned, Path(id): Path<String>, uri: Uri) -> Response {
+pub(super) async fn publisher(
+    State(shared): SharedState,
+    Path(id): Path<String>,
+    uri: Uri,
+) -> Response {
     let read = move |catalogs: &QueryView| {
-        page::none(uri.query())?;
+        page::reject_parameters(uri.query())?;
         catalogs
             .software_publisher(&id)?
             .ok_or_else(|| not_found(&id))
@@ -70,14 +74,14 @@ fn not_found(id: &str) -> Failure {
 
 /// Rewrites an error response in the format of the Developers Italia API: invalid parameters yield
 /// 422, and the body omits `status` for server errors.
-pub(super) fn problem(mut answer: Response) -> Response {
-    let Some(failure) = answer.extensions_mut().remove::<Failure>() else {
-        return answer;
+pub(super) fn to_problem_details(mut response: Response) -> Response {
+    let Some(failure) = response.extensions_mut().remove::<Failure>() else {
+        return response;
     };
-    if answer.status() == StatusCode::BAD_REQUEST {
-        *answer.status_mut() = StatusCode::UNPROCESSABLE_ENTITY;
+    if response.status() == StatusCode::BAD_REQUEST {
+        *response.status_mut() = StatusCode::UNPROCESSABLE_ENTITY;
     }
-    let said = |failure: &Failure, limit: usize| {
+    let message = |failure: &Failure, limit: usize| {
         failure
             .message(Language::English)
             .chars()
@@ -85,18 +89,18 @@ pub(super) fn problem(mut answer: Response) -> Response {
             .collect()
     };
     let problem = Problem {
-        title: said(&Failure::new(failure.slug()), TITLE_MAX),
-        detail: said(&failure, DETAIL_MAX),
-        status: answer
+        title: message(&Failure::new(failure.code()), TITLE_MAX),
+        detail: message(&failure, DETAIL_MAX),
+        status: response
             .status()
             .is_client_error()
-            .then(|| answer.status().as_u16()),
+            .then(|| response.status().as_u16()),
     };
-    answer.headers_mut().remove(header::CONTENT_LENGTH);
-    *answer.body_mut() = Body::from(serde_json::to_vec(&problem).unwrap_or_default());
-    answer.headers_mut().insert(
+    response.headers_mut().remove(header::CONTENT_LENGTH);
+    *response.body_mut() = Body::from(serde_json::to_vec(&problem).unwrap_or_default());
+    response.headers_mut().insert(
         header::CONTENT_TYPE,
         HeaderValue::from_static("application/problem+json"),
     );
-    answer
+    response
 }

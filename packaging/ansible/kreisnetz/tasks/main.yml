@@ -22,6 +22,6 @@
     mode: "0644"
   notify: Restart kreisnetz
 
-- name: Check the settings before the node meets them
+- name: Check the settings before the node loads them
   ansible.builtin.command: kreisnetz config check
   changed_when: false

@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::Path;
 
 /// Size of the write buffer, in bytes.
-const PIECE: usize = 1024 * 1024;
+const RESERVE_STEP: usize = 1024 * 1024;
 /// Maximum number of files per directory.
 const PER_FOLDER: usize = 100;
 
@@ -29,11 +29,11 @@ pub(crate) fn write(folder: &Path, bytes: u64, files: usize) -> anyhow::Result<(
 fn write_file(path: &Path, number: u64, bytes: u64) -> anyhow::Result<()> {
     let mut file = fs::File::create(path)?;
     let mut state = number << 40;
-    let mut piece = Vec::with_capacity(PIECE + 8);
+    let mut piece = Vec::with_capacity(RESERVE_STEP + 8);
     let mut left = bytes;
     while left > 0 {
         piece.clear();
-        let size = usize::try_from(left).unwrap_or(PIECE).min(PIECE);
+        let size = usize::try_from(left).unwrap_or(RESERVE_STEP).min(RESERVE_STEP);
         while piece.len() < size {
             // SplitMix64 (Steele, Lea and Flood 2014).
             state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);

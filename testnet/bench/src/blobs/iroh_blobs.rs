@@ -12,11 +12,11 @@ use iroh::protocol::Router;
 use iroh::{Endpoint, RelayMode};
 use iroh_blobs::format::collection::Collection;
 use iroh_blobs::store::fs::FsStore;
-use iroh_blobs::ticket::BlobTicket;
+use iroh_blobs::negotiate::BlobTicket;
 use iroh_blobs::{BlobFormat, BlobsProtocol};
 use tokio::runtime::Runtime;
 
-use super::{Carried, Room, watched};
+use super::{Carried, DiskSpace, watched};
 use crate::beside::PROGRAM;
 
 /// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
@@ -42,7 +42,7 @@ pub(crate) struct Take {
 }
 
 /// Spawns a sender and a receiver and measures the transfer.
-pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
+pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried> {
     let folder = &room.folder;
     let mut giving = Side::start(
         "give",

@@ -8,7 +8,7 @@ use anyhow::{Context, ensure};
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_identity::Identity;
 
-use super::{Carried, Room, watched};
+use super::{Carried, DiskSpace, watched};
 use crate::node::{Node, answer};
 
 /// Draft of the asset that references the files.
@@ -30,16 +30,16 @@ const REFERENCE: &str = "uelzen/kuubu";
 
 /// Moves `content` into the first node's drafts, publishes the asset, and measures its adoption by
 /// the second node.
-pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
+pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried> {
     let mut nodes = found(&room.folder)?;
     for node in &mut nodes {
         node.start()?;
     }
     for node in &nodes {
-        node.ask_until(&["status"], |data| {
+        node.poll_until(&["status"], |data| {
             matches!(data["state"].as_str(), Some("ready" | "degraded"))
         })?;
-        node.ask_until(&["status"], |data| {
+        node.poll_until(&["status"], |data| {
             data["peers"]["connected"].as_u64() >= Some(1)
         })?;
     }
@@ -48,7 +48,7 @@ pub(super) fn carry(room: &Room, content: &Path) -> anyhow::Result<Carried> {
     fs::rename(content, uelzen.home.join("drafts/kuubu/daten"))?;
     fs::write(uelzen.home.join("drafts/kuubu.toml"), DRAFT)?;
     uelzen.call(&["publish", "--yes", "--no-input"])?;
-    coesfeld.ask_until(&["show", REFERENCE], |_| true)?;
+    coesfeld.poll_until(&["show", REFERENCE], |_| true)?;
     let processes = [uelzen.id()?, coesfeld.id()?];
     let (carried, bytes) = watched(processes, room, || {
         let adopted = coesfeld.call(&["adopt", REFERENCE, "--yes", "--no-input"])?;

@@ -237,7 +237,7 @@ fn now() -> u64 {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_catalog::{Conflict, HeadRefused, parse_head, verify_head};
+    use kreisnetz_catalog::{Conflict, HeadVerifyError, parse_head, verify_head};
     use kreisnetz_identity::{DelegationError, Identity, NetworkId};
 
     use super::*;
@@ -265,10 +265,10 @@ mod tests {
         let impostor = Publisher::impersonating(NETWORK, publisher.id, "impostor");
         assert_eq!(
             error(&impostor.head(1, None, Summary::empty())),
-            HeadRefused::Delegation(DelegationError::Signatures)
+            HeadVerifyError::Delegation(DelegationError::Signatures)
         );
         let forged = forged_head(&NETWORK, &publisher.id, &publisher.delegation, 1);
-        assert_eq!(error(&forged), HeadRefused::Signature);
+        assert_eq!(error(&forged), HeadVerifyError::Signature);
     }
 
     #[test]

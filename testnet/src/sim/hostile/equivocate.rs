@@ -126,7 +126,7 @@ impl Adversary for Equivocator {
         }
         let since = since
             .filter(|since| since.seq < held.head.seq)
-            .map_or(Since::Nothing, |since| Since::Held(since.seq));
+            .map_or(Since::Start, |since| Since::Seq(since.seq));
         let respond = context.catalog_cache.serve(held, since);
         Some(Reply::at_once(
             respond.frames.iter().map(|frame| frame.to_vec()).collect(),

@@ -92,7 +92,7 @@ impl Forger {
             return Vec::new();
         };
         if attack == Attack::ClaimEpoch {
-            let mut claim = FrontierItem::of(&base.head);
+            let mut claim = FrontierItem::from_head(&base.head);
             claim.rank.epoch = u64::MAX;
             self.claimed.insert(key.publisher(), claim);
             return Vec::new();
@@ -110,7 +110,7 @@ impl Forger {
             context.check.insert(&forged.head);
             heads.push(forged.head.bytes().to_vec());
             self.claimed
-                .insert(key.publisher(), FrontierItem::of(&forged.head));
+                .insert(key.publisher(), FrontierItem::from_head(&forged.head));
             if attack == Attack::Withhold {
                 continue;
             }
@@ -147,7 +147,7 @@ impl Forger {
         forged: Option<&Arc<SignedCatalog>>,
     ) -> Reply {
         if let Some(forged) = forged {
-            let respond = context.catalog_cache.serve(forged, Since::Nothing);
+            let respond = context.catalog_cache.serve(forged, Since::Start);
             return Reply::at_once(respond.frames.iter().map(|frame| frame.to_vec()).collect());
         }
         let stalls = context.rng.below(2) == 0;

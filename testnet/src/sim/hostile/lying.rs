@@ -55,7 +55,7 @@ impl Adversary for LyingFrontier {
 fn lies(context: &AttackContext<'_>) -> Vec<FrontierItem> {
     let lie = |node: NodeId| {
         let held = context.store.catalog(node)?;
-        let mut item = FrontierItem::of(&held.head);
+        let mut item = FrontierItem::from_head(&held.head);
         item.rank.seq += AHEAD;
         item.rank.digest = Digest::of(&held.head.digest().as_bytes()[1..]);
         Some(item)

@@ -26,7 +26,7 @@ impl Store {
     /// Returns whether a head uses the signer's delegation but was neither signed nor merged by
     /// this machine.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
-        head.is_under(signer.delegation()) && !self.merged.contains(&head.digest())
+        head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }
 
     /// Merges an [unmerged](Self::is_unmerged) catalog. Also returns the leaves that lost.
@@ -42,7 +42,7 @@ impl Store {
         };
         let is_adopted = foreign.rank() > own.rank();
         let winner = if is_adopted { foreign } else { own };
-        let merge = Merge::of((&own.head, &own.leaves), (&foreign.head, &foreign.leaves));
+        let merge = Merge::new((&own.head, &own.leaves), (&foreign.head, &foreign.leaves));
         let sign = || {
             let entries = foreign.entries.values().map(|entry| entry.to_vec());
             let revision = Revision::merged(&winner.head, &merge, entries.collect()).ok()?;
@@ -122,7 +122,7 @@ mod tests {
         fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
             let delta = Delta {
                 head: Verified::clone(&foreign.head),
-                since: Since::Nothing,
+                since: Since::Start,
                 leaves: foreign.leaves.clone(),
                 entries: foreign
                     .entries
@@ -146,8 +146,8 @@ mod tests {
                 alarm.listed.first().map_or(0, |head| head.lost.len()),
                 lost.len()
             );
-            self.real.acknowledge(alarm.count).unwrap();
-            self.real.forget_lost(&drafts).unwrap();
+            self.real.acknowledge_alarm(alarm.count).unwrap();
+            self.real.release_lost(&drafts).unwrap();
             let is_signed = matches!(repair, Repair::Signed(_));
             match repair {
                 Repair::Unchanged => {}
@@ -166,7 +166,7 @@ mod tests {
             let mut real =
                 kreisnetz_store::Store::create(&folder.path().join(name), cast.network).unwrap();
             real.put_identity(signer.identity()).unwrap();
-            real.set_own(&signer.publisher()).unwrap();
+            real.set_own_publisher(&signer.publisher()).unwrap();
             let simulated = Store::new(InitialState::new(&cast, Vec::new()), UELZEN);
             Machine { simulated, real }
         });
@@ -182,7 +182,11 @@ mod tests {
                 Some(foreign) => merges += usize::from(machine.merge(signer, Arc::clone(foreign))),
                 None => machine.publish(signer, &mut rng),
             }
-            let real = machine.real.reader().head_of(signer.identity()).unwrap();
+            let real = machine
+                .real
+                .reader()
+                .head_with_identity(signer.identity())
+                .unwrap();
             assert_eq!(real.map(|head| head.rank()), machine.simulated.rank(UELZEN));
         }
         assert!(merges > 0);

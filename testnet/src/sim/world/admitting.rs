@@ -148,7 +148,7 @@ impl World {
         };
         let author = |node: NodeId| {
             let (trust, own) = (self.node(node).trust.as_ref()?, self.cast.publisher(node));
-            let left = VOUCHES_MAX.saturating_sub(trust.register().given(&own).len());
+            let left = VOUCHES_MAX.saturating_sub(trust.register().vouches_by(&own).len());
             trust.is_member(&own).then_some(Author { node, left })
         };
         let mut authors: Vec<Author> = self.honest().filter_map(author).collect();

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use kreisnetz_catalog::admission::{Profile, VOUCHES_ADVISED};
+use kreisnetz_catalog::admission::{Profile, VOUCHES_RECOMMENDED};
 use kreisnetz_catalog::{Chain, Change, Membership, Terms};
 use kreisnetz_entries::Vouch;
 
@@ -184,7 +184,7 @@ impl Decade<'_> {
             );
             let register = self.operators.world.register(node);
             if admission.membership(&own) == Membership::Admitted
-                && admission.vouchers(&own).len() < VOUCHES_ADVISED
+                && admission.vouchers(&own).len() < VOUCHES_RECOMMENDED
                 && let Some(author) = self.operators.find_voucher(&register, &admission, node)
             {
                 self.operators.world.vouch(author, node);
@@ -300,7 +300,7 @@ impl Decade<'_> {
         let mut register = self.operators.world.register(voucher);
         register.set_identity(
             after.publisher(),
-            Profile::of(&self.cast.part(new).identity),
+            Profile::from_identity(&self.cast.part(new).identity),
         );
         register.set_vouches(own.head.publisher, own.vouches().iter().map(moved));
         if self.operators.prevent_lapses(voucher, register)? {

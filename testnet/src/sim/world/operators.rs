@@ -139,7 +139,7 @@ impl<'a> Operators<'a> {
             .collect();
         let needs_land = vouchers.len() + 1 >= VOUCHERS && laender.len() < LAENDER;
         let helps = |author: &NodeId| {
-            let given = register.given(&cast.publisher(*author));
+            let given = register.vouches_by(&cast.publisher(*author));
             let drafts = self.world.node(*author).drafts.as_ref().map_or(0, Vec::len);
             self.world.is_member(admission, *author)
                 && cast.ags(*author) != cast.ags(subject)
@@ -160,7 +160,7 @@ impl<'a> Operators<'a> {
     ) -> Result<bool, Violation> {
         let (cast, mut given) = (Arc::clone(&self.world.cast), 0);
         for identity in subjects.iter().map(|it| &cast.part(*it).identity) {
-            register.set_identity(identity.publisher(), Profile::of(identity));
+            register.set_identity(identity.publisher(), Profile::from_identity(identity));
         }
         let is_secured = loop {
             let admission = register.admit();
@@ -178,7 +178,7 @@ impl<'a> Operators<'a> {
             };
             self.world.vouch(author, subject);
             let author = cast.publisher(author);
-            let vouches = [register.given(&author), &[vouches::of(&cast, subject)]].concat();
+            let vouches = [register.vouches_by(&author), &[vouches::of(&cast, subject)]].concat();
             register.set_vouches(author, vouches);
             given += 1;
         };

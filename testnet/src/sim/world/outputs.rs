@@ -99,7 +99,7 @@ impl World {
             }
             StoreRead::Loser { head, .. } => match self.node(node).store.loser(&head).cloned() {
                 Some(loser) => {
-                    let response = self.catalog_cache.serve(&loser, Since::Nothing);
+                    let response = self.catalog_cache.serve(&loser, Since::Start);
                     self.send_catalog(node, stream, &response);
                 }
                 None => self.respond(node, stream, ResponseFrames::absent()),
@@ -207,7 +207,7 @@ impl World {
 /// Returns whether the requested base is newer than the stored head.
 const fn is_beyond(since: Since, held: u64) -> bool {
     match since {
-        Since::Nothing => false,
-        Since::Held(seq) => seq > held,
+        Since::Start => false,
+        Since::Seq(seq) => seq > held,
     }
 }

@@ -152,11 +152,7 @@ impl World {
         }
         self.take_snapshot(node);
         let change = before.and_then(|before| {
-            self.small_delta(
-                &held,
-                Since::Held(before.head.seq),
-                GOSSIP_MESSAGE_BYTES_MAX,
-            )
+            self.small_delta(&held, Since::Seq(before.head.seq), GOSSIP_MESSAGE_BYTES_MAX)
         });
         let head = Verified::clone(&held.head);
         self.feed(node, Input::Published { head, change });

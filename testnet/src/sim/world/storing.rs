@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{BadCatalog, Chain, Delta, Head, Ranked, Since};
+use kreisnetz_catalog::{CatalogError, Chain, Delta, Head, Ranked, Since};
 use kreisnetz_identity::{Signer, Verified};
 use kreisnetz_protocol::{Input, StoreOutcome};
 
@@ -144,21 +144,21 @@ impl World {
         publisher: NodeId,
         delta: Delta,
     ) -> Result<Arc<SignedCatalog>, Box<StoreOutcome>> {
-        let is_partial = delta.since != Since::Nothing;
+        let is_partial = delta.since != Since::Start;
         let store = &self.nodes[node.index()].store;
         let blocked = store.blocked_slugs(&delta.head.publisher);
         let applied = self
             .catalog_cache
             .apply(delta, store.catalog(publisher), &blocked);
-        if let Err(BadCatalog::Missing(_)) = applied
+        if let Err(CatalogError::MissingEntry(_)) = applied
             && self.scenario.is_scripted()
         {
             self.count("pulls that lacked a blocked entry", 1);
         }
         applied.map_err(|error| {
             Box::new(match error {
-                BadCatalog::Root if is_partial => StoreOutcome::RootMismatch,
-                BadCatalog::Missing(_) => StoreOutcome::Incomplete,
+                CatalogError::RootMismatch if is_partial => StoreOutcome::RootMismatch,
+                CatalogError::MissingEntry(_) => StoreOutcome::Incomplete,
                 _ => StoreOutcome::BadCatalog,
             })
         })

@@ -111,14 +111,14 @@ async function run (address, network, publisher) {
   tell('verified', { head: hex(signed), seq: head.seq, leaves: leaves.length, entries: entries.length, signer: hex(head.signer) })
 
   const { pubsub } = node.services
-  // Gossipsub relays what a validator accepts. This client vouches for nothing and ignores all
+  // Gossipsub relays what a validator accepts. This client validates nothing and ignores every message
   pubsub.topicValidators.set(topic, (peer, { data }) => {
     try {
       const { signed, change } = readAnnouncement(data) ?? {}
       if (signed && hex(read(read(signed).value[2]).publisher) === hex(publisher)) {
         const next = readHead(signed, identity)
         if (isHigher(next, head)) {
-          // A change to another head than the one held is only a hint, like a bare head
+          // A change based on a head other than the one held is only a hint, like a bare head
           const catalog = change && next.prev && hex(next.prev) === head.id && applyChange({ leaves, entries }, next, change)
           if (catalog) checkCatalog(next, catalog.leaves, catalog.entries)
           tell('received', { head: hex(signed), entries: catalog ? catalog.entries.length : null })

@@ -15,8 +15,8 @@ function check (condition, problem) {
   if (!condition) throw new Error(problem)
 }
 
-// CBOR has many forms of one value, and only the deterministic one is allowed. An entry of a later version may also have keys that are no
-// text; such a catalog is refused here
+// CBOR has many encodings of a value, and only the deterministic one is allowed. An entry of a later version may also have keys that are not
+// text; such a catalog is rejected here
 export function read (bytes) {
   const value = decode(bytes, { tags: Tagged.preserve(18, 98), rejectDuplicateMapKeys: true, strictUtf8: true })
   check(isPlain(value, 16) && Buffer.compare(encode(value), bytes) === 0, 'CBOR is not in deterministic form')
@@ -36,7 +36,7 @@ function checkFields (map, required) {
   check(required.split(' ').every(name => name in map), `missing field among ${Object.keys(map)}`)
 }
 
-// Points of small order, without the sign bit. A signature by such a key fits many messages, and OpenSSL accepts it
+// Points of small order, without the sign bit. A signature by such a key is valid for many messages, and OpenSSL accepts it
 const SMALL_ORDER = [
   '0000000000000000000000000000000000000000000000000000000000000000',
   '0100000000000000000000000000000000000000000000000000000000000000',
@@ -155,7 +155,7 @@ const isLive = leaf => leaf[3] instanceof Uint8Array
 
 const PERMANENT = ['recall', 'legal', 'personal-data']
 
-// Returns the catalog that results from a change. It has still to be checked against the head
+// Returns the catalog that results from a change. It still has to be checked against the head
 export function applyChange (held, head, { since, leaves, entries }) {
   const bySlug = new Map([...(since === 0 ? [] : held.leaves), ...leaves].map(leaf => [leaf[0], leaf]))
   const isPurged = leaf => !isLive(leaf) && leaf[2] <= head.purge_floor && !PERMANENT.includes(leaf[3])

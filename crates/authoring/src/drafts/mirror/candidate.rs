@@ -3,13 +3,13 @@
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_interop::publiccode::{
-    BYTES_MAX, Context, DEPTH_MAX, Origin, Reason, Refused, import,
+    BYTES_MAX, Context, DEPTH_MAX, Origin, ParseError, ParseErrorKind, import,
 };
 use toml_edit::{DocumentMut, Item};
 
 use super::collection::Member;
 use super::stamp::Stamp;
-use crate::drafts::offline_context::Offline;
+use crate::drafts::offline_context::OfflineContext;
 use crate::problem;
 use kreisnetz_home::decode;
 use kreisnetz_replica::derived::Repository;
@@ -29,10 +29,10 @@ pub(super) struct Candidate {
 
 impl Candidate {
     /// Converts a file. Invalid fields are dropped, since nobody will correct them by hand.
-    pub(super) fn of(
+    pub(super) fn from_member(
         member: &Member,
         stamp: &Stamp,
-        context: &Offline,
+        context: &OfflineContext,
     ) -> Result<Self, Box<Problem>> {
         let file = member.path.as_str();
         // The standard requires UTF-8, but an editor may have used another encoding.
@@ -40,32 +40,28 @@ impl Candidate {
             .ok()
             .filter(|_| member.bytes.len() <= BYTES_MAX);
         let bytes = decoded.as_ref().map_or(&member.bytes[..], String::as_bytes);
-        let imported = import(
-            bytes,
-            &Origin::labelled(file).mirrored(),
-            &Context::default(),
-        )
-        .map_err(|refused| unreadable(file, &refused))?;
+        let imported = import(bytes, &Origin::new(file).mirrored(), &Context::default())
+            .map_err(|refused| parse_error(file, &refused))?;
         let mut draft = without_comments(&imported.draft)
-            .map_err(|error| refusal(file, "toml_syntax", &[("detail", error.message())]))?;
-        let lacks = |key| refusal(file, "mirror_incomplete", &[("lacking", key)]);
+            .map_err(|error| rejection(file, "toml_syntax", &[("detail", error.message())]))?;
+        let missing_field = |key| rejection(file, "mirror_incomplete", &[("lacking", key)]);
         let mut left_out = Vec::new();
         loop {
             if !draft.contains_key("title") {
-                return Err(left_out_or(left_out, lacks("name")));
+                return Err(missing_field_error(left_out, missing_field("name")));
             }
             let url = draft
                 .get("repository")
                 .and_then(Item::as_str)
                 .unwrap_or_default()
                 .to_owned();
-            let Some(repository) = Repository::at(&url) else {
-                return Err(left_out_or(left_out, lacks("url")));
+            let Some(repository) = Repository::from_url(&url) else {
+                return Err(missing_field_error(left_out, missing_field("url")));
             };
             if !draft.contains_key("summary") && !draft.contains_key("description") {
-                return Err(left_out_or(left_out, lacks("description")));
+                return Err(missing_field_error(left_out, missing_field("description")));
             }
-            let Some(fault) = first_fault(file, &stamp.on(draft.clone()), context) else {
+            let Some(issue) = first_problem(file, &stamp.apply_to(draft.clone()), context) else {
                 return Ok(Self {
                     file: file.to_owned(),
                     name: imported.slug,
@@ -75,23 +71,23 @@ impl Candidate {
                     left_out,
                 });
             };
-            let field = fault
+            let field = issue
                 .key
                 .as_deref()
                 .and_then(|key| key.split(['.', '[']).next());
             if field.and_then(|field| draft.remove(field)).is_none() {
-                return Err(fault.into());
+                return Err(issue.into());
             }
             left_out.push(Problem {
                 level: ProblemLevel::Warning,
-                ..fault
+                ..issue
             });
         }
     }
 }
 
 /// Builds the error for a rejected file.
-pub(super) fn refusal(file: &str, slug: &str, args: &[(&str, &str)]) -> Problem {
+pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Problem {
     let args = args
         .iter()
         .map(|&(name, value)| (name.to_owned(), value.to_owned()));
@@ -99,22 +95,22 @@ pub(super) fn refusal(file: &str, slug: &str, args: &[(&str, &str)]) -> Problem 
 }
 
 /// Builds the error for a missing required field. Uses the last problem in `left_out`, which
-/// explains why a field was dropped, or `lacking` if no field was dropped.
-fn left_out_or(mut left_out: Vec<Problem>, lacking: Problem) -> Box<Problem> {
+/// explains why a field was dropped, or `fallback` if no field was dropped.
+fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
-        ..left_out.pop().unwrap_or(lacking)
+        ..left_out.pop().unwrap_or(fallback)
     })
 }
 
-fn unreadable(file: &str, refused: &Refused) -> Problem {
+fn parse_error(file: &str, refused: &ParseError) -> Problem {
     let detail = match &refused.reason {
-        Reason::NotYaml(why) => why.clone(),
-        Reason::TooLarge { .. } => (BYTES_MAX / 1024).to_string(),
-        Reason::TooDeep => DEPTH_MAX.to_string(),
+        ParseErrorKind::NotYaml(message) => message.clone(),
+        ParseErrorKind::TooLarge { .. } => (BYTES_MAX / 1024).to_string(),
+        ParseErrorKind::TooDeep => DEPTH_MAX.to_string(),
         _ => String::new(),
     };
-    refusal(
+    rejection(
         file,
         "mirror_unreadable",
         &[("reason", refused.reason.slug()), ("detail", &detail)],
@@ -133,15 +129,15 @@ fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
 /// Returns the first error or warning that `publish` would report, including warnings about
 /// personal data. Warnings about an outdated licence name are ignored, to preserve the upstream
 /// wording.
-fn first_fault(file: &str, draft: &str, context: &Offline) -> Option<Problem> {
-    let faults = Draft::parse("mirror.toml", draft)
-        .map_or_else(|faults| faults, |draft| draft.lint(context));
-    let fault = faults.into_iter().filter_map(problem).find(|fault| {
-        fault.level == ProblemLevel::Error || fault.key.as_deref() != Some("licence")
+fn first_problem(file: &str, draft: &str, context: &OfflineContext) -> Option<Problem> {
+    let diagnostics = Draft::parse("mirror.toml", draft)
+        .map_or_else(|diagnostics| diagnostics, |draft| draft.lint(context));
+    let issue = diagnostics.into_iter().filter_map(problem).find(|issue| {
+        issue.level == ProblemLevel::Error || issue.key.as_deref() != Some("licence")
     })?;
     // Drop the position: it refers to the generated draft, which the user never sees.
     Some(Problem {
         file: file.to_owned(),
-        ..fault.at(None, None)
+        ..issue.at(None, None)
     })
 }

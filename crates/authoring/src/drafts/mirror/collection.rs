@@ -13,8 +13,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::ENTRIES_MAX;
 use kreisnetz_interop::publiccode::BYTES_MAX;
 
-use super::limited::{Allowance, Limited};
-use kreisnetz_home::{io_failure, open_file, read_beginning};
+use super::limited::{LimitedReader, ReadBudget};
+use kreisnetz_home::{io_failure, open_file, read_prefix};
 
 const MIB: u64 = 1024 * 1024;
 /// Maximum size of an archive file.
@@ -22,7 +22,7 @@ const PACKED_MAX: u64 = 128 * MIB;
 /// Maximum number of bytes read from an archive, including skipped files.
 const UNPACKED_MAX: u64 = 1024 * MIB;
 /// Maximum total size of all YAML files and their paths.
-const KEPT_MAX: u64 = 128 * MIB;
+const BUFFERED_MAX: u64 = 128 * MIB;
 /// Maximum number of files and folders of any type.
 const MEMBERS_MAX: usize = 1_000_000;
 /// Maximum header size per tar member. The `tar` crate buffers headers in memory.
@@ -47,8 +47,8 @@ enum Format {
 
 impl Format {
     /// Detects the format from magic bytes, since a download may have any name.
-    fn of(path: &Path) -> io::Result<Option<Self>> {
-        Ok(match read_beginning(path, TAR_BLOCK)?.as_slice() {
+    fn detect(path: &Path) -> io::Result<Option<Self>> {
+        Ok(match read_prefix(path, TAR_BLOCK)?.as_slice() {
             [0x1f, 0x8b, ..] => Some(Self::TarGz),
             [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Some(Self::Zip),
             block if block.contains(&0) && block.get(257..262) == Some(b"ustar") => Some(Self::Tar),
@@ -60,7 +60,7 @@ impl Format {
 /// Whether `path` is a folder or a supported archive.
 #[must_use]
 pub fn is_collection(path: &Path) -> bool {
-    path.is_dir() || path.is_file() && matches!(Format::of(path), Ok(Some(_)))
+    path.is_dir() || path.is_file() && matches!(Format::detect(path), Ok(Some(_)))
 }
 
 /// Returns the files of a collection, sorted by path. Fails if there are none or more than
@@ -68,9 +68,9 @@ pub fn is_collection(path: &Path) -> bool {
 pub(super) fn read(path: &Path) -> Result<Vec<Member>, Failure> {
     let mut collection = Collection::default();
     if path.is_dir() {
-        collection.folder(path)?;
+        collection.read_folder(path)?;
     } else {
-        collection.archive(path)?;
+        collection.read_archive(path)?;
     }
     let members = collection.finish();
     match members.len() {
@@ -83,23 +83,23 @@ pub(super) fn read(path: &Path) -> Result<Vec<Member>, Failure> {
 #[derive(Default)]
 struct Collection {
     members: Vec<Member>,
-    seen: usize,
-    kept: u64,
+    member_count: usize,
+    buffered_bytes: u64,
 }
 
 impl Collection {
-    fn folder(&mut self, root: &Path) -> Result<(), Failure> {
-        let failed = |path: &Path, error: io::Error| match error.kind() {
+    fn read_folder(&mut self, root: &Path) -> Result<(), Failure> {
+        let to_failure = |path: &Path, error: io::Error| match error.kind() {
             ErrorKind::FileTooLarge => too_large(root),
             _ => io_failure(path, &error),
         };
-        let mut waiting = vec![root.to_owned()];
-        while let Some(folder) = waiting.pop() {
-            for entry in fs::read_dir(&folder).map_err(|error| failed(&folder, error))? {
-                let entry = entry.map_err(|error| failed(&folder, error))?;
-                waiting.extend(
+        let mut pending = vec![root.to_owned()];
+        while let Some(dir) = pending.pop() {
+            for entry in fs::read_dir(&dir).map_err(|error| to_failure(&dir, error))? {
+                let entry = entry.map_err(|error| to_failure(&dir, error))?;
+                pending.extend(
                     self.visit(root, &entry)
-                        .map_err(|error| failed(&entry.path(), error))?,
+                        .map_err(|error| to_failure(&entry.path(), error))?,
                 );
             }
         }
@@ -108,32 +108,32 @@ impl Collection {
 
     /// Reads `entry` if it is a YAML file, or returns its path if it is a folder to descend into.
     fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
-        self.count()?;
+        self.count_member()?;
         let (kind, path) = (entry.file_type()?, entry.path());
         let name = path.strip_prefix(root).unwrap_or(&path).to_string_lossy();
-        if kind.is_file() && is_wanted(&name) {
-            self.keep(&name, open_file(&path)?)?;
+        if kind.is_file() && is_visible_yaml(&name) {
+            self.add_member(&name, open_file(&path)?)?;
         }
         Ok((kind.is_dir() && !is_hidden(&name)).then_some(path))
     }
 
-    fn archive(&mut self, path: &Path) -> Result<(), Failure> {
-        let failed = |error| io_failure(path, &error);
-        let Some(format) = Format::of(path).map_err(failed)? else {
+    fn read_archive(&mut self, path: &Path) -> Result<(), Failure> {
+        let to_failure = |error| io_failure(path, &error);
+        let Some(format) = Format::detect(path).map_err(to_failure)? else {
             return Err(invalid(path).detail("collection_format"));
         };
-        let file = open_file(path).map_err(failed)?;
-        if file.metadata().map_err(failed)?.len() > PACKED_MAX {
+        let file = open_file(path).map_err(to_failure)?;
+        if file.metadata().map_err(to_failure)?.len() > PACKED_MAX {
             return Err(too_large(path));
         }
-        let allowance = Allowance::default();
+        let budget = ReadBudget::default();
         let read = match format {
-            Format::Tar => self.tar(BufReader::new(file), &allowance),
-            Format::TarGz => self.tar(MultiGzDecoder::new(file), &allowance),
-            Format::Zip => self.zip(file, &allowance),
+            Format::Tar => self.read_tar(BufReader::new(file), &budget),
+            Format::TarGz => self.read_tar(MultiGzDecoder::new(file), &budget),
+            Format::Zip => self.read_zip(file, &budget),
         };
         read.map_err(|error| {
-            if allowance.is_spent() || error.kind() == ErrorKind::FileTooLarge {
+            if budget.is_exhausted() || error.kind() == ErrorKind::FileTooLarge {
                 too_large(path)
             } else {
                 invalid(path)
@@ -143,12 +143,12 @@ impl Collection {
         })
     }
 
-    fn tar(&mut self, bytes: impl Read, allowance: &Allowance) -> io::Result<()> {
-        allowance.grant(TAR_HEADERS_MAX, UNPACKED_MAX);
-        let mut archive = tar::Archive::new(Limited(bytes, allowance));
+    fn read_tar(&mut self, bytes: impl Read, budget: &ReadBudget) -> io::Result<()> {
+        budget.grant(TAR_HEADERS_MAX, UNPACKED_MAX);
+        let mut archive = tar::Archive::new(LimitedReader(bytes, budget));
         for entry in archive.entries()? {
             let entry = entry?;
-            self.count()?;
+            self.count_member()?;
             let kind = entry.header().entry_type();
             // The size of a sparse file differs from the space it occupies in the archive.
             let size = if kind.is_gnu_sparse() {
@@ -159,54 +159,54 @@ impl Collection {
             if size > UNPACKED_MAX {
                 return Err(ErrorKind::FileTooLarge.into());
             }
-            allowance.grant(size.saturating_add(TAR_HEADERS_MAX), UNPACKED_MAX);
+            budget.grant(size.saturating_add(TAR_HEADERS_MAX), UNPACKED_MAX);
             let name = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
-            if kind.is_file() && is_wanted(&name) {
-                self.keep(&name, entry)?;
+            if kind.is_file() && is_visible_yaml(&name) {
+                self.add_member(&name, entry)?;
             }
         }
         // Read to the end to detect truncation: tar ends with a second empty block, followed by the
         // gzip checksum.
-        allowance.grant(UNPACKED_MAX, UNPACKED_MAX);
+        budget.grant(UNPACKED_MAX, UNPACKED_MAX);
         if io::copy(&mut archive.into_inner(), &mut io::sink())? < TAR_BLOCK {
             return Err(ErrorKind::UnexpectedEof.into());
         }
         Ok(())
     }
 
-    fn zip(&mut self, file: File, allowance: &Allowance) -> io::Result<()> {
-        allowance.grant(ZIP_DIRECTORY_MAX, UNPACKED_MAX);
-        let mut archive = zip::ZipArchive::new(Limited(BufReader::new(file), allowance))?;
+    fn read_zip(&mut self, file: File, budget: &ReadBudget) -> io::Result<()> {
+        budget.grant(ZIP_DIRECTORY_MAX, UNPACKED_MAX);
+        let mut archive = zip::ZipArchive::new(LimitedReader(BufReader::new(file), budget))?;
         // Reading more than the archive's size is only possible if members overlap.
-        allowance.grant(PACKED_MAX, UNPACKED_MAX);
+        budget.grant(PACKED_MAX, UNPACKED_MAX);
         for index in 0..archive.len() {
-            self.count()?;
+            self.count_member()?;
             let name = archive.name_for_index(index).transpose()?;
             let name = name.unwrap_or_default().replace('\\', "/");
-            if is_wanted(&name) {
+            if is_visible_yaml(&name) {
                 let entry = archive.by_index(index)?;
                 if entry.is_file() {
-                    self.keep(&name, entry)?;
+                    self.add_member(&name, entry)?;
                 }
             }
         }
         Ok(())
     }
 
-    fn count(&mut self) -> io::Result<()> {
-        self.seen += 1;
-        if self.seen > MEMBERS_MAX {
+    fn count_member(&mut self) -> io::Result<()> {
+        self.member_count += 1;
+        if self.member_count > MEMBERS_MAX {
             return Err(ErrorKind::FileTooLarge.into());
         }
         Ok(())
     }
 
-    fn keep(&mut self, path: &str, content: impl Read) -> io::Result<()> {
+    fn add_member(&mut self, path: &str, content: impl Read) -> io::Result<()> {
         let mut bytes = Vec::new();
         content.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
         bytes.shrink_to_fit();
-        self.kept += (path.len() + bytes.len()) as u64;
-        if self.kept > KEPT_MAX {
+        self.buffered_bytes += (path.len() + bytes.len()) as u64;
+        if self.buffered_bytes > BUFFERED_MAX {
             return Err(ErrorKind::FileTooLarge.into());
         }
         let path = path.trim_start_matches("./").to_owned();
@@ -237,11 +237,11 @@ impl Collection {
     }
 }
 
-fn is_wanted(path: &str) -> bool {
-    let ending = path
+fn is_visible_yaml(path: &str) -> bool {
+    let extension = path
         .rsplit_once('.')
-        .map(|(_, ending)| ending.to_lowercase());
-    matches!(ending.as_deref(), Some("yml" | "yaml")) && !is_hidden(path)
+        .map(|(_, extension)| extension.to_lowercase());
+    matches!(extension.as_deref(), Some("yml" | "yaml")) && !is_hidden(path)
 }
 
 fn is_hidden(path: &str) -> bool {
@@ -260,5 +260,5 @@ fn too_large(path: &Path) -> Failure {
         .with("files", ENTRIES_MAX)
         .with("packed", PACKED_MAX / MIB)
         .with("unpacked", UNPACKED_MAX / MIB)
-        .with("yaml", KEPT_MAX / MIB)
+        .with("yaml", BUFFERED_MAX / MIB)
 }

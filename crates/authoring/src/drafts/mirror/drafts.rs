@@ -9,7 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::schema;
-use kreisnetz_entries::text::slug_of;
+use kreisnetz_entries::text::slugify;
 use serde::{Deserialize, Serialize};
 use toml_edit::{DocumentMut, Item};
 
@@ -22,10 +22,10 @@ use kreisnetz_home::{
 use kreisnetz_replica::derived::Repository;
 
 /// File that maps slugs to [`Generated`].
-const GENERATED: &str = "mirrored.json";
+const GENERATED_FILE: &str = "mirrored.json";
 const GENERATED_BYTES_MAX: u64 = 8 * CATALOG_BYTES_MAX;
 /// File that lists erased mirrors, one per line: repository digest and slug.
-pub(super) const ERASED: &str = "mirrored-erased.txt";
+pub(super) const ERASED_FILE: &str = "mirrored-erased.txt";
 /// Maximum slug length before a numeric suffix is appended.
 const STEM_MAX: usize = 56;
 
@@ -37,16 +37,16 @@ pub(super) struct Generated {
 }
 
 /// A mirrored draft loaded from disk.
-pub(super) struct Existing {
+pub(super) struct ExistingDraft {
     pub(super) slug: String,
     pub(super) stamp: Stamp,
     pub(super) draft: DocumentMut,
 }
 
 /// State of the drafts folder, plus pending changes to be applied by [`Self::write`].
-pub(super) struct Drafts {
+pub(super) struct MirrorDrafts {
     folder: PathBuf,
-    pub(super) existing: BTreeMap<Repository, Existing>,
+    pub(super) existing: BTreeMap<Repository, ExistingDraft>,
     pub(super) generated: BTreeMap<String, Generated>,
     /// New draft texts by slug. `None` deletes the draft.
     pub(super) changes: BTreeMap<String, Option<String>>,
@@ -55,26 +55,27 @@ pub(super) struct Drafts {
     taken: BTreeSet<String>,
 }
 
-impl Drafts {
+impl MirrorDrafts {
     pub(super) fn read(folder: PathBuf, published: &MirrorsData) -> Result<Self, Failure> {
         let mut generated = read_generated(&folder)?;
         let (mut existing, mut taken) = (BTreeMap::new(), BTreeSet::new());
-        for path in folder::all_of(&folder)? {
+        for path in folder::list_drafts(&folder)? {
             let slug = path
                 .file_stem()
                 .unwrap_or_default()
                 .to_string_lossy()
                 .into_owned();
             taken.insert(slug.clone());
-            match folder::text(&path)?.parse::<DocumentMut>() {
+            match folder::read_draft(&path)?.parse::<DocumentMut>() {
                 Ok(draft) => {
                     let url = draft.get("repository").and_then(Item::as_str);
-                    if let Some((repository, stamp)) =
-                        url.and_then(Repository::at).zip(Stamp::of(&draft))
+                    if let Some((repository, stamp)) = url
+                        .and_then(Repository::from_url)
+                        .zip(Stamp::from_draft(&draft))
                     {
                         existing
                             .entry(repository)
-                            .or_insert(Existing { slug, stamp, draft });
+                            .or_insert(ExistingDraft { slug, stamp, draft });
                     }
                 }
                 // Fail rather than skip this draft, or its software would be mirrored a second
@@ -95,7 +96,7 @@ impl Drafts {
             .filter(|(slug, _)| !taken.contains(*slug))
             .filter_map(|(slug, mirror)| {
                 Some((
-                    Repository::at(mirror.repository.as_untrusted())?,
+                    Repository::from_url(mirror.repository.as_untrusted())?,
                     slug.clone(),
                 ))
             })
@@ -121,12 +122,12 @@ impl Drafts {
         }
         // An untrusted file must not occupy a slug that a future vouch needs.
         let name = if candidate.name == "vouch" || candidate.name.starts_with("vouch-") {
-            shortened(&format!("software {}", candidate.name))
+            truncated_slug(&format!("software {}", candidate.name))
         } else {
             candidate.name.clone()
         };
         let owner = candidate.url.split('/').nth(3).unwrap_or_default();
-        let stem = shortened(&format!("{name} {owner}"));
+        let stem = truncated_slug(&format!("{name} {owner}"));
         let numbered = (2_usize..).map(|number| format!("{stem}-{number}"));
         let mut slugs = [name, stem.clone()].into_iter().chain(numbered);
         slugs
@@ -147,12 +148,12 @@ impl Drafts {
             }
         }
         let generated = serde_json::to_vec_pretty(&self.generated).map_err(Failure::internal)?;
-        replace(&self.folder.join(GENERATED), PLAIN_MODE, &generated)
+        replace(&self.folder.join(GENERATED_FILE), PLAIN_MODE, &generated)
     }
 }
 
 fn read_generated(folder: &Path) -> Result<BTreeMap<String, Generated>, Failure> {
-    let path = folder.join(GENERATED);
+    let path = folder.join(GENERATED_FILE);
     match read_file(&path, GENERATED_BYTES_MAX) {
         Ok(bytes) => serde_json::from_slice(&bytes).map_err(|error| {
             Failure::new(ErrorCode::ImportInvalid)
@@ -167,7 +168,7 @@ fn read_generated(folder: &Path) -> Result<BTreeMap<String, Generated>, Failure>
 
 /// Returns the slugs of erased mirrors, keyed by repository digest.
 pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Failure> {
-    let path = folder.join(ERASED);
+    let path = folder.join(ERASED_FILE);
     let text = match read_text(&path, GENERATED_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
@@ -181,11 +182,11 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
 
 /// Deletes the saved import text of any mirrors among `slugs` and prevents later imports from
 /// recreating them. Must be called before the drafts are removed.
-pub(crate) fn forget_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
+pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
     let repository_of = |slug: &Slug| {
-        let text = folder::text(&folder.join(format!("{slug}.toml"))).ok()?;
+        let text = folder::read_draft(&folder.join(format!("{slug}.toml"))).ok()?;
         let draft = text.parse::<DocumentMut>().ok()?;
-        Stamp::of(&draft).and(Repository::at(draft.get("repository")?.as_str()?))
+        Stamp::from_draft(&draft).and(Repository::from_url(draft.get("repository")?.as_str()?))
     };
     let mirrors: Vec<(String, String)> = slugs
         .iter()
@@ -200,7 +201,7 @@ pub(crate) fn forget_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(),
         .iter()
         .map(|(repository, slug)| format!("{repository} {slug}\n"));
     replace(
-        &folder.join(ERASED),
+        &folder.join(ERASED_FILE),
         PLAIN_MODE,
         lines.collect::<String>().as_bytes(),
     )?;
@@ -209,11 +210,11 @@ pub(crate) fn forget_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(),
         generated.remove(slug.as_str());
     }
     let generated = serde_json::to_vec_pretty(&generated).map_err(Failure::internal)?;
-    replace(&folder.join(GENERATED), PLAIN_MODE, &generated)
+    replace(&folder.join(GENERATED_FILE), PLAIN_MODE, &generated)
 }
 
-fn shortened(name: &str) -> String {
-    let mut slug = slug_of(name);
+fn truncated_slug(name: &str) -> String {
+    let mut slug = slugify(name);
     slug.truncate(STEM_MAX);
     slug.trim_end_matches('-').to_owned()
 }

@@ -5,12 +5,12 @@ use std::io::{self, Read, Seek, SeekFrom};
 
 /// Budget of bytes that may be read.
 #[derive(Default)]
-pub(super) struct Allowance {
+pub(super) struct ReadBudget {
     read: Cell<u64>,
     limit: Cell<u64>,
 }
 
-impl Allowance {
+impl ReadBudget {
     /// Sets the remaining budget to `bytes`, capped so that no more than `total` bytes are read
     /// overall.
     pub(super) fn grant(&self, bytes: u64, total: u64) {
@@ -18,31 +18,31 @@ impl Allowance {
             .set(self.read.get().saturating_add(bytes).min(total));
     }
 
-    pub(super) fn is_spent(&self) -> bool {
-        self.left() == 0
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.remaining() == 0
     }
 
-    fn left(&self) -> u64 {
+    fn remaining(&self) -> u64 {
         self.limit.get().saturating_sub(self.read.get())
     }
 }
 
 /// A reader that fails once its allowance is exhausted.
-pub(super) struct Limited<'a, R>(pub(super) R, pub(super) &'a Allowance);
+pub(super) struct LimitedReader<'a, R>(pub(super) R, pub(super) &'a ReadBudget);
 
-impl<R: Read> Read for Limited<'_, R> {
+impl<R: Read> Read for LimitedReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let Self(inner, allowance) = self;
-        if allowance.is_spent() {
+        let Self(inner, budget) = self;
+        if budget.is_exhausted() {
             return Err(io::ErrorKind::FileTooLarge.into());
         }
-        let count = inner.take(allowance.left()).read(buffer)?;
-        allowance.read.set(allowance.read.get() + count as u64);
+        let count = inner.take(budget.remaining()).read(buffer)?;
+        budget.read.set(budget.read.get() + count as u64);
         Ok(count)
     }
 }
 
-impl<R: Seek> Seek for Limited<'_, R> {
+impl<R: Seek> Seek for LimitedReader<'_, R> {
     fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
         self.0.seek(to)
     }

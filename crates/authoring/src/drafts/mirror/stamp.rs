@@ -17,7 +17,7 @@ pub(crate) fn is_same_source(one: &str, other: &str) -> bool {
 }
 
 impl Stamp {
-    pub(super) fn of(draft: &DocumentMut) -> Option<Self> {
+    pub(super) fn from_draft(draft: &DocumentMut) -> Option<Self> {
         let field = draft.get(KEY)?;
         let as_of = field.get("as_of").and_then(Item::as_datetime);
         Some(Self {
@@ -29,12 +29,12 @@ impl Stamp {
         })
     }
 
-    pub(super) fn has_source_of(&self, other: &Self) -> bool {
+    pub(super) fn has_same_source(&self, other: &Self) -> bool {
         is_same_source(&self.source, &other.source)
     }
 
     /// Adds this stamp to `draft` and returns the resulting text.
-    pub(super) fn on(&self, mut draft: DocumentMut) -> String {
+    pub(super) fn apply_to(&self, mut draft: DocumentMut) -> String {
         let mut field = InlineTable::new();
         field.insert("source", self.source.as_str().into());
         let as_of = toml_edit::Date {

@@ -50,7 +50,7 @@ fn in_every_format(files: &[(&str, &[u8])]) -> [Vec<u8>; 3] {
 fn read(archive: &[u8]) -> Result<Vec<(String, usize)>, ErrorCode> {
     let mut file = tempfile::NamedTempFile::new().unwrap();
     file.write_all(archive).unwrap();
-    let members = collection::read(file.path()).map_err(|failure| failure.slug())?;
+    let members = collection::read(file.path()).map_err(|failure| failure.code())?;
     Ok(members
         .into_iter()
         .map(|member| (member.path, member.bytes.len()))

@@ -31,7 +31,7 @@ impl Statements {
             let vouched = self
                 .inceptions
                 .keys()
-                .filter(|id| self.has_enough(id, &members));
+                .filter(|id| self.has_quorum(id, &members));
             let next: BTreeSet<_> = (vouched.chain(&self.starting_points))
                 .filter(|id| !self.blocked.contains(id))
                 .copied()
@@ -43,20 +43,20 @@ impl Statements {
         }
     }
 
-    fn has_enough(&self, id: &PublisherId, members: &BTreeSet<PublisherId>) -> bool {
+    fn has_quorum(&self, id: &PublisherId, members: &BTreeSet<PublisherId>) -> bool {
         let claim = self.inceptions[id];
         let wanted = Vouch::new(*id, claim.class(), claim.ags());
         // Only counties vouch, and each AGS counts once.
-        let voices: BTreeSet<String> = (self.inceptions.iter())
+        let vouchers: BTreeSet<String> = (self.inceptions.iter())
             .filter(|(author, it)| members.contains(author) && it.class() == Class::County)
             .map(|(author, it)| (author, it.ags().unwrap().to_string()))
             .filter(|(author, ags)| self.within_limits(author, ags).contains(&wanted))
             .map(|(_, ags)| ags)
             .collect();
-        let laender: BTreeSet<&str> = voices.iter().map(|ags| &ags[..2]).collect();
+        let laender: BTreeSet<&str> = vouchers.iter().map(|ags| &ags[..2]).collect();
         match claim.class() {
-            Class::County | Class::Partner => voices.len() >= 3 && laender.len() >= 2,
-            Class::Municipality => voices.contains(&claim.ags().unwrap().as_str()[..5]),
+            Class::County | Class::Partner => vouchers.len() >= 3 && laender.len() >= 2,
+            Class::Municipality => vouchers.contains(&claim.ags().unwrap().as_str()[..5]),
         }
     }
 
@@ -152,7 +152,7 @@ proptest! {
     }
 
     #[test]
-    fn sole_supports_match_the_oracle(statements in statements(), name in select(&NAMES[..])) {
+    fn critical_vouchers_match_the_oracle(statements in statements(), name in select(&NAMES[..])) {
         let (id, members) = (id_of(name), statements.members());
         let is_needed = |other: &PublisherId| {
             let mut without = statements.clone();
@@ -160,6 +160,6 @@ proptest! {
             *other != id && members.contains(&id) && !without.members().contains(&id)
         };
         let expected: Vec<_> = members.iter().copied().filter(is_needed).collect();
-        prop_assert_eq!(statements.register().sole_supports(&id), expected);
+        prop_assert_eq!(statements.register().critical_vouchers(&id), expected);
     }
 }

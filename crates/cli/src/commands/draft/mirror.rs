@@ -12,13 +12,13 @@ use kreisnetz_authoring::drafts::mirror::{self, MirrorImport};
 use kreisnetz_present::wording::difference;
 
 use crate::connect::open;
-use crate::render::layout::{hanging, marked, next, said};
+use crate::render::layout::{hanging, marked_line, message_line, next_hint};
 use crate::render::problem;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Maximum number of new drafts listed in a report. An initial import has hundreds.
-const NEW_NAMED_MAX: usize = 30;
+const NEW_LISTED_MAX: usize = 30;
 
 pub(super) async fn run(
     session: &mut Session<'_>,
@@ -28,10 +28,10 @@ pub(super) async fn run(
     if session.needs_confirmation() {
         confirm_delisting(session, path, source)?;
     }
-    let asked = async { open(session).await?.call(&MirrorsRequest {}).await }.await;
-    let published = match asked {
-        Err(failure) if failure.slug() == ErrorCode::NotInitialised => MirrorsData::default(),
-        asked => asked?.data,
+    let result = async { open(session).await?.call(&MirrorsRequest {}).await }.await;
+    let published = match result {
+        Err(failure) if failure.code() == ErrorCode::NotInitialised => MirrorsData::default(),
+        result => result?.data,
     };
     let request = MirrorImport {
         path,
@@ -39,8 +39,8 @@ pub(super) async fn run(
         published: &published,
         dry_run: session.global.dry_run,
     };
-    let answer = mirror::import(&session.drafts()?, &request)?;
-    session.print(&answer, |_, screen| report(&answer.data, screen))
+    let response = mirror::import(&session.drafts()?, &request)?;
+    session.print(&response, |_, screen| render_report(&response.data, screen))
 }
 
 /// Asks for confirmation if an import would delist more than one entry and more than a tenth of the
@@ -65,40 +65,40 @@ fn confirm_delisting(session: &mut Session<'_>, path: &Path, source: &str) -> Re
         return Ok(());
     }
 
-    let figures = args!["delisted" => delisted, "listed" => listed, "source" => &plan.source];
-    session.explain("mirror-shrinks", &figures);
+    let msg_args = args!["delisted" => delisted, "listed" => listed, "source" => &plan.source];
+    session.explain("mirror-shrinks", &msg_args);
     session.confirm("mirror-shrinks-go-on")
 }
 
 /// Renders the changes and rejections. The totals come last, so that they stay visible.
-fn report(data: &MirrorImportData, screen: &Screen) -> String {
+fn render_report(data: &MirrorImportData, screen: &Screen) -> String {
     let language = screen.language;
-    let with = |outcome| {
+    let with_outcome = |outcome| {
         data.items
             .iter()
             .filter(move |item| item.outcome == outcome)
     };
     let line = |text: &str| hanging(screen, "  ", 4, &terminal::line(text), None);
-    let named = |item: &MirrorItem| line(&item.slug);
-    let differences = |of: fn(&MirrorItem) -> &Vec<Difference>| {
+    let slug_line = |item: &MirrorItem| line(&item.slug);
+    let differences = |select: fn(&MirrorItem) -> &Vec<Difference>| {
         let mut text = String::new();
         for item in &data.items {
-            let told = of(item)
+            let texts = select(item)
                 .iter()
                 .filter_map(|change| difference::change_text("asset", change, language));
-            text.extend(told.map(|change| line(&format!("{}: {change}", item.slug))));
+            text.extend(texts.map(|change| line(&format!("{}: {change}", item.slug))));
         }
         text
     };
-    let fault = |fault: &Problem| problem::line(fault, screen);
+    let problem_line = |problem_line: &Problem| problem::line(problem_line, screen);
 
-    let count = with(MirrorOutcome::New).count();
-    let mut new: String = with(MirrorOutcome::New)
-        .take(NEW_NAMED_MAX)
-        .map(named)
+    let count = with_outcome(MirrorOutcome::New).count();
+    let mut new: String = with_outcome(MirrorOutcome::New)
+        .take(NEW_LISTED_MAX)
+        .map(slug_line)
         .collect();
-    if count > NEW_NAMED_MAX {
-        new += &line(&language.text("mirror-more", &args!["count" => count - NEW_NAMED_MAX]));
+    if count > NEW_LISTED_MAX {
+        new += &line(&language.text("mirror-more", &args!["count" => count - NEW_LISTED_MAX]));
     }
     let superseded = data.items.iter().filter_map(|item| {
         Some(line(&format!(
@@ -107,44 +107,55 @@ fn report(data: &MirrorImportData, screen: &Screen) -> String {
             item.superseded_by.as_ref()?
         )))
     });
-    let touched = with(MirrorOutcome::New).chain(with(MirrorOutcome::Changed));
+    let touched = with_outcome(MirrorOutcome::New).chain(with_outcome(MirrorOutcome::Changed));
     let sections = [
         ("mirror-new", new),
         ("mirror-changed", differences(|item| &item.changes)),
         ("mirror-kept", differences(|item| &item.kept)),
         (
             "mirror-delisted",
-            with(MirrorOutcome::Delisted).map(named).collect(),
+            with_outcome(MirrorOutcome::Delisted)
+                .map(slug_line)
+                .collect(),
         ),
         ("mirror-superseded", superseded.collect()),
         (
             "mirror-left-out",
-            touched.flat_map(|item| &item.left_out).map(fault).collect(),
+            touched
+                .flat_map(|item| &item.left_out)
+                .map(problem_line)
+                .collect(),
         ),
-        ("mirror-refused", data.refused.iter().map(fault).collect()),
+        (
+            "mirror-refused",
+            data.refused.iter().map(problem_line).collect(),
+        ),
     ];
     let mut text = String::new();
     for (heading, lines) in sections.iter().filter(|(_, lines)| !lines.is_empty()) {
-        text += &format!("{}{lines}\n", said(screen, heading, &Args::default()));
+        text += &format!(
+            "{}{lines}\n",
+            message_line(screen, heading, &Args::default())
+        );
     }
     let totals = args![
         "source" => &data.source,
         "files" => data.files,
         "new" => count,
-        "changed" => with(MirrorOutcome::Changed).count(),
-        "unchanged" => with(MirrorOutcome::Unchanged).filter(|item| item.file.is_some()).count(),
+        "changed" => with_outcome(MirrorOutcome::Changed).count(),
+        "unchanged" => with_outcome(MirrorOutcome::Unchanged).filter(|item| item.file.is_some()).count(),
         "refused" => data.refused.len(),
-        "delisted" => with(MirrorOutcome::Delisted).count(),
+        "delisted" => with_outcome(MirrorOutcome::Delisted).count(),
     ];
     let mark = if data.refused.is_empty() {
-        Mark::Good
+        Mark::Success
     } else {
         Mark::Warning
     };
-    text += &marked(screen, mark, "mirror-totals", &totals);
+    text += &marked_line(screen, mark, "mirror-totals", &totals);
     if data.dry_run {
-        text + &said(screen, "nothing-written", &Args::default())
+        text + &message_line(screen, "nothing-written", &Args::default())
     } else {
-        text + &next(screen, "drafts-next", &Args::default())
+        text + &next_hint(screen, "drafts-next", &Args::default())
     }
 }

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{Answer, ExportData, ExportRequest, Unit, terminal};
+use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, Unit, terminal};
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
@@ -15,7 +15,7 @@ use kreisnetz_replica::bundle::chunks::ChunkReader;
 use crate::bundle_file;
 use crate::connect::open;
 use crate::progress::Progress;
-use crate::render::layout::{Fact, facts, marked, next, said};
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -37,24 +37,24 @@ pub(super) async fn run(
     let target = if dry_run {
         None
     } else {
-        Some(AtomicFile::beside(&file, PLAIN_MODE)?)
+        Some(AtomicFile::create(&file, PLAIN_MODE)?)
     };
     let writing = {
-        let (counter, pieces) = (Arc::clone(&counter), ChunkReader::new(export.chunks));
+        let (counter, reader) = (Arc::clone(&counter), ChunkReader::new(export.chunks));
         tokio::task::spawn_blocking(move || {
-            bundle_file::receive(pieces, target, |catalogs| {
+            bundle_file::receive(reader, target, |catalogs| {
                 counter.store(catalogs, Ordering::Relaxed)
             })
         })
     };
     let writing = async { writing.await.map_err(Failure::internal)? };
-    let progress = Progress::begin(
+    let progress = Progress::start(
         "export",
         Unit::Publishers,
         Some(plan.catalogs).filter(|count| *count > 0),
     );
     let received = progress
-        .follow(writing, &counter, None, &mut session.output)
+        .track(writing, &counter, None, &mut session.output)
         .await?;
     let data = ExportData {
         dry_run,
@@ -65,26 +65,27 @@ pub(super) async fn run(
         sha256: received.sha256,
         skipped: plan.skipped,
     };
-    if let Some(unfinished) = received.unfinished {
-        unfinished.finish(&file)?;
+    if let Some(temp_file) = received.temp_file {
+        temp_file.commit(&file)?;
     }
-    let answer = Answer::new(data, as_of, source);
-    session.print(&answer, text)?;
+    let response = ApiResponse::new(data, as_of, source);
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Renders the exported bundle's contents and SHA-256.
 #[must_use]
-pub(in crate::commands) fn text(answer: &Answer<ExportData>, screen: &Screen) -> String {
-    let data = &answer.data;
-    let mut told = args!["catalogs" => data.catalogs, "entries" => data.entries, "size" => size(screen.language, data.bytes)];
-    told.set("file", &data.file);
-    let mut text = if data.dry_run {
-        said(screen, "export-would", &told) + &said(screen, "nothing-written", &Args::default())
+pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let mut msg_args = args!["catalogs" => data.catalogs, "entries" => data.entries, "size" => size(screen.language, data.bytes)];
+    msg_args.set("file", &data.file);
+    let mut out = if data.dry_run {
+        message_line(screen, "export-would", &msg_args)
+            + &message_line(screen, "nothing-written", &Args::default())
     } else {
-        marked(screen, Mark::Good, "export-done", &told)
+        marked_line(screen, Mark::Success, "export-done", &msg_args)
     };
-    text.push_str(&facts(
+    out.push_str(&facts(
         screen,
         &[Fact::new(screen, "export-sha256", &data.sha256)],
     ));
@@ -94,7 +95,7 @@ pub(in crate::commands) fn text(answer: &Answer<ExportData>, screen: &Screen) ->
             .iter()
             .map(|skipped| terminal::line(&skipped.publisher))
             .collect();
-        text.push_str(&marked(
+        out.push_str(&marked_line(
             screen,
             Mark::Warning,
             "export-skipped",
@@ -102,8 +103,8 @@ pub(in crate::commands) fn text(answer: &Answer<ExportData>, screen: &Screen) ->
         ));
     }
     if data.dry_run {
-        text
+        out
     } else {
-        text + &next(screen, "export-next", &args!["file" => &data.file])
+        out + &next_hint(screen, "export-next", &args!["file" => &data.file])
     }
 }

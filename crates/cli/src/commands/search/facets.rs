@@ -5,7 +5,7 @@ use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{FacetValue, SearchData, terminal};
 
-use crate::render::layout::{Fact, facts, said};
+use crate::render::layout::{Fact, facts, message_line};
 use crate::render::screen::Screen;
 
 /// Minimum number of hits for showing facets.
@@ -18,7 +18,7 @@ const FACETS_MAX: usize = 4;
 const VALUES_MAX: usize = 3;
 
 /// Thresholds offered for `--min-adopters`.
-const ADOPTERS: [&str; 6] = ["1", "2", "5", "10", "20", "50"];
+const ADOPTER_THRESHOLDS: [&str; 6] = ["1", "2", "5", "10", "20", "50"];
 
 /// Facets and their flags, most commonly used first.
 const FLAGS: [(&str, &str); 8] = [
@@ -33,38 +33,39 @@ const FLAGS: [(&str, &str); 8] = [
 ];
 
 /// Renders the facets that would narrow the results. Empty if there are few hits.
-pub(super) fn text(data: &SearchData, screen: &Screen) -> String {
+pub(super) fn render(data: &SearchData, screen: &Screen) -> String {
     if data.total < HITS_MIN {
         return String::new();
     }
-    let parts_hits = |values: &&Vec<FacetValue>| {
+    let splits_hits = |values: &&Vec<FacetValue>| {
         values
             .iter()
             .any(|value| (2..data.total).contains(&value.count))
     };
-    let is_open = |flag: &str| {
+    let is_unfiltered = |flag: &str| {
         !data
             .filters
             .contains_key(&flag.trim_start_matches('-').replace('-', "_"))
     };
-    let open = FLAGS.iter().filter(|(_, flag)| is_open(flag));
-    let parting = open
-        .filter_map(|(name, flag)| Some((name, flag, data.facets.get(*name).filter(parts_hits)?)));
-    let lines: Vec<Fact> = parting
+    let unfiltered = FLAGS.iter().filter(|(_, flag)| is_unfiltered(flag));
+    let splitting = unfiltered
+        .filter_map(|(name, flag)| Some((name, flag, data.facets.get(*name).filter(splits_hits)?)));
+    let lines: Vec<Fact> = splitting
         .take(FACETS_MAX)
-        .map(|(name, flag, values)| Fact::named(flag, counted(name, values, screen)))
+        .map(|(name, flag, values)| Fact::with_label(flag, format_counts(name, values, screen)))
         .collect();
     if lines.is_empty() {
         String::new()
     } else {
-        said(screen, "search-narrow", &args![]) + &facts(screen, &lines)
+        message_line(screen, "search-narrow", &args![]) + &facts(screen, &lines)
     }
 }
 
 /// Formats the most frequent values with their counts, quoting values that contain spaces.
-fn counted(name: &str, values: &[FacetValue], screen: &Screen) -> String {
-    let counted = |FacetValue { value, count }: &FacetValue| {
-        let label = Facet::named(name).and_then(|facet| facet.label(screen.language.tag(), value));
+fn format_counts(name: &str, values: &[FacetValue], screen: &Screen) -> String {
+    let with_count = |FacetValue { value, count }: &FacetValue| {
+        let label =
+            Facet::by_name(name).and_then(|facet| facet.label(screen.language.tag(), value));
         let word = label.map_or_else(|| terminal::line(value), str::to_owned);
         if word.contains(' ') {
             format!("\"{word}\" ({count})")
@@ -72,10 +73,10 @@ fn counted(name: &str, values: &[FacetValue], screen: &Screen) -> String {
             format!("{word} ({count})")
         }
     };
-    let listed = values
-        .iter()
-        .filter(|of| name != MIN_ADOPTERS || ADOPTERS.contains(&of.value.as_str()));
-    let shown: Vec<String> = listed.clone().take(VALUES_MAX).map(counted).collect();
+    let listed = values.iter().filter(|facet_value| {
+        name != MIN_ADOPTERS || ADOPTER_THRESHOLDS.contains(&facet_value.value.as_str())
+    });
+    let shown: Vec<String> = listed.clone().take(VALUES_MAX).map(with_count).collect();
     shown.join(", ")
         + if listed.count() > VALUES_MAX {
             " …"

@@ -11,17 +11,17 @@ use crate::output_file::{self, Format};
 use crate::session::Session;
 
 /// Page size for search requests.
-const HITS_AT_ONCE: u64 = 1000;
+const PAGE_SIZE: u64 = 1000;
 
 /// Exports search hits as a table. Includes all hits unless `--limit` is given.
 pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Failure> {
     let file = args.file.clone();
-    Format::of(file.as_deref())?;
-    let (wanted, fail_empty) = (args.limit, args.fail_empty);
+    Format::from_path(file.as_deref())?;
+    let (limit, fail_empty) = (args.limit, args.fail_empty);
     let request = super::request(session, args);
-    let access = open(session).await?;
-    let source = access.source();
-    let found = access
+    let backend = open(session).await?;
+    let source = backend.source();
+    let results = backend
         .call(&SearchRequest {
             limit: Some(0),
             ..request.clone()
@@ -29,16 +29,16 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
         .await?
         .data;
     let mut hits = Vec::new();
-    for mut part in parts(&request, &found, wanted) {
+    for mut part in split_by_publisher(&request, &results, limit) {
         loop {
-            let rest = wanted.map_or(HITS_AT_ONCE, |wanted| {
-                wanted.saturating_sub(hits.len() as u64).min(HITS_AT_ONCE)
+            let page_size = limit.map_or(PAGE_SIZE, |limit| {
+                limit.saturating_sub(hits.len() as u64).min(PAGE_SIZE)
             });
-            part.limit = Some(rest);
-            let page = if rest == 0 {
+            part.limit = Some(page_size);
+            let page = if page_size == 0 {
                 Vec::new()
             } else {
-                access.call(&part).await?.data.items
+                backend.call(&part).await?.data.items
             };
             if page.is_empty() {
                 break;
@@ -50,7 +50,7 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
     if fail_empty && hits.is_empty() {
         return Err(Failure::new(ErrorCode::NoHits).with("query", &request.q));
     }
-    if Format::of(file.as_deref())? == Format::Plain {
+    if Format::from_path(file.as_deref())? == Format::Plain {
         return output_file::write(
             session,
             file,
@@ -64,18 +64,23 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
 }
 
 /// Splits `request` into one search per publisher if the hit count exceeds the maximum offset.
-fn parts(request: &SearchRequest, found: &SearchData, wanted: Option<u64>) -> Vec<SearchRequest> {
-    let publishers = found
+fn split_by_publisher(
+    request: &SearchRequest,
+    results: &SearchData,
+    limit: Option<u64>,
+) -> Vec<SearchRequest> {
+    let publishers = results
         .facets
         .get("publisher")
         .map(Vec::as_slice)
         .unwrap_or_default();
-    let are_all = publishers
+    let covers_all_hits = publishers
         .iter()
         .map(|publisher| publisher.count)
         .sum::<u64>()
-        == found.total;
-    if request.offset > 0 || wanted.unwrap_or(found.total) <= OFFSET_MAX as u64 || !are_all {
+        == results.total;
+    if request.offset > 0 || limit.unwrap_or(results.total) <= OFFSET_MAX as u64 || !covers_all_hits
+    {
         return vec![request.clone()];
     }
     publishers
@@ -92,7 +97,7 @@ mod tests {
     use super::*;
     use kreisnetz_api::FacetValue;
 
-    fn found(total: u64, publishers: &[(&str, u64)]) -> SearchData {
+    fn search_data(total: u64, publishers: &[(&str, u64)]) -> SearchData {
         let counts = publishers
             .iter()
             .map(|(value, count)| FacetValue {
@@ -113,15 +118,15 @@ mod tests {
             q: "Bus".to_owned(),
             ..SearchRequest::default()
         };
-        let publishers = |found: &SearchData, wanted| -> Vec<String> {
-            parts(&request, found, wanted)
+        let publishers = |results: &SearchData, limit| -> Vec<String> {
+            split_by_publisher(&request, results, limit)
                 .into_iter()
                 .map(|part| part.publisher.join(" "))
                 .collect()
         };
-        let many = found(12_400, &[("uelzen", 12_000), ("coesfeld", 400)]);
+        let many = search_data(12_400, &[("uelzen", 12_000), ("coesfeld", 400)]);
         assert_eq!(publishers(&many, None), ["uelzen", "coesfeld"]);
         assert_eq!(publishers(&many, Some(500)), [""]);
-        assert_eq!(publishers(&found(31, &[("uelzen", 31)]), None), [""]);
+        assert_eq!(publishers(&search_data(31, &[("uelzen", 31)]), None), [""]);
     }
 }

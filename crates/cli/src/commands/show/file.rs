@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{AdoptersRequest, Answer, FetchData, FetchRequest, FileRequest, Source};
+use kreisnetz_api::{AdoptersRequest, ApiResponse, FetchData, FetchRequest, FileRequest, Source};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
@@ -15,13 +15,13 @@ use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
 use crate::asset_files::fetch;
-use crate::connect::node;
-use crate::render::layout::{marked, next, said};
+use crate::connect::require_node;
+use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
 /// Copy buffer size.
-const PIECE_BYTES: usize = 64 * 1024;
+const BUFFER_BYTES: usize = 64 * 1024;
 
 /// Fetches the asset file `path` and writes it to the `-o` target, which may be stdout.
 pub(super) async fn run(
@@ -43,17 +43,17 @@ pub(super) async fn run(
     }
     let reference = session.reference(&args.reference)?;
     // Normalise the path, so that macOS-style file names also match.
-    let path =
-        SafePath::written(path).map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
+    let path = SafePath::parse_lenient(path)
+        .map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
     let path = path.as_str();
-    let client = node(session).await?;
-    let asked = FetchRequest {
+    let client = require_node(session).await?;
+    let request = FetchRequest {
         reference,
         entry: None,
         path: Some(path.to_owned()),
         dry_run,
     };
-    let mut fetched = fetch(session, &client, &asked).await?;
+    let mut fetched = fetch(session, &client, &request).await?;
     let missing =
         || Failure::new(ErrorCode::NotFound).with("ref", format!("{}#{path}", fetched.reference));
     let sha256 = fetched
@@ -71,7 +71,7 @@ pub(super) async fn run(
     let mut recall = warnings.unwrap_or_default();
     recall.retain(|warning| warning.slug == "recalled");
     if !dry_run {
-        let pieces = client
+        let reader = client
             .file(&FileRequest {
                 reference: fetched.reference.clone(),
                 entry: None,
@@ -79,97 +79,99 @@ pub(super) async fn run(
             })
             .await?;
         if to_stdout {
-            let spooled = tokio::task::spawn_blocking(move || spool(pieces, &sha256))
+            let spooled = tokio::task::spawn_blocking(move || spool(reader, &sha256))
                 .await
                 .map_err(Failure::internal)??;
             session
                 .output
-                .notes(Source::Node, session.output.now, &recall);
+                .print_warnings(Source::Node, session.output.now, &recall);
             return session.output.bytes(spooled).map(|()| 0);
         }
         let to = target.to_owned();
-        tokio::task::spawn_blocking(move || write(pieces, &sha256, &to))
+        tokio::task::spawn_blocking(move || write(reader, &sha256, &to))
             .await
             .map_err(Failure::internal)??;
     }
     fetched.to = Some(target.display().to_string());
-    let mut answer: Answer<FetchData> = Answer::new(fetched, session.output.now, Source::Node);
-    answer.warnings = recall;
-    session.print(&answer, text)?;
+    let mut response: ApiResponse<FetchData> =
+        ApiResponse::new(fetched, session.output.now, Source::Node);
+    response.warnings = recall;
+    session.print(&response, render)?;
     Ok(0)
 }
 
 /// Writes to a temporary file and renames it to `to` only if the SHA-256 matches.
-fn write(pieces: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
-    let mut unfinished = AtomicFile::beside(to, PLAIN_MODE)?;
-    if let Some(file) = unfinished.file() {
-        copy(pieces, sha256, file, to)?;
+fn write(reader: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
+    let mut temp_file = AtomicFile::create(to, PLAIN_MODE)?;
+    if let Some(file) = temp_file.file() {
+        copy_verified(reader, sha256, file, to)?;
     }
-    unfinished.finish(to)
+    temp_file.commit(to)
 }
 
 /// Buffers the data in an anonymous file, so that nothing is output before the SHA-256 is verified.
-fn spool(pieces: ChunkReader, sha256: &str) -> Result<File, Failure> {
+fn spool(reader: ChunkReader, sha256: &str) -> Result<File, Failure> {
     let folder = std::env::temp_dir();
-    let failed = |error: io::Error| io_failure(&folder, &error);
-    let mut file = tempfile::tempfile_in(&folder).map_err(failed)?;
-    copy(pieces, sha256, &mut file, &folder)?;
-    file.rewind().map_err(failed)?;
+    let to_failure = |error: io::Error| io_failure(&folder, &error);
+    let mut file = tempfile::tempfile_in(&folder).map_err(to_failure)?;
+    copy_verified(reader, sha256, &mut file, &folder)?;
+    file.rewind().map_err(to_failure)?;
     Ok(file)
 }
 
-fn copy(
-    mut pieces: ChunkReader,
+fn copy_verified(
+    mut reader: ChunkReader,
     sha256: &str,
     file: &mut File,
-    shown: &Path,
+    display_path: &Path,
 ) -> Result<(), Failure> {
     let mut hasher = Sha256::new();
-    let mut buffer = vec![0; PIECE_BYTES];
+    let mut buffer = vec![0; BUFFER_BYTES];
     loop {
-        let length = match pieces.read(&mut buffer) {
+        let length = match reader.read(&mut buffer) {
             Ok(0) => break,
             Ok(length) => length,
             Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            Err(error) => return Err(chunks::failure_of(error, "reading the file")),
+            Err(error) => return Err(chunks::into_failure(error, "reading the file")),
         };
         hasher.update(&buffer[..length]);
         file.write_all(&buffer[..length])
-            .map_err(|error| io_failure(shown, &error))?;
+            .map_err(|error| io_failure(display_path, &error))?;
     }
     if hex::encode(hasher.finalize()) == sha256 {
         Ok(())
     } else {
-        Err(Failure::new(ErrorCode::HashMismatch).with("path", shown.display()))
+        Err(Failure::new(ErrorCode::HashMismatch).with("path", display_path.display()))
     }
 }
 
 /// Renders the written file and the next step. For a dry run, shows the download size and the
 /// sources.
-fn text(answer: &Answer<FetchData>, screen: &Screen) -> String {
-    let data = &answer.data;
+fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
+    let data = &response.data;
     let path = data
         .files
         .first()
         .map(|file| file.path.as_untrusted().to_owned())
         .unwrap_or_default();
-    let mut told = args!["path" => path, "size" => size(screen.language, data.total_bytes)];
+    let mut msg_args = args!["path" => path, "size" => size(screen.language, data.total_bytes)];
     if data.dry_run {
         let holders: Vec<&str> = data
             .holders
             .iter()
             .map(|holder| holder.slug.as_str())
             .collect();
-        told.set("missing", size(screen.language, data.fetched_bytes));
-        told.set("holders", holders.join(", "));
+        msg_args.set("missing", size(screen.language, data.fetched_bytes));
+        msg_args.set("holders", holders.join(", "));
         let key = if data.fetched_bytes == 0 {
             "file-would-held"
         } else {
             "file-would-fetch"
         };
-        return said(screen, key, &told) + &said(screen, "nothing-written", &Args::default());
+        return message_line(screen, key, &msg_args)
+            + &message_line(screen, "nothing-written", &Args::default());
     }
-    told.set("to", data.to.as_deref().unwrap_or_default());
-    marked(screen, Mark::Good, "file-written", &told)
-        + &next(screen, "file-next", &args!["ref" => &data.reference])
+    msg_args.set("to", data.to.as_deref().unwrap_or_default());
+    marked_line(screen, Mark::Success, "file-written", &msg_args)
+        + &next_hint(screen, "file-next", &args!["ref" => &data.reference])
 }

@@ -32,20 +32,20 @@ enum State {
 /// Returns the output line and exit code for a status, or for the error from requesting it.
 pub(crate) fn line(
     monitor: Monitor,
-    found: Result<&StatusData, &Failure>,
+    status: Result<&StatusData, &Failure>,
     language: Language,
 ) -> (String, u8) {
-    let (state, text) = match found {
-        Ok(data) => (state_of(data.state), findings(data, language)),
+    let (state, text) = match status {
+        Ok(data) => (service_state(data.state), summarize_checks(data, language)),
         Err(failure) => (state_without_status(failure), failure.message(language)),
     };
-    let figures = found.map(figures).unwrap_or_default();
+    let samples = status.map(collect_metrics).unwrap_or_default();
     let code = state as u8;
     match monitor {
         // Always exit with 0, because the Checkmk agent discards the output of a cached check that
         // fails. The state is reported in the output line instead.
         Monitor::Checkmk => {
-            let metrics: Vec<String> = figures
+            let metrics: Vec<String> = samples
                 .iter()
                 .map(|(name, value, _)| format!("{name}={value}"))
                 .collect();
@@ -67,17 +67,17 @@ pub(crate) fn line(
                 SERVICE.to_uppercase(),
                 terminal::line(&text).replace('|', "/")
             );
-            for (place, (name, value, unit)) in figures.iter().enumerate() {
-                let before = if place == 0 { " | " } else { " " };
+            for (index, (name, value, unit)) in samples.iter().enumerate() {
+                let separator = if index == 0 { " | " } else { " " };
                 // Writing to a `String` cannot fail.
-                let _ = write!(line, "{before}{name}={value}{unit}");
+                let _ = write!(line, "{separator}{name}={value}{unit}");
             }
             (line, code)
         }
     }
 }
 
-const fn state_of(state: NodeState) -> State {
+const fn service_state(state: NodeState) -> State {
     match state {
         NodeState::Ready => State::Ok,
         NodeState::Degraded => State::Warning,
@@ -89,26 +89,28 @@ const fn state_of(state: NodeState) -> State {
 /// (unknown).
 fn state_without_status(failure: &Failure) -> State {
     // Not running, starting, busy, timed out, disk full or damaged store.
-    if matches!(failure.exit(), 1 | 11 | 12 | 32 | 40 | 41) {
+    if matches!(failure.exit_code(), 1 | 11 | 12 | 32 | 40 | 41) {
         State::Critical
     } else {
         State::Unknown
     }
 }
 
-fn findings(data: &StatusData, language: Language) -> String {
+fn summarize_checks(data: &StatusData, language: Language) -> String {
     let failed = data.checks.iter().filter(|check| check.level != Level::Ok);
-    let told: Vec<String> = failed.map(|check| finding(check, data, language)).collect();
-    if told.is_empty() {
+    let messages: Vec<String> = failed
+        .map(|check| describe_check(check, data, language))
+        .collect();
+    if messages.is_empty() {
         language.say("status-state-ready")
     } else {
-        told.join("; ")
+        messages.join("; ")
     }
 }
 
 /// Formats a failed check. The foreign-head alarm also includes its hint and the first head's
 /// changes.
-fn finding(check: &Check, data: &StatusData, language: Language) -> String {
+fn describe_check(check: &Check, data: &StatusData, language: Language) -> String {
     let mut parts = vec![format!("{}: {}", check.id, check.message)];
     if check.id == CheckId::ForeignHead.as_str() {
         parts.extend(check.hint.clone());
@@ -121,20 +123,24 @@ fn finding(check: &Check, data: &StatusData, language: Language) -> String {
 }
 
 /// Returns the name, value and unit of each available metric.
-fn figures(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
-    let whole = |count: u64| i64::try_from(count).unwrap_or(i64::MAX);
-    let runs = data.uptime_s.is_some();
-    let foreign_heads = whole(data.keys.foreign_heads.count);
-    let figures = [
-        ("peers", runs.then_some(whole(data.peers.connected)), ""),
-        ("publishers", Some(whole(data.replica.publishers)), ""),
-        ("entries", Some(whole(data.replica.entries)), ""),
-        ("lag", data.replica.lag_s.map(whole), "s"),
-        ("disk_free", data.store.free_bytes.map(whole), "B"),
-        ("backup_age", data.backup.age_s.map(whole), "s"),
+fn collect_metrics(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
+    let to_i64 = |count: u64| i64::try_from(count).unwrap_or(i64::MAX);
+    let is_running = data.uptime_s.is_some();
+    let foreign_heads = to_i64(data.keys.foreign_heads.count);
+    let metrics = [
+        (
+            "peers",
+            is_running.then_some(to_i64(data.peers.connected)),
+            "",
+        ),
+        ("publishers", Some(to_i64(data.replica.publishers)), ""),
+        ("entries", Some(to_i64(data.replica.entries)), ""),
+        ("lag", data.replica.lag_s.map(to_i64), "s"),
+        ("disk_free", data.store.free_bytes.map(to_i64), "B"),
+        ("backup_age", data.backup.age_s.map(to_i64), "s"),
         ("foreign_heads", Some(foreign_heads), ""),
     ];
-    figures
+    metrics
         .into_iter()
         .filter_map(|(name, value, unit)| Some((name, value?, unit)))
         .collect()

@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptionCost, AdoptionItem, AdoptionsData};
 
-use super::{answer, county, screen};
+use super::{county, screen, wrap_response};
 use crate::commands::adoptions;
 use crate::render::screen::Screen;
 
@@ -41,8 +41,8 @@ fn marks_withdrawn_and_recalled_entries() {
         adoption("uelzen/bus", "withdrawn"),
         adoption("uelzen/wiki", "operation"),
     ];
-    let data = answer(AdoptionsData { items });
-    let text = adoptions::text(&data, &screen(Language::German));
+    let data = wrap_response(AdoptionsData { items });
+    let text = adoptions::render(&data, &screen(Language::German));
     let row = |reference: &str| {
         text.lines()
             .find(|line| line.contains(reference))
@@ -59,7 +59,7 @@ fn marks_withdrawn_and_recalled_entries() {
     );
     assert!(row("uelzen/wiki").ends_with("2.1.0"), "{text}");
     assert_eq!(
-        adoptions::text(
+        adoptions::render(
             &data,
             &Screen {
                 is_terminal: false,
@@ -79,7 +79,10 @@ fn blocks_and_silence_are_marked() {
         ..adoption("uelzen/bus", "operation")
     };
     let items = vec![adoption("uelzen/kuubu", "blocked"), silent];
-    let text = adoptions::text(&answer(AdoptionsData { items }), &screen(Language::German));
+    let text = adoptions::render(
+        &wrap_response(AdoptionsData { items }),
+        &screen(Language::German),
+    );
     assert!(
         text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter verstummt)"),
         "{text}"

@@ -1,15 +1,16 @@
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ExportData, ImportCounts, ImportData, ImportEnd, ImportRefused, ImportStored, Skipped,
+    BundleIntegrity, ExportData, ImportCounts, ImportData, RejectedCatalog, SkippedPublisher,
+    StoredCatalog,
 };
 
-use super::{answer, county, screen};
+use super::{county, screen, wrap_response};
 use crate::commands::export::bundle;
 use crate::commands::import;
 
 fn imported() -> ImportData {
-    let refused = |publisher, reason: &str| ImportRefused {
+    let refused = |publisher, reason: &str| RejectedCatalog {
         publisher,
         id: Some("7f".repeat(32)),
         reason: reason.to_owned(),
@@ -29,24 +30,24 @@ fn imported() -> ImportData {
             ),
             refused(None, "moon_phase"),
         ],
-        stored: vec![ImportStored {
+        stored: vec![StoredCatalog {
             publisher: county("uelzen", "Uelzen", "03360"),
             seq: 21,
         }],
-        end: ImportEnd::CutOff,
+        end: BundleIntegrity::CutOff,
         ..ImportData::default()
     }
 }
 
 #[test]
 fn import_lists_rejections_with_reasons() {
-    let text = import::text(&answer(imported()), &screen(Language::English));
+    let text = import::render(&wrap_response(imported()), &screen(Language::English));
     assert_snapshot!(text);
-    let german = import::text(
-        &answer(ImportData {
+    let german = import::render(
+        &wrap_response(ImportData {
             check: true,
             refused: Vec::new(),
-            end: ImportEnd::Whole,
+            end: BundleIntegrity::Whole,
             ..imported()
         }),
         &screen(Language::German),
@@ -63,17 +64,17 @@ fn export_lists_contents_and_skipped_publishers() {
         catalogs: 400,
         entries: 40_000,
         sha256: "ab".repeat(32),
-        skipped: vec![Skipped {
+        skipped: vec![SkippedPublisher {
             publisher: "loerrach".into(),
             reason: "no_catalog".into(),
         }],
     };
-    assert_snapshot!(bundle::text(
-        &answer(data.clone()),
+    assert_snapshot!(bundle::render(
+        &wrap_response(data.clone()),
         &screen(Language::English)
     ));
-    let german = bundle::text(
-        &answer(ExportData {
+    let german = bundle::render(
+        &wrap_response(ExportData {
             skipped: Vec::new(),
             catalogs: 1,
             entries: 1,

@@ -4,7 +4,7 @@ use insta::assert_snapshot;
 use kreisnetz_api::CompareData;
 use kreisnetz_api::i18n::Language;
 
-use super::{answer, county, entry, screen};
+use super::{county, entry, screen, wrap_response};
 use crate::commands::compare;
 use crate::render::screen::Screen;
 
@@ -19,7 +19,7 @@ const OFFERS: [(&str, &str, &str, &str); 3] = [
     ),
 ];
 
-fn compared(count: usize, width: usize) -> String {
+fn render_comparison(count: usize, width: usize) -> String {
     let offers = OFFERS.iter().take(count);
     let items: Vec<_> = offers
         .map(|(slug, name, ags, own)| {
@@ -54,8 +54,8 @@ fn compared(count: usize, width: usize) -> String {
             ],
         ),
     ];
-    let text = compare::text(
-        &answer(
+    let text = compare::render(
+        &wrap_response(
             serde_json::from_value::<CompareData>(
                 serde_json::json!({ "items": items, "rows": rows, "equal": 0 }),
             )
@@ -71,15 +71,15 @@ fn compared(count: usize, width: usize) -> String {
 
 #[test]
 fn cells_wrap_and_share_width() {
-    assert_snapshot!(compared(2, 80));
+    assert_snapshot!(render_comparison(2, 80));
 }
 
 #[test]
 fn headings_split_after_slash() {
-    assert_snapshot!(compared(3, 80));
+    assert_snapshot!(render_comparison(3, 80));
 }
 
 #[test]
 fn narrow_terminal_stacks_entries() {
-    assert_snapshot!(compared(3, 70));
+    assert_snapshot!(render_comparison(3, 70));
 }

@@ -3,15 +3,15 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdopterItem, AdoptersData, AdoptionCounts, Answer, CompareData, FacetValue, FileCounts,
-    Foreign, InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, Signed,
+    AdopterItem, AdoptersData, AdoptionCounts, ApiResponse, CompareData, FacetValue, FileCounts,
+    InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, SigningHead, UntrustedText,
 };
 
-use super::{answer, county, entry, screen};
+use super::{county, entry, screen, wrap_response};
 use crate::commands::{adopters, compare, inbox, search, show};
 use crate::render::screen::Screen;
 
-fn found() -> Answer<SearchData> {
+fn search_response() -> ApiResponse<SearchData> {
     let entries = [
         entry(
             county("uelzen", "Uelzen", "03360"),
@@ -45,7 +45,7 @@ fn found() -> Answer<SearchData> {
         stated: None,
         same_list: Vec::new(),
     };
-    answer(SearchData {
+    wrap_response(SearchData {
         suggestions: Vec::new(),
         query: "ehrenamtlich".into(),
         terms: vec!["ehrenamt".into()],
@@ -61,7 +61,7 @@ fn found() -> Answer<SearchData> {
     })
 }
 
-fn kuubu(language: Language) -> Answer<ShowData> {
+fn kuubu(language: Language) -> ApiResponse<ShowData> {
     let mut entry = entry(
         county("uelzen", "Uelzen", "03360"),
         "kuubu",
@@ -80,7 +80,7 @@ fn kuubu(language: Language) -> Answer<ShowData> {
         bytes: 148_000_000,
         held_bytes: 0,
     });
-    let signed = Signed {
+    let signed = SigningHead {
         epoch: 1,
         seq: 21,
         prev: None,
@@ -88,7 +88,7 @@ fn kuubu(language: Language) -> Answer<ShowData> {
         issued: super::moment("2026-11-11T09:00:00Z"),
         witnesses: Some(38),
     };
-    answer(ShowData {
+    wrap_response(ShowData {
         entry,
         description: None,
         body: serde_json::Map::new(),
@@ -128,8 +128,14 @@ fn kuubu(language: Language) -> Answer<ShowData> {
 
 #[test]
 fn renders_search_in_both_languages() {
-    assert_snapshot!(search::text(&found(), &screen(Language::English)));
-    assert_snapshot!(search::text(&found(), &screen(Language::German)));
+    assert_snapshot!(search::render(
+        &search_response(),
+        &screen(Language::English)
+    ));
+    assert_snapshot!(search::render(
+        &search_response(),
+        &screen(Language::German)
+    ));
 }
 
 #[test]
@@ -139,7 +145,7 @@ fn piped_hits_are_tab_separated() {
         ..screen(Language::German)
     };
     assert_eq!(
-        search::text(&found(), &screen),
+        search::render(&search_response(), &screen),
         "uelzen/kuubu\tasset\t4\t2026-11-11T09:00:00Z\tfounding\tkuubu\n\
          vorpommern-greifswald/kuubu\tasset\t2\t2026-06-20T09:00:00Z\tfounding\tkuubu\n\
          bernkastel-wittlich/landraeume\tservice\t3\t2026-11-01T09:00:00Z\tfounding\tlandraeume\n"
@@ -148,29 +154,29 @@ fn piped_hits_are_tab_separated() {
 
 #[test]
 fn accessible_search_has_one_value_per_line() {
-    let mut found = found();
-    found.data.items.truncate(1);
-    found.data.total = 1;
-    found.data.hidden_expired = 0;
+    let mut results = search_response();
+    results.data.items.truncate(1);
+    results.data.total = 1;
+    results.data.hidden_expired = 0;
     let screen = Screen {
         accessible: true,
         ..screen(Language::English)
     };
-    assert_snapshot!(search::text(&found, &screen));
+    assert_snapshot!(search::render(&results, &screen));
 }
 
 #[test]
 fn long_reference_is_not_truncated() {
-    let mut found = found();
+    let mut results = search_response();
     let reference =
         "muehldorf-am-inn/a-very-long-slug-that-somebody-chose-for-a-guide-of-volunteers";
-    found.data.items[0].entry.reference = reference.into();
-    assert!(search::text(&found, &screen(Language::German)).contains(reference));
+    results.data.items[0].entry.reference = reference.into();
+    assert!(search::render(&results, &screen(Language::German)).contains(reference));
 }
 
 #[test]
 fn shows_facets_for_many_hits() {
-    let mut found = found();
+    let mut results = search_response();
     let counts = |values: &[(&str, u64)]| {
         values
             .iter()
@@ -180,7 +186,7 @@ fn shows_facets_for_many_hits() {
             })
             .collect()
     };
-    found.data.facets = BTreeMap::from([
+    results.data.facets = BTreeMap::from([
         ("kind".into(), counts(&[("asset", 14), ("service", 6)])),
         (
             "topic".into(),
@@ -199,41 +205,41 @@ fn shows_facets_for_many_hits() {
         ),
     ]);
     assert!(
-        !search::text(&found, &screen(Language::German)).contains("--kind"),
-        "three hits are read at a glance"
+        !search::render(&results, &screen(Language::German)).contains("--kind"),
+        "no facets for only three hits"
     );
-    found.data.total = 20;
-    let text = search::text(&found, &screen(Language::German));
+    results.data.total = 20;
+    let text = search::render(&results, &screen(Language::German));
     let block = text.split_once("Eingrenzen").unwrap().1;
     assert_snapshot!(block);
     assert!(
         text.lines().all(|line| line.chars().count() <= 80),
         "{text}"
     );
-    let aloud = search::text(
-        &found,
+    let accessible = search::render(
+        &results,
         &Screen {
             accessible: true,
             ..screen(Language::English)
         },
     );
     assert!(
-        aloud.contains("\n--kind: asset (14), service (6)\n"),
-        "{aloud}"
+        accessible.contains("\n--kind: asset (14), service (6)\n"),
+        "{accessible}"
     );
-    found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
+    results.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
     assert!(
-        !search::text(&found, &screen(Language::English)).contains("--kind"),
-        "it was asked for already"
+        !search::render(&results, &screen(Language::English)).contains("--kind"),
+        "an active filter is not offered again"
     );
 }
 
 #[test]
 fn hits_fit_terminal_height() {
-    let mut found = found();
-    found.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
-    found.data.items = vec![found.data.items[0].clone(); 20];
-    found.data.total = 20;
+    let mut results = search_response();
+    results.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
+    results.data.items = vec![results.data.items[0].clone(); 20];
+    results.data.total = 20;
     for (height, listed) in [(5, 3), (24, 9), (25, 10), (40, 17)] {
         for color in [false, true] {
             let screen = Screen {
@@ -241,7 +247,7 @@ fn hits_fit_terminal_height() {
                 color,
                 ..screen(Language::German)
             };
-            let text = search::text(&found, &screen);
+            let text = search::render(&results, &screen);
             assert_eq!(text.lines().count(), 2 * listed + 4, "{text}");
             assert!(text.contains(&format!("--offset {listed}\n")), "{text}");
         }
@@ -250,30 +256,30 @@ fn hits_fit_terminal_height() {
 
 #[test]
 fn reports_unmatched_words() {
-    let mut found = found();
-    found.data.not_found = vec!["Quxolibrax".into()];
+    let mut results = search_response();
+    results.data.not_found = vec!["Quxolibrax".into()];
     assert!(
-        search::text(&found, &screen(Language::German))
+        search::render(&results, &screen(Language::German))
             .contains("\nIn keinem Eintrag: „Quxolibrax“\n")
     );
 }
 
 #[test]
 fn empty_result_shows_hint() {
-    let mut found = found();
-    found.data.items.clear();
-    found.data.total = 0;
-    found.data.hidden_expired = 0;
-    found.data.words.clear();
-    found.data.query.clear();
-    found.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
+    let mut results = search_response();
+    results.data.items.clear();
+    results.data.total = 0;
+    results.data.hidden_expired = 0;
+    results.data.words.clear();
+    results.data.query.clear();
+    results.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
     assert_eq!(
-        search::text(&found, &screen(Language::English)),
+        search::render(&results, &screen(Language::English)),
         "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for expired entries\n"
     );
     assert_eq!(
-        search::text(
-            &found,
+        search::render(
+            &results,
             &Screen {
                 is_terminal: false,
                 ..screen(Language::English)
@@ -287,33 +293,33 @@ fn empty_result_shows_hint() {
 fn explains_empty_file_list() {
     let (mut data, screen) = (kuubu(Language::English).data, screen(Language::English));
     data.files.clear();
-    let text = show::files(&data, &screen);
+    let text = show::render_files(&data, &screen);
     assert!(
         text.contains("6 confirmed copies") && text.contains("not available here"),
         "{text}"
     );
     data.entry.files = None;
-    assert!(show::files(&data, &screen).ends_with("This entry has no files.\n"));
+    assert!(show::render_files(&data, &screen).ends_with("This entry has no files.\n"));
 }
 
 #[test]
 fn discontinued_entry_has_no_adopt_hint() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.state = Some("discontinued".into());
-    assert!(!show::text(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
+    assert!(!show::render(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
 }
 
 #[test]
 fn renders_entry_in_both_languages() {
-    assert_snapshot!(show::text(
+    assert_snapshot!(show::render(
         &kuubu(Language::English),
         &screen(Language::English)
     ));
-    assert_snapshot!(show::text(
+    assert_snapshot!(show::render(
         &kuubu(Language::German),
         &screen(Language::German)
     ));
-    let all = show::all(&kuubu(Language::English), &screen(Language::English));
+    let all = show::render_full(&kuubu(Language::English), &screen(Language::English));
     assert!(
         all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
         "{all}"
@@ -325,9 +331,9 @@ fn renders_entry_in_both_languages() {
 fn strips_and_reports_control_characters() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.title = "a\u{1b}[2Jb\u{202e}c\nd".into();
-    kuubu.data.entry.licence = Some(Foreign::from("MIT\u{9b}31m\u{2066}"));
+    kuubu.data.entry.licence = Some(UntrustedText::from("MIT\u{9b}31m\u{2066}"));
     kuubu.data.description = Some("one\u{1b}]0;x\u{7}\n\ntwo\u{200b}".into());
-    let text = show::all(&kuubu, &screen(Language::English));
+    let text = show::render_full(&kuubu, &screen(Language::English));
     assert!(text.contains("   a[2Jbc d\n"), "{text}");
     assert!(text.contains("  one]0;x\n\n  two\n"), "{text}");
     assert!(
@@ -336,10 +342,10 @@ fn strips_and_reports_control_characters() {
     );
     assert_eq!(kreisnetz_api::terminal::block(&text), text);
 
-    let mut found = found();
-    found.data.items[0].entry.title = "x\u{1b}[31m\ty\u{202e}".into();
-    let piped = search::text(
-        &found,
+    let mut results = search_response();
+    results.data.items[0].entry.title = "x\u{1b}[31m\ty\u{202e}".into();
+    let piped = search::render(
+        &results,
         &Screen {
             is_terminal: false,
             ..screen(Language::English)
@@ -362,7 +368,7 @@ fn adopters_are_listed_in_both_languages() {
         cost: None,
         experience: Default::default(),
     };
-    let adopters = answer(AdoptersData {
+    let adopters = wrap_response(AdoptersData {
         reference: "uelzen/kuubu".into(),
         items: vec![
             item(
@@ -387,8 +393,8 @@ fn adopters_are_listed_in_both_languages() {
         stated: None,
         costs: Default::default(),
     });
-    assert_snapshot!(adopters::text(&adopters, &screen(Language::English)));
-    assert_snapshot!(adopters::text(&adopters, &screen(Language::German)));
+    assert_snapshot!(adopters::render(&adopters, &screen(Language::English)));
+    assert_snapshot!(adopters::render(&adopters, &screen(Language::German)));
 }
 
 fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
@@ -421,18 +427,18 @@ fn inbox_shows_recall_and_next_step() {
         version_after: Some("2.2.0".into()),
         ..message(InboxKind::NewVersion, "4e5f6071", "coesfeld/landraeume")
     };
-    let data = answer(InboxData {
+    let data = wrap_response(InboxData {
         items: vec![recall, version],
         unread: 2,
         read: 0,
     });
-    assert_snapshot!(inbox::text(&data, &screen(Language::English)));
+    assert_snapshot!(inbox::render(&data, &screen(Language::English)));
     let pipe = Screen {
         is_terminal: false,
         ..screen(Language::German)
     };
     assert_eq!(
-        inbox::text(&data, &pipe),
+        inbox::render(&data, &pipe),
         "0a1b2c3d\trecall\tuelzen/kuubu\t2.1.0 recall\t2026-11-20T13:00:00Z\tkuubu\n\
          4e5f6071\tnew_version\tcoesfeld/landraeume\t2.1.0 2.2.0\t2026-11-20T13:00:00Z\tkuubu\n"
     );
@@ -477,13 +483,13 @@ fn comparison_labels_rows_and_counts_equal_ones() {
             ],
         ),
     ];
-    let data = answer(
+    let data = wrap_response(
         serde_json::from_value::<CompareData>(
             serde_json::json!({ "items": entries.to_vec(), "rows": rows, "equal": 7 }),
         )
         .unwrap(),
     );
-    assert_snapshot!(compare::text(&data, &screen(Language::German)));
+    assert_snapshot!(compare::render(&data, &screen(Language::German)));
 }
 
 #[test]
@@ -492,21 +498,21 @@ fn piped_search_reports_omissions_and_recalls() {
         is_terminal: false,
         ..screen(Language::English)
     };
-    let mut found = found();
-    found.data.total = 170;
-    found.data.items[0].entry.recalled = true;
-    found.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
-    found.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
-    let text = search::text(&found, &pipe);
+    let mut results = search_response();
+    results.data.total = 170;
+    results.data.items[0].entry.recalled = true;
+    results.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
+    results.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
+    let text = search::render(&results, &pipe);
     let standings: Vec<_> = text
         .lines()
         .filter_map(|row| row.split('\t').nth(4))
         .collect();
     assert_eq!(standings, ["recalled", "silent", "founding"]);
     assert_eq!(
-        search::advice(&found.data, &pipe),
+        search::pipe_notes(&results.data, &pipe),
         "3 of 170 are listed; to go on: --offset 3\n2 expired hidden: --all\n"
     );
-    (found.data.total, found.data.hidden_expired) = (3, 0);
-    assert_eq!(search::advice(&found.data, &pipe), "");
+    (results.data.total, results.data.hidden_expired) = (3, 0);
+    assert_eq!(search::pipe_notes(&results.data, &pipe), "");
 }

@@ -1,18 +1,18 @@
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Answer, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members, NodeState, Source,
+    ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members, NodeState, Source,
     StatusData,
 };
 use serde_json::json;
 
-use super::{answer, county, moment, screen};
+use super::{county, moment, screen, wrap_response};
 use crate::commands::status;
 use crate::commands::status::monitoring::{self, Monitor};
 use crate::render::screen::Screen;
 
 /// Built from JSON, so that a new optional field needs no change here.
-fn degraded() -> Answer<StatusData> {
+fn degraded() -> ApiResponse<StatusData> {
     let charter =
         json!({ "version": 1, "check_digits": "", "trustees": 0, "needs_trustees": false });
     let data = json!({
@@ -39,13 +39,13 @@ fn degraded() -> Answer<StatusData> {
             { "id": "from_tomorrow", "level": "error", "message": "told" },
         ],
     });
-    answer(serde_json::from_value(data).unwrap())
+    wrap_response(serde_json::from_value(data).unwrap())
 }
 
 #[test]
 fn renders_status_in_both_languages() {
-    assert_snapshot!(status::text(&degraded(), &screen(Language::English)));
-    assert_snapshot!(status::text(&degraded(), &screen(Language::German)));
+    assert_snapshot!(status::render(&degraded(), &screen(Language::English)));
+    assert_snapshot!(status::render(&degraded(), &screen(Language::German)));
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn accessible_status_replaces_symbols_with_words() {
         color: true,
         ..screen(Language::German)
     };
-    assert_snapshot!(status::text(&degraded(), &screen));
+    assert_snapshot!(status::render(&degraded(), &screen));
 }
 
 #[test]
@@ -64,20 +64,20 @@ fn stopped_node_shows_no_peers() {
     stopped.source = Source::Store;
     stopped.data.state = NodeState::NotReady;
     stopped.data.uptime_s = None;
-    let text = status::text(&stopped, &screen(Language::English));
+    let text = status::render(&stopped, &screen(Language::English));
     assert!(
         text.starts_with("not ready   Lüchow-Dannenberg (03354)   kreisnetz 1.0.0, not running\n"),
         "{text}"
     );
     assert!(
-        text.contains("not connected, because the node does not run\n"),
+        text.contains("not connected, because the node is not running\n"),
         "{text}"
     );
 }
 
 #[test]
 fn uses_colour_only_if_enabled() {
-    let coloured = status::text(
+    let coloured = status::render(
         &degraded(),
         &Screen {
             color: true,
@@ -85,10 +85,10 @@ fn uses_colour_only_if_enabled() {
         },
     );
     assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m lag"), "{coloured}");
-    assert!(!status::text(&degraded(), &screen(Language::English)).contains('\u{1b}'));
+    assert!(!status::render(&degraded(), &screen(Language::English)).contains('\u{1b}'));
 }
 
-fn alarmed() -> Answer<StatusData> {
+fn alarmed() -> ApiResponse<StatusData> {
     let merged = ForeignHead {
         epoch: 1,
         seq: 18,
@@ -113,24 +113,24 @@ fn alarmed() -> Answer<StatusData> {
         lost_count: 0,
         ..merged.clone()
     };
-    let mut answer = degraded();
-    answer.data.keys.foreign_heads = ForeignHeads {
+    let mut response = degraded();
+    response.data.keys.foreign_heads = ForeignHeads {
         count: 40,
         listed: vec![merged, withheld],
         unsaved: 0,
     };
-    answer.data.checks = vec![Check {
+    response.data.checks = vec![Check {
         id: "foreign_head".into(),
         level: Level::Warning,
         message: "stolen?".into(),
         hint: Some("otherwise: kreisnetz acknowledge".into()),
     }];
-    answer
+    response
 }
 
 #[test]
 fn foreign_heads_are_listed_with_their_changes() {
-    let text = status::text(&alarmed(), &screen(Language::English));
+    let text = status::render(&alarmed(), &screen(Language::English));
     let expected = "\
 Heads signed elsewhere
   epoch 1, seq 18, dated 21 Nov 2026, seen on 22 Nov 2026
@@ -146,9 +146,9 @@ Health
 
 #[test]
 fn unsaved_entries_are_not_reported_as_saved() {
-    let mut answer = alarmed();
-    answer.data.keys.foreign_heads.unsaved = 1;
-    let text = status::text(&answer, &screen(Language::English));
+    let mut response = alarmed();
+    response.data.keys.foreign_heads.unsaved = 1;
+    let text = status::render(&response, &screen(Language::English));
     assert!(text.contains("not all saved"), "{text}");
 }
 

@@ -1,15 +1,15 @@
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Claim, DigitsState, FileState, ProofData, ProofFault, PublisherKind, Shown, ShownHead,
-    ShownPublisher, ShownWitness, VerifiedFile, VerifyData,
+    CheckDigitsMatch, Claim, ProofContents, ProofData, ProofHead, ProofPublisher, ProofRejection,
+    ProofState, ProofWitness, PublisherKind, VerifiedFile, VerifyData,
 };
 
-use super::{answer, moment, screen};
+use super::{moment, screen, wrap_response};
 use crate::commands::{proof, verify};
 
-fn publisher(slug: &str, name: &str, ags: &str) -> ShownPublisher {
-    ShownPublisher {
+fn publisher(slug: &str, name: &str, ags: &str) -> ProofPublisher {
+    ProofPublisher {
         id: "0".repeat(64),
         ags: Some(ags.into()),
         slug: slug.into(),
@@ -19,8 +19,8 @@ fn publisher(slug: &str, name: &str, ags: &str) -> ShownPublisher {
     }
 }
 
-fn witness(name: &str, ags: &str, issued: &str) -> ShownWitness {
-    ShownWitness {
+fn witness(name: &str, ags: &str, issued: &str) -> ProofWitness {
+    ProofWitness {
         publisher: publisher("x", name, ags),
         issued: moment(issued),
         key_epoch: 1,
@@ -30,8 +30,8 @@ fn witness(name: &str, ags: &str, issued: &str) -> ShownWitness {
     }
 }
 
-fn shown() -> Shown {
-    Shown {
+fn proof_summary() -> ProofContents {
+    ProofContents {
         claim: Claim::Entry,
         reference: "uelzen/kuubu".into(),
         kind: Some("asset".into()),
@@ -42,7 +42,7 @@ fn shown() -> Shown {
         reason: None,
         publisher: publisher("uelzen", "Uelzen", "03360"),
         network: "7".repeat(64),
-        signed: ShownHead {
+        signed: ProofHead {
             epoch: 1,
             seq: 21,
             head: "2".repeat(64),
@@ -59,7 +59,7 @@ fn shown() -> Shown {
     }
 }
 
-fn file(state: FileState, digits: DigitsState, shown: Option<Shown>) -> VerifiedFile {
+fn file(state: ProofState, digits: CheckDigitsMatch, shown: Option<ProofContents>) -> VerifiedFile {
     VerifiedFile {
         file: "kuubu.proof".into(),
         state,
@@ -72,9 +72,9 @@ fn file(state: FileState, digits: DigitsState, shown: Option<Shown>) -> Verified
 fn verified(file: VerifiedFile) -> VerifyData {
     let count = |state| u64::from(file.state == state);
     let (valid, invalid, contradicted) = (
-        count(FileState::Valid),
-        count(FileState::Invalid),
-        count(FileState::Contradicted),
+        count(ProofState::Valid),
+        count(ProofState::Invalid),
+        count(ProofState::Contradicted),
     );
     VerifyData {
         items: vec![file],
@@ -87,14 +87,14 @@ fn verified(file: VerifiedFile) -> VerifyData {
 #[test]
 fn shows_claim_witnesses_and_limits() {
     let data = || {
-        answer(verified(file(
-            FileState::Valid,
-            DigitsState::Unchecked,
-            Some(shown()),
+        wrap_response(verified(file(
+            ProofState::Valid,
+            CheckDigitsMatch::Unchecked,
+            Some(proof_summary()),
         )))
     };
-    assert_snapshot!(verify::text(&data(), &screen(Language::English)));
-    let german = verify::text(&data(), &screen(Language::German));
+    assert_snapshot!(verify::render(&data(), &screen(Language::English)));
+    let german = verify::render(&data(), &screen(Language::German));
     assert!(
         german.contains("von 2 anderen Kreisen, zuerst am 12.11.2026"),
         "{german}"
@@ -103,15 +103,15 @@ fn shows_claim_witnesses_and_limits() {
 
 #[test]
 fn highlights_contradicted_and_invalid_proofs() {
-    let told = Shown {
+    let contradicted = ProofContents {
         contradicted_by: vec![witness("Coesfeld", "05558", "2026-11-12T09:00:00Z")],
-        ..shown()
+        ..proof_summary()
     };
-    let text = verify::text(
-        &answer(verified(file(
-            FileState::Contradicted,
-            DigitsState::Same,
-            Some(told),
+    let text = verify::render(
+        &wrap_response(verified(file(
+            ProofState::Contradicted,
+            CheckDigitsMatch::Same,
+            Some(contradicted),
         ))),
         &screen(Language::English),
     );
@@ -120,17 +120,17 @@ fn highlights_contradicted_and_invalid_proofs() {
         "{text}"
     );
     assert!(text.contains("the same as those given"), "{text}");
-    let fault = ProofFault {
+    let fault = ProofRejection {
         slug: "proof_invalid".into(),
         part: "path".into(),
         message: "told".into(),
     };
     let broken = VerifiedFile {
         fault: Some(fault),
-        ..file(FileState::Invalid, DigitsState::Unchecked, None)
+        ..file(ProofState::Invalid, CheckDigitsMatch::Unchecked, None)
     };
     assert_eq!(
-        verify::text(&answer(verified(broken)), &screen(Language::German)),
+        verify::render(&wrap_response(verified(broken)), &screen(Language::German)),
         "✗ kuubu.proof ist kein gültiger Nachweis: der Eintrag steht nicht im Katalog\n"
     );
 }
@@ -141,15 +141,15 @@ fn new_proof_shows_file_and_verify_command() {
         dry_run: false,
         file: "kuubu.proof".into(),
         file_bytes: 3200,
-        shown: shown(),
+        shown: proof_summary(),
     };
-    let text = proof::text(&answer(data.clone()), &screen(Language::English));
+    let text = proof::render(&wrap_response(data.clone()), &screen(Language::English));
     assert!(
         text.ends_with("Written: kuubu.proof, 3.2 kB\nNext: kreisnetz verify kuubu.proof\n"),
         "{text}"
     );
-    let plan = proof::text(
-        &answer(ProofData {
+    let plan = proof::render(
+        &wrap_response(ProofData {
             dry_run: true,
             ..data
         }),
@@ -163,10 +163,10 @@ fn new_proof_shows_file_and_verify_command() {
 
 #[test]
 fn replaced_keys_are_reported() {
-    let mut shown = shown();
+    let mut shown = proof_summary();
     (shown.signed.superseded, shown.witnesses[0].superseded) = (true, true);
-    let file = file(FileState::Valid, DigitsState::Same, Some(shown));
-    let text = verify::text(&answer(verified(file)), &screen(Language::English));
+    let file = file(ProofState::Valid, CheckDigitsMatch::Same, Some(shown));
+    let text = verify::render(&wrap_response(verified(file)), &screen(Language::English));
     assert!(text.starts_with("! kuubu.proof"), "{text}");
     for expected in ["replaced the key of epoch 1", "forged: Lörrach (08336)\n"] {
         assert!(text.contains(expected), "{text}");

@@ -1,18 +1,18 @@
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdmissionPath, AdmissionRule, Answer, ConflictHead, ConflictNote, HeadLink, HeadNote,
+    AdmissionPath, AdmissionRule, ApiResponse, ConflictHead, ConflictInfo, HeadInfo, HeadLink,
     PublisherData,
 };
 
-use super::{answer, county, moment, screen};
+use super::{county, moment, screen, wrap_response};
 use crate::commands::publisher;
 use crate::render::screen::Screen;
 
 const DIGITS: &str = "4821 0937 5520 1184 7702 3361 9048 2275";
 
-fn head(seq: u64, link: HeadLink) -> HeadNote {
-    HeadNote {
+fn head(seq: u64, link: HeadLink) -> HeadInfo {
+    HeadInfo {
         epoch: 1,
         seq,
         digest: "4".repeat(64),
@@ -25,12 +25,12 @@ fn head(seq: u64, link: HeadLink) -> HeadNote {
     }
 }
 
-fn forked() -> Answer<PublisherData> {
+fn forked() -> ApiResponse<PublisherData> {
     let conflicting = |digit: &str| ConflictHead {
         digest: digit.repeat(64),
         issued: moment("2026-11-21T12:00:00Z"),
     };
-    answer(PublisherData {
+    wrap_response(PublisherData {
         silent_since: None,
         publisher: county("uelzen", "Uelzen", "03360"),
         check_digits: DIGITS.into(),
@@ -46,7 +46,7 @@ fn forked() -> Answer<PublisherData> {
             head(14, HeadLink::Oldest),
         ],
         rivals: Vec::new(),
-        conflict: Some(ConflictNote {
+        conflict: Some(ConflictInfo {
             epoch: 1,
             seq: 17,
             heads: ["8", "9"].map(conflicting),
@@ -56,9 +56,9 @@ fn forked() -> Answer<PublisherData> {
 
 #[test]
 fn shows_heads_and_the_conflicting_pair() {
-    let mut answer = forked();
-    answer.data.publisher.admission = kreisnetz_api::Admission::Admitted;
-    assert_snapshot!(publisher::text(&answer, &screen(Language::English)));
+    let mut response = forked();
+    response.data.publisher.admission = kreisnetz_api::Admission::Admitted;
+    assert_snapshot!(publisher::render(&response, &screen(Language::English)));
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn piped_heads_are_separated_by_tabs() {
         is_terminal: false,
         ..screen(Language::German)
     };
-    let text = publisher::text(&forked(), &piped);
+    let text = publisher::render(&forked(), &piped);
     assert!(
         text.contains("16\t1\t2026-11-21T12:00:00Z\t12\tgap\n"),
         "{text}"

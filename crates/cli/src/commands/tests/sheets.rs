@@ -4,9 +4,11 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CostRange, SearchHit, Stated, StatedRange, Sureness, Usage};
+use kreisnetz_api::{
+    CompareData, CostConfidence, CostRange, ReportedCosts, ReportedRange, SearchHit, Usage,
+};
 
-use super::{answer, county, entry};
+use super::{county, entry, wrap_response};
 use crate::render::workbook;
 use kreisnetz_present::sheet::{Sheet, comparison, hits};
 
@@ -21,12 +23,12 @@ fn kuubu() -> SearchHit {
     entry.title = "=HYPERLINK(\"https://boese.example\")".into();
     entry.summary = Some("Für Dörfer, Größe 1-2".into());
     entry.version = Some("2.1.0".into());
-    let year = Some(StatedRange {
+    let year = Some(ReportedRange {
         min: 390_000,
         max: 510_050,
         counties: 2,
     });
-    let stated = Stated {
+    let stated = ReportedCosts {
         effort_days: None,
         once_cents: None,
         year_cents: Some(390_000),
@@ -39,7 +41,7 @@ fn kuubu() -> SearchHit {
     usage.costs.year = Some(CostRange {
         min_cents: 390_000,
         max_cents: 510_050,
-        sureness: Sureness::Settled,
+        sureness: CostConfidence::Settled,
         at_least: false,
         missing: Default::default(),
         sources: 2,
@@ -58,17 +60,17 @@ fn kuubu() -> SearchHit {
 
 /// Returns the cells below a heading.
 fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
-    let bytes = workbook::bytes(sheet, Language::German).unwrap();
+    let bytes = workbook::encode(sheet, Language::German).unwrap();
     let mut workbook: Xlsx<_> = open_workbook_from_rs(Cursor::new(bytes)).unwrap();
     let range = workbook.worksheet_range_at(0).unwrap().unwrap();
     let mut rows = range.rows();
-    let place = rows
+    let index = rows
         .next()
         .unwrap()
         .iter()
         .position(|cell| *cell == heading)
         .unwrap();
-    rows.map(|row| row[place].clone()).collect()
+    rows.map(|row| row[index].clone()).collect()
 }
 
 #[test]
@@ -92,7 +94,7 @@ fn workbook_preserves_cell_types() {
     );
     assert_eq!(column(&sheet, "In fünf Jahren, bis (€)"), [Data::Empty]);
     let Data::DateTime(updated) = &column(&sheet, "Stand")[0] else {
-        panic!("a day can be sorted")
+        panic!("expected a date cell")
     };
     assert_eq!(updated.to_ymd_hms_milli(), (2026, 11, 11, 0, 0, 0, 0));
 }
@@ -121,7 +123,7 @@ fn comparison_keeps_text_and_number_types() {
         2,
         "2026-06-20T09:00:00Z",
     );
-    let data = answer(
+    let data = wrap_response(
         serde_json::from_value::<CompareData>(
             serde_json::json!({ "items": vec![kuubu().entry, other], "rows": rows, "equal": 0 }),
         )

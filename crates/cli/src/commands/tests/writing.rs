@@ -3,14 +3,14 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdoptData, Answer, Change, DraftData, File, Operation, Problem, ProblemLevel, PublishData,
+    AdoptData, ApiResponse, Change, DraftData, File, Operation, Problem, ProblemLevel, PublishData,
 };
 
-use super::{answer, county, screen};
+use super::{county, screen, wrap_response};
 use crate::commands::{adopt, draft, publish};
 use crate::render::screen::Screen;
 
-fn plan() -> Answer<PublishData> {
+fn plan() -> ApiResponse<PublishData> {
     let change = |op, slug: &str, kind: &str, before: Option<&str>, after: &str, bytes| Change {
         op,
         reference: format!("uelzen/{slug}"),
@@ -32,7 +32,7 @@ fn plan() -> Answer<PublishData> {
         "unknown_value_nearest",
         args,
     );
-    answer(PublishData {
+    wrap_response(PublishData {
         lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
@@ -60,14 +60,14 @@ fn plan() -> Answer<PublishData> {
                 148_000_000,
             ),
         ],
-        problems: vec![problem.at(Some(14), None).in_key("licence")],
+        problems: vec![problem.at(Some(14), None).with_key("licence")],
         held_by: Vec::new(),
         undo: None,
         shown: String::new(),
     })
 }
 
-fn adoption() -> Answer<AdoptData> {
+fn adoption() -> ApiResponse<AdoptData> {
     let file = File {
         path: "kuubu.tar".into(),
         size_bytes: 1,
@@ -75,7 +75,7 @@ fn adoption() -> Answer<AdoptData> {
         blake3: String::new(),
         held_bytes: 1,
     };
-    answer(AdoptData {
+    wrap_response(AdoptData {
         reference: "uelzen/kuubu".into(),
         version: Some("2.4.0".into()),
         offered: None,
@@ -100,8 +100,8 @@ fn adoption() -> Answer<AdoptData> {
 
 #[test]
 fn renders_publish_dry_run() {
-    assert_snapshot!(publish::text(&plan(), &screen(Language::English)));
-    assert_snapshot!(publish::text(&plan(), &screen(Language::German)));
+    assert_snapshot!(publish::render(&plan(), &screen(Language::English)));
+    assert_snapshot!(publish::render(&plan(), &screen(Language::German)));
 }
 
 #[test]
@@ -115,13 +115,13 @@ fn publish_shows_holders_and_undo() {
         county("loerrach", "Lörrach", "08336"),
     ];
     done.data.undo = Some("kreisnetz withdraw ehrenamtskarte --reason mistake".into());
-    assert_snapshot!(publish::text(&done, &screen(Language::English)));
+    assert_snapshot!(publish::render(&done, &screen(Language::English)));
     done.data.held_by.clear();
-    let text = publish::text(&done, &screen(Language::English));
+    let text = publish::render(&done, &screen(Language::English));
     assert!(text.contains("No other node is known to hold"), "{text}");
     done.data.changes.clear();
     assert_eq!(
-        publish::text(&done, &screen(Language::German)),
+        publish::render(&done, &screen(Language::German)),
         "Nichts zu veröffentlichen; der Katalog von Uelzen bleibt bei Nr. 21.\n"
     );
 }
@@ -134,9 +134,9 @@ fn warns_if_files_have_no_replicas() {
     done.data.problems.clear();
     done.data.held_by = vec![county("coesfeld", "Coesfeld", "05558")];
     done.data.changes[0].files_held_by = Some(0);
-    assert_snapshot!(publish::text(&done, &screen(Language::English)));
+    assert_snapshot!(publish::render(&done, &screen(Language::English)));
     done.data.changes[0].files_held_by = Some(5);
-    let text = publish::text(&done, &screen(Language::German));
+    let text = publish::render(&done, &screen(Language::German));
     assert!(
         text.contains(
             "\nDie Dateien von kuubu haben auch 5 andere Knoten. → kreisnetz zeige uelzen/kuubu\n"
@@ -151,7 +151,7 @@ fn withdrawal_plan_suggests_withdraw() {
     plan.data.problems.clear();
     plan.data.changes.truncate(1);
     plan.data.changes[0].op = Operation::Withdraw;
-    let text = publish::text(&plan, &screen(Language::English));
+    let text = publish::render(&plan, &screen(Language::English));
     assert!(
         text.contains("  - ehrenamtskarte  service  1.0.0\n"),
         "{text}"
@@ -166,8 +166,8 @@ fn withdrawal_plan_suggests_withdraw() {
 
 #[test]
 fn renders_adoption_in_both_languages() {
-    assert_snapshot!(adopt::text(&adoption(), &screen(Language::English)));
-    assert_snapshot!(adopt::text(&adoption(), &screen(Language::German)));
+    assert_snapshot!(adopt::render(&adoption(), &screen(Language::English)));
+    assert_snapshot!(adopt::render(&adoption(), &screen(Language::German)));
 }
 
 #[test]
@@ -183,14 +183,14 @@ fn renders_adoption_dry_run() {
         is_terminal: false,
         ..screen(Language::German)
     };
-    assert_snapshot!(adopt::text(&plan, &screen));
+    assert_snapshot!(adopt::render(&plan, &screen));
     plan.data.fetched_bytes = 0;
-    assert!(adopt::text(&plan, &screen).contains("\n1 Datei, 148 MB: bereits vorhanden.\n"));
+    assert!(adopt::render(&plan, &screen).contains("\n1 Datei, 148 MB: bereits vorhanden.\n"));
 }
 
 #[test]
 fn draft_dry_run_renders_differently() {
-    let made = answer(DraftData {
+    let created = wrap_response(DraftData {
         slug: "kuubu".into(),
         kind: "asset".into(),
         path: "drafts/kuubu.toml".into(),
@@ -201,6 +201,6 @@ fn draft_dry_run_renders_differently() {
         kept: Vec::new(),
         problems: Vec::new(),
     });
-    assert_snapshot!(draft::plan(&made, &screen(Language::English)));
-    assert_snapshot!(draft::text(&made, &screen(Language::German)));
+    assert_snapshot!(draft::render_plan(&created, &screen(Language::English)));
+    assert_snapshot!(draft::render(&created, &screen(Language::German)));
 }

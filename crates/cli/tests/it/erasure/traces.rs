@@ -25,12 +25,12 @@ pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
 }
 
 /// Returns the paths in the node's home whose name or content contains `word`.
-pub(super) fn on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
+pub(super) fn find_on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     walk(&node.home, word, &mut found);
     let index = node.home.join("index");
     // A running node may replace index files during the read, so treat errors as a match.
-    if in_index(&index, word).unwrap_or(true) {
+    if index_contains(&index, word).unwrap_or(true) {
         found.push(index);
     }
     found
@@ -55,7 +55,7 @@ fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
 ///
 /// The index is compressed, so scanning its raw bytes is not enough. A leftover file of an old
 /// segment counts as a match.
-fn in_index(folder: &Path, word: &str) -> tantivy::Result<bool> {
+fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     let index = tantivy::Index::open_in_dir(folder)?;
     let (schema, segments) = (index.schema(), index.searchable_segments()?);
     for segment in &segments {
@@ -88,7 +88,7 @@ fn in_index(folder: &Path, word: &str) -> tantivy::Result<bool> {
 }
 
 /// Requests a manifest and its first file, and returns how many of the two the node serves.
-pub(super) fn served(node: &Node, manifest: &Manifest) -> usize {
+pub(super) fn count_served(node: &Node, manifest: &Manifest) -> usize {
     let file = &manifest.files()[0];
     let requests = [
         TransferRequest::Manifest {
@@ -140,11 +140,11 @@ pub(super) fn served(node: &Node, manifest: &Manifest) -> usize {
             frames::write(&mut stream, &request.encode(), 1024, deadline)
                 .await
                 .unwrap();
-            let answer = frames::read(&mut stream, 1024, deadline)
+            let response = frames::read(&mut stream, 1024, deadline)
                 .await
                 .unwrap()
                 .unwrap();
-            match TransferResponse::decode(&answer).unwrap() {
+            match TransferResponse::decode(&response).unwrap() {
                 TransferResponse::Follows(_) => count += 1,
                 TransferResponse::Absent => {}
                 other => panic!("{other:?}"),

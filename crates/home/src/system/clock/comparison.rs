@@ -6,10 +6,10 @@ use kreisnetz_protocol::ClockDifference;
 use super::local_time;
 
 /// Clock skew tolerated without a warning.
-const UNTOLD_SECONDS: u64 = 60;
+const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
 /// Start of 2026, before which this program did not exist.
-pub const MADE: Timestamp = Timestamp::from_seconds(1_767_225_600);
+pub const EARLIEST_PLAUSIBLE: Timestamp = Timestamp::from_seconds(1_767_225_600);
 
 /// The local time and the time according to other members' nodes.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -21,7 +21,7 @@ pub struct ClockComparison {
 impl ClockComparison {
     /// Compares `own` with other members' clocks, if `difference` is known.
     ///
-    /// Otherwise, only a time before `MADE` counts as wrong. This catches machines without a clock
+    /// Otherwise, only a time before `EARLIEST_PLAUSIBLE` counts as wrong. This catches machines without a clock
     /// battery, which boot in 1970.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
@@ -32,7 +32,7 @@ impl ClockComparison {
             Some(ClockDifference { seconds, .. }) => {
                 Timestamp::from_seconds(own.as_seconds().saturating_sub(seconds.unsigned_abs()))
             }
-            None => own.max(MADE),
+            None => own.max(EARLIEST_PLAUSIBLE),
         };
         Self { own, others }
     }
@@ -46,8 +46,8 @@ impl ClockComparison {
 
     /// Whether the skew is large enough to warn about.
     #[must_use]
-    pub fn is_off(self) -> bool {
-        self.seconds() > UNTOLD_SECONDS
+    pub fn is_skewed(self) -> bool {
+        self.skew_seconds() > SKEW_TOLERANCE_SECONDS
     }
 
     /// Formats our time and the other members' time, in that order, in the local time zone.
@@ -56,7 +56,7 @@ impl ClockComparison {
         [self.own, self.others].map(local_time)
     }
 
-    fn seconds(self) -> u64 {
+    fn skew_seconds(self) -> u64 {
         self.own.as_seconds().abs_diff(self.others.as_seconds())
     }
 }
@@ -78,15 +78,15 @@ mod tests {
     }
 
     #[test]
-    fn clock_is_off_after_a_minute() {
-        let is_off = [0, 60, 61, -61].map(|seconds| ahead_by(seconds).is_off());
-        assert_eq!(is_off, [false, false, true, true]);
+    fn tolerates_one_minute_of_skew() {
+        let is_skewed = [0, 60, 61, -61].map(|seconds| ahead_by(seconds).is_skewed());
+        assert_eq!(is_skewed, [false, false, true, true]);
         assert_eq!(ahead_by(-90).others(), NOON.plus(90));
     }
 
     #[test]
-    fn clock_in_1970_is_off_without_peers() {
-        assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_off());
-        assert!(!ClockComparison::new(NOON, None).is_off());
+    fn detects_1970_without_peers() {
+        assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_skewed());
+        assert!(!ClockComparison::new(NOON, None).is_skewed());
     }
 }

@@ -4,25 +4,25 @@ use super::super::categories;
 use super::super::finding::{Level, slug};
 use super::super::origin::Context;
 use super::super::reader::{Entry, Reader};
-use super::{absent, unique};
+use super::{dedup, report_missing};
 
 const TOPICS_MAX: usize = 3;
 
 /// Path segments that precede the AGS in DCAT-AP.de geocoding IRIs.
-const PLACES: [&str; 2] = [
+const GEOCODING_SEGMENTS: [&str; 2] = [
     "politicalgeocoding/districtkey/",
     "politicalgeocoding/municipalitykey/",
 ];
 
 /// Result of comparing the file's organisation with the publisher.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Organisation {
+pub enum OrganisationMatch {
     /// The organisation is the publisher.
-    Agrees,
+    Match,
     /// The file has no organisation URI, or the publisher's AGS is unknown.
-    Silent,
+    Unknown,
     /// The organisation is not the publisher.
-    Contradicts,
+    Mismatch,
 }
 
 /// Maps scopes to topics, preserving their order.
@@ -33,11 +33,11 @@ pub(crate) fn topics(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String> 
             "scope" => {
                 let scopes = reader.items(&key);
                 topics.extend(scopes.iter().filter_map(|scope| topic(reader, scope)));
-                unique(&mut topics);
+                dedup(&mut topics);
                 reader.limit(&key, &mut topics, TOPICS_MAX);
             }
             "countries" | "unsupportedCountries" => {}
-            _ => reader.unknown(&key, &["scope", "countries", "unsupportedCountries"]),
+            _ => reader.report_unknown(&key, &["scope", "countries", "unsupportedCountries"]),
         }
     }
     topics
@@ -47,7 +47,7 @@ fn topic(reader: &mut Reader<'_>, scope: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(scope)?;
     let topic = categories::topic(raw);
     if topic.is_none() {
-        let value = reader.shown(raw);
+        let value = reader.display(raw);
         reader.note(scope, slug::SCOPE_UNKNOWN, &[("value", value)]);
     }
     topic.map(str::to_owned)
@@ -57,9 +57,9 @@ fn topic(reader: &mut Reader<'_>, scope: &Entry<'_>) -> Option<String> {
 pub(crate) fn organisation(
     reader: &mut Reader<'_>,
     section: Option<&Entry<'_>>,
-    older: Option<&Entry<'_>>,
+    legacy: Option<&Entry<'_>>,
     context: &Context,
-) -> Organisation {
+) -> OrganisationMatch {
     let keys = section
         .map(|entry| reader.section(entry))
         .unwrap_or_default();
@@ -69,44 +69,44 @@ pub(crate) fn organisation(
     }
     for key in &keys {
         if !matches!(key.name, "uri" | "name") {
-            reader.unknown(key, &["uri", "name"]);
+            reader.report_unknown(key, &["uri", "name"]);
         }
     }
     let Some((entry, raw)) = uri
-        .or(older)
+        .or(legacy)
         .and_then(|entry| reader.raw(entry).map(|raw| (entry, raw)))
     else {
-        absent(
+        report_missing(
             reader,
             Level::Note,
             "organisation.uri",
             slug::ORGANISATION_SILENT,
         );
-        return Organisation::Silent;
+        return OrganisationMatch::Unknown;
     };
     let Some(ags) = &context.ags else {
-        return Organisation::Silent;
+        return OrganisationMatch::Unknown;
     };
-    if key_of(raw).is_some_and(|key| key == *ags) {
+    if ags_from_uri(raw).is_some_and(|key| key == *ags) {
         reader.note(entry, slug::ORGANISATION_AGREES, &[]);
-        return Organisation::Agrees;
+        return OrganisationMatch::Match;
     }
-    let value = reader.shown(raw);
+    let value = reader.display(raw);
     reader.warn(
         entry,
         slug::ORGANISATION_CONTRADICTS,
         &[("value", value), ("ags", ags.clone())],
     );
-    Organisation::Contradicts
+    OrganisationMatch::Mismatch
 }
 
 /// Extracts the AGS from a DCAT-AP.de geocoding IRI or from `urn:…:<ags>`.
-fn key_of(uri: &str) -> Option<&str> {
+fn ags_from_uri(uri: &str) -> Option<&str> {
     let uri = uri.trim().trim_end_matches('/');
     let lower = uri.to_ascii_lowercase();
-    let end = PLACES
+    let end = GEOCODING_SEGMENTS
         .iter()
-        .find_map(|place| lower.find(place).map(|at| at + place.len()));
+        .find_map(|segment| lower.find(segment).map(|at| at + segment.len()));
     let key = match end {
         Some(end) => uri.get(end..)?,
         None if lower.starts_with("urn:") => uri.rsplit(':').next()?,

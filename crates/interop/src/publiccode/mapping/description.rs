@@ -5,21 +5,18 @@ use std::collections::BTreeMap;
 use super::super::document::{Node, Value};
 use super::super::draft::Draft;
 use super::super::finding::{Level, slug};
-use super::super::language::{self, Language, Tag, Words};
+use super::super::language::{self, Language, Tag, Translations};
 use super::super::origin::Origin;
-use super::super::reader::{Bound, Entry, Reader, is_placeholder};
+use super::super::reader::{Entry, LengthLimits, Reader, is_placeholder};
 use super::identity::TITLE;
-use super::{absent, files, keyword, links};
+use super::{add_keyword, files, links, report_missing};
 
-const SUMMARY: Bound = Bound {
-    least: 20,
-    most: 150,
+const SUMMARY: LengthLimits = LengthLimits { min: 20, max: 150 };
+const DESCRIPTION: LengthLimits = LengthLimits {
+    min: 150,
+    max: 10_000,
 };
-const DESCRIPTION: Bound = Bound {
-    least: 150,
-    most: 10_000,
-};
-const FEATURE: Bound = Bound::most(100);
+const FEATURE: LengthLimits = LengthLimits::max(100);
 const FEATURES_MAX: usize = 20;
 const KEYS: &[&str] = &[
     "localisedName",
@@ -38,9 +35,9 @@ const KEYS: &[&str] = &[
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>, origin: &Origin) {
     let sections = reader.section(entry);
     let mut features = BTreeMap::new();
-    let mut languages = chosen(reader, &sections);
-    if origin.is_mirrored() && !languages.values().any(describes) {
-        let mut described = sections.iter().filter(|section| describes(section));
+    let mut languages = select_sections(reader, &sections);
+    if origin.is_mirrored() && !languages.values().any(has_description) {
+        let mut described = sections.iter().filter(|section| has_description(section));
         languages.extend(
             described
                 .find_map(|section| Some((Language::mirrored(section.name)?, section.clone()))),
@@ -52,16 +49,16 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
             features.insert(language, list);
         }
     }
-    draft.features = paired(reader, entry, features);
+    draft.features = pair_features(reader, entry, features);
     reader.limit(entry, &mut draft.features, FEATURES_MAX);
-    let named = sections.iter().any(|section| {
+    let has_features = sections.iter().any(|section| {
         section
             .node
             .child("features")
             .is_some_and(|list| !list.is_null())
     });
-    if !named {
-        absent(
+    if !has_features {
+        report_missing(
             reader,
             Level::Note,
             "description.features",
@@ -71,7 +68,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
 }
 
 /// Whether a section has a real description, as opposed to an empty template left by an editor.
-fn describes(section: &Entry<'_>) -> bool {
+fn has_description(section: &Entry<'_>) -> bool {
     ["shortDescription", "longDescription"]
         .iter()
         .filter_map(|key| section.node.child(key)?.text())
@@ -79,16 +76,21 @@ fn describes(section: &Entry<'_>) -> bool {
 }
 
 /// Picks one section per language. An exact tag wins over a regional one, otherwise the first wins.
-fn chosen<'n>(reader: &mut Reader<'_>, sections: &[Entry<'n>]) -> BTreeMap<Language, Entry<'n>> {
+fn select_sections<'n>(
+    reader: &mut Reader<'_>,
+    sections: &[Entry<'n>],
+) -> BTreeMap<Language, Entry<'n>> {
     let mut chosen: BTreeMap<Language, (bool, Entry<'n>)> = BTreeMap::new();
     for section in sections {
-        match language::tag(section.name) {
+        match language::parse_tag(section.name) {
             Tag::Known(language, exact) => {
-                let better = chosen.get(&language).is_none_or(|(held, _)| exact && !held);
+                let better = chosen
+                    .get(&language)
+                    .is_none_or(|(existing, _)| exact && !existing);
                 let dropped = if better {
                     chosen
                         .insert(language, (exact, section.clone()))
-                        .map(|(_, held)| held)
+                        .map(|(_, existing)| existing)
                 } else {
                     Some(section.clone())
                 };
@@ -103,8 +105,8 @@ fn chosen<'n>(reader: &mut Reader<'_>, sections: &[Entry<'n>]) -> BTreeMap<Langu
                     );
                 }
             }
-            Tag::Foreign => {
-                let args = [("language", reader.shown(section.name))];
+            Tag::Unsupported => {
+                let args = [("language", reader.display(section.name))];
                 reader.findings.push(
                     section.key_at,
                     Level::Note,
@@ -114,7 +116,7 @@ fn chosen<'n>(reader: &mut Reader<'_>, sections: &[Entry<'n>]) -> BTreeMap<Langu
                 );
             }
             Tag::Invalid => {
-                let args = [("value", reader.shown(section.name))];
+                let args = [("value", reader.display(section.name))];
                 reader.findings.push(
                     section.key_at,
                     Level::Warning,
@@ -146,14 +148,18 @@ fn read_language(
     }
     for key in reader.section(section) {
         match key.name {
-            "localisedName" => put(&mut draft.title, language, reader.line(&key, TITLE)),
-            "shortDescription" => put(&mut draft.summary, language, reader.line(&key, SUMMARY)),
-            "longDescription" => put(
+            "localisedName" => {
+                insert_translation(&mut draft.title, language, reader.line(&key, TITLE))
+            }
+            "shortDescription" => {
+                insert_translation(&mut draft.summary, language, reader.line(&key, SUMMARY))
+            }
+            "longDescription" => insert_translation(
                 &mut draft.description,
                 language,
                 reader.block(&key, DESCRIPTION),
             ),
-            "genericName" => keyword(reader, draft, &key),
+            "genericName" => add_keyword(reader, draft, &key),
             "documentation" => links::link(reader, draft, &key, "documentation"),
             "apiDocumentation" => links::link(reader, draft, &key, "api"),
             "videos" => reader
@@ -171,10 +177,10 @@ fn read_language(
                     .iter()
                     .filter_map(|item| reader.line(item, FEATURE))
                     .collect();
-                super::unique(&mut features);
+                super::dedup(&mut features);
             }
-            "awards" => reader.kept(&key),
-            _ => reader.unknown(&key, KEYS),
+            "awards" => reader.report_unmapped(&key),
+            _ => reader.report_unknown(&key, KEYS),
         }
     }
     features
@@ -190,19 +196,19 @@ fn repeats_summary(features: &Entry<'_>, section: &Entry<'_>) -> bool {
     summary.is_some() && matches!(items.as_slice(), [only] if only.text() == summary)
 }
 
-fn put(words: &mut Words, language: Language, text: Option<String>) {
+fn insert_translation(translations: &mut Translations, language: Language, text: Option<String>) {
     if let Some(text) = text {
-        words.insert(language, text);
+        translations.insert(language, text);
     }
 }
 
 /// Pairs up translations of features by index. If the lists differ in length, keeps only one
 /// language, preferring German.
-fn paired(
+fn pair_features(
     reader: &mut Reader<'_>,
     entry: &Entry<'_>,
     mut lists: BTreeMap<Language, Vec<String>>,
-) -> Vec<Words> {
+) -> Vec<Translations> {
     let lengths: Vec<usize> = lists.values().map(Vec::len).collect();
     if lengths.windows(2).any(|pair| pair[0] != pair[1]) {
         let first = lists.keys().next().copied().unwrap_or(Language::GERMAN);
@@ -213,7 +219,7 @@ fn paired(
         );
         lists.retain(|language, _| *language == first);
     }
-    let mut features = vec![Words::new(); lengths.first().copied().unwrap_or_default()];
+    let mut features = vec![Translations::new(); lengths.first().copied().unwrap_or_default()];
     for (language, list) in lists {
         for (feature, text) in features.iter_mut().zip(list) {
             feature.insert(language, text);

@@ -22,28 +22,32 @@ pub(crate) fn file(
     if raw.contains("://") {
         return reader.warn_value(entry, slug::FILE_NOT_FETCHED, raw);
     }
-    let named = SafePath::written(raw)
+    let safe_path = SafePath::parse_lenient(raw)
         .ok()
-        .filter(|path| reader.persons.scrub(path.as_str(), "").removed == 0);
-    let Some(named) = named else {
+        .filter(|path| reader.personal_data.scrub(path.as_str(), "").removed == 0);
+    let Some(safe_path) = safe_path else {
         return reader.warn_value(entry, slug::FILE_PATH_INVALID, raw);
     };
     let is_taken = |other: &str| {
         other
             .parse::<SafePath>()
-            .is_ok_and(|other| other.folded() == named.folded())
+            .is_ok_and(|other| other.folded() == safe_path.folded())
     };
-    let path = named.as_str().to_owned();
+    let path = safe_path.as_str().to_owned();
     if is_taken("publiccode.yml") || draft.files.iter().any(|file| is_taken(&file.path)) {
         return;
     }
-    let beside = origin.has_beside(&path) && !origin.refuses(&path);
-    if origin.refuses(&path) {
+    let available = origin.has_local_file(&path) && !origin.excludes(&path);
+    if origin.excludes(&path) {
         reader.warn_value(entry, slug::FILE_NOT_TAKEN, &path);
-    } else if !beside {
+    } else if !available {
         reader.warn_value(entry, slug::FILE_NOT_BESIDE, &path);
     }
     if draft.files.len() + 1 < FILES_MAX {
-        draft.files.push(File { path, role, beside });
+        draft.files.push(File {
+            path,
+            role,
+            available,
+        });
     }
 }

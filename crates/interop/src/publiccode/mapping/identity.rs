@@ -6,20 +6,17 @@ use super::super::draft::Draft;
 use super::super::finding::{Level, slug};
 use super::super::language::Language;
 use super::super::origin::Origin;
-use super::super::reader::{Bound, Entry, Reader};
+use super::super::reader::{Entry, LengthLimits, Reader};
 use super::super::web;
-use super::absent;
+use super::report_missing;
 
 /// Length limits of a title.
-pub(crate) const TITLE: Bound = Bound {
-    least: 1,
-    most: 100,
-};
+pub(crate) const TITLE: LengthLimits = LengthLimits { min: 1, max: 100 };
 const BASED_ON_MAX: usize = 4;
 
 /// Relationship between the described software and the repository the file came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Kinship {
+pub enum Lineage {
     /// The source repository is unknown, or the file has no `url`.
     Unknown,
     /// `url` matches the source repository.
@@ -42,53 +39,56 @@ pub(crate) fn name(
         Some(name) => {
             draft.title.insert(Language::GERMAN, name.clone());
         }
-        None => absent(reader, Level::Warning, "name", slug::NAME_MISSING),
+        None => report_missing(reader, Level::Warning, "name", slug::NAME_MISSING),
     }
     name
 }
 
 /// Imports `url` and `isBasedOn`, and compares them with the source repository.
-pub(crate) fn place(
+pub(crate) fn read_urls(
     reader: &mut Reader<'_>,
     draft: &mut Draft,
     url: Option<&Entry<'_>>,
     based_on: Option<&Entry<'_>>,
     origin: &Origin,
-) -> Kinship {
+) -> Lineage {
     if url.is_none() {
-        absent(reader, Level::Warning, "url", slug::URL_MISSING);
+        report_missing(reader, Level::Warning, "url", slug::URL_MISSING);
     }
     draft.repository = url.and_then(|entry| reader.url(entry));
     if let Some(entry) = based_on {
         read_based_on(reader, draft, entry);
     }
-    let kinship = kinship(draft, origin);
-    match (kinship, url, based_on) {
-        (Kinship::Fork, Some(entry), _) => {
-            let (named, lies) = (
+    let lineage = classify(draft, origin);
+    match (lineage, url, based_on) {
+        (Lineage::Fork, Some(entry), _) => {
+            let (declared, source) = (
                 draft.repository.clone().unwrap_or_default(),
-                origin.place().unwrap_or_default(),
+                origin.repository().unwrap_or_default(),
             );
-            draft.same_as = vec![lies.to_owned()];
-            let args = [("url", reader.shown(&named)), ("place", reader.shown(lies))];
+            draft.same_as = vec![source.to_owned()];
+            let args = [
+                ("url", reader.display(&declared)),
+                ("place", reader.display(source)),
+            ];
             reader.note(entry, slug::FORK, &args);
         }
-        (Kinship::Variant, _, Some(entry)) => reader.note(
+        (Lineage::Variant, _, Some(entry)) => reader.note(
             entry,
             slug::VARIANT,
             &[("count", draft.based_on.len().to_string())],
         ),
         _ => {}
     }
-    kinship
+    lineage
 }
 
-fn kinship(draft: &Draft, origin: &Origin) -> Kinship {
-    match (&draft.repository, origin.place()) {
-        _ if !draft.based_on.is_empty() => Kinship::Variant,
-        (Some(named), Some(lies)) if web::same_place(named, lies) => Kinship::Original,
-        (Some(_), Some(_)) => Kinship::Fork,
-        _ => Kinship::Unknown,
+fn classify(draft: &Draft, origin: &Origin) -> Lineage {
+    match (&draft.repository, origin.repository()) {
+        _ if !draft.based_on.is_empty() => Lineage::Variant,
+        (Some(declared), Some(source)) if web::same_location(declared, source) => Lineage::Original,
+        (Some(_), Some(_)) => Lineage::Fork,
+        _ => Lineage::Unknown,
     }
 }
 
@@ -102,11 +102,15 @@ fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) 
         reader.note(entry, slug::EMPTY_VALUE, &[]);
         return;
     }
-    let mut known: BTreeSet<String> = draft.repository.iter().map(|own| web::place(own)).collect();
+    let mut known: BTreeSet<String> = draft
+        .repository
+        .iter()
+        .map(|own| web::normalise_url(own))
+        .collect();
     for item in reader.one_or_more(entry) {
         if let Some(url) = reader
             .url(&item)
-            .filter(|url| known.insert(web::place(url)))
+            .filter(|url| known.insert(web::normalise_url(url)))
         {
             draft.based_on.push(url);
         }

@@ -4,10 +4,10 @@ use super::super::draft::Draft;
 use super::super::finding::slug;
 use super::super::licence::{self, Licence};
 use super::super::persons;
-use super::super::reader::{Bound, Entry, Reader};
-use super::used_instead;
+use super::super::reader::{Entry, LengthLimits, Reader};
+use super::report_substitution;
 
-const COPYRIGHT: Bound = Bound::most(150);
+const COPYRIGHT: LengthLimits = LengthLimits::max(150);
 const KEYS: &[&str] = &["license", "mainCopyrightOwner", "repoOwner", "authorsFile"];
 
 /// Imports the `legal` section. `repoOwner` is the fallback for `mainCopyrightOwner`.
@@ -18,8 +18,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
             "license" => licence(reader, draft, &key),
             "mainCopyrightOwner" => draft.copyright = owner(reader, &key),
             "repoOwner" => repository_owner = owner(reader, &key),
-            "authorsFile" => reader.kept(&key),
-            _ => reader.unknown(&key, KEYS),
+            "authorsFile" => reader.report_unmapped(&key),
+            _ => reader.report_unknown(&key, KEYS),
         }
     }
     draft.copyright = draft.copyright.take().or(repository_owner);
@@ -27,22 +27,24 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
 
 fn licence(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     let Some(raw) = reader.raw(entry) else { return };
-    let read = licence::read(raw);
-    match &read {
+    let parsed = licence::parse(raw);
+    match &parsed {
         Licence::Spdx(_) => {}
-        Licence::Alias(used) => used_instead(reader, entry, slug::LICENCE_ALIAS, raw, used),
-        Licence::Confirm(used) => used_instead(reader, entry, slug::LICENCE_CONFIRM, raw, used),
+        Licence::Alias(used) => report_substitution(reader, entry, slug::LICENCE_ALIAS, raw, used),
+        Licence::Guessed(used) => {
+            report_substitution(reader, entry, slug::LICENCE_CONFIRM, raw, used)
+        }
         Licence::Deprecated(_) => reader.warn_value(entry, slug::LICENCE_DEPRECATED, raw),
-        Licence::Own(_) => reader.warn_value(entry, slug::LICENCE_FILE_NEEDED, raw),
+        Licence::Custom(_) => reader.warn_value(entry, slug::LICENCE_FILE_NEEDED, raw),
         Licence::Unknown => reader.warn_value(entry, slug::LICENCE_UNKNOWN, raw),
     }
-    draft.confirm_licence = matches!(read, Licence::Confirm(_) | Licence::Deprecated(_));
-    draft.licence = match read {
+    draft.confirm_licence = matches!(parsed, Licence::Guessed(_) | Licence::Deprecated(_));
+    draft.licence = match parsed {
         Licence::Spdx(text)
         | Licence::Alias(text)
-        | Licence::Confirm(text)
+        | Licence::Guessed(text)
         | Licence::Deprecated(text)
-        | Licence::Own(text) => Some(text),
+        | Licence::Custom(text) => Some(text),
         Licence::Unknown => None,
     };
 }
@@ -50,7 +52,7 @@ fn licence(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
 /// Returns the owner, unless it may be an individual.
 fn owner(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
-    if persons::organisation(raw).as_deref() != Some(raw) {
+    if persons::strip_persons(raw).as_deref() != Some(raw) {
         reader.warn(entry, slug::OWNER_UNCLEAR, &[]);
         return None;
     }

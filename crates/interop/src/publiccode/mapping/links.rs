@@ -21,10 +21,10 @@ pub(crate) fn link(
 }
 
 /// Truncates the links to `LINKS_MAX`. Called after all keys have been read.
-pub(crate) fn finish(reader: &mut Reader<'_>, draft: &mut Draft, whole: &Entry<'_>) {
+pub(crate) fn finish(reader: &mut Reader<'_>, draft: &mut Draft, root_entry: &Entry<'_>) {
     let entry = Entry {
         path: "links".to_owned(),
-        ..whole.clone()
+        ..root_entry.clone()
     };
     reader.limit(&entry, &mut draft.links, LINKS_MAX);
 }

@@ -3,37 +3,37 @@
 use super::super::draft::Maintenance;
 use super::super::finding::slug;
 use super::super::persons;
-use super::super::reader::{Bound, Entry, Reader};
-use super::{release, used_instead};
+use super::super::reader::{Entry, LengthLimits, Reader};
+use super::{release, report_substitution};
 
-const ORGANISATION: Bound = Bound::most(100);
+const ORGANISATION: LengthLimits = LengthLimits::max(100);
 const KEYS: &[&str] = &["type", "contractors", "contacts"];
 const CONTRACTOR_KEYS: &[&str] = &["name", "email", "website", "until"];
 
 /// Returns `None` if the section has no `type`.
 pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Maintenance> {
-    let (mut form, mut contracts, mut named) = (None, Vec::new(), false);
+    let (mut kind, mut contracts, mut has_contractors) = (None, Vec::new(), false);
     for key in reader.section(entry) {
         match key.name {
-            "type" => form = arrangement(reader, &key),
+            "type" => kind = maintenance_type(reader, &key),
             "contacts" => contacts(reader, &key),
             "contractors" => {
-                named = true;
+                has_contractors = true;
                 let items = reader.items(&key);
                 contracts = items.iter().map(|item| contractor(reader, item)).collect();
             }
-            _ => reader.unknown(&key, KEYS),
+            _ => reader.report_unknown(&key, KEYS),
         }
     }
-    let form = form?;
-    if form != "contract" {
+    let kind = kind?;
+    if kind != "contract" {
         return Some(Maintenance {
-            form,
+            kind,
             until: None,
             by: None,
         });
     }
-    if !named || contracts.is_empty() {
+    if !has_contractors || contracts.is_empty() {
         reader.warn(entry, slug::CONTRACTORS_MISSING, &[]);
     }
     // Keep the contract that ends last, since users rely on that one.
@@ -41,26 +41,26 @@ pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Mainten
         .into_iter()
         .max_by(|a, b| a.0.cmp(&b.0))
         .unwrap_or_default();
-    Some(Maintenance { form, until, by })
+    Some(Maintenance { kind, until, by })
 }
 
-fn arrangement(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
+fn maintenance_type(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let raw = reader.raw(entry)?;
-    let form = match raw.to_lowercase().as_str() {
+    let kind = match raw.to_lowercase().as_str() {
         "internal" => "internal",
         "contract" => "contract",
         "community" => "community",
         "none" => "none",
         "commercial" => {
-            used_instead(reader, entry, slug::MAINTENANCE_RENAMED, raw, "contract");
+            report_substitution(reader, entry, slug::MAINTENANCE_RENAMED, raw, "contract");
             "contract"
         }
         _ => {
-            used_instead(reader, entry, slug::MAINTENANCE_UNKNOWN, raw, "none");
+            report_substitution(reader, entry, slug::MAINTENANCE_UNKNOWN, raw, "none");
             "none"
         }
     };
-    Some(form)
+    Some(kind)
 }
 
 fn contacts(reader: &mut Reader<'_>, entry: &Entry<'_>) {
@@ -76,19 +76,19 @@ fn contacts(reader: &mut Reader<'_>, entry: &Entry<'_>) {
 
 /// Returns the contract's end date and the contractor's organisation.
 fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> (Option<String>, Option<String>) {
-    let (mut until, mut by, mut dated) = (None, None, false);
+    let (mut until, mut by, mut has_until) = (None, None, false);
     for key in reader.section(entry) {
         match key.name {
             "name" => by = organisation(reader, &key),
             "until" => {
-                dated = true;
+                has_until = true;
                 until = release::date(reader, &key);
             }
             "email" | "website" => {}
-            _ => reader.unknown(&key, CONTRACTOR_KEYS),
+            _ => reader.report_unknown(&key, CONTRACTOR_KEYS),
         }
     }
-    if !dated {
+    if !has_until {
         reader.warn(entry, slug::CONTRACTOR_UNTIL_MISSING, &[]);
     }
     (until, by)
@@ -96,9 +96,9 @@ fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> (Option<String>, Op
 
 fn organisation(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
-    let kept = persons::organisation(raw);
-    if kept.as_deref() != Some(raw) {
+    let name = persons::strip_persons(raw);
+    if name.as_deref() != Some(raw) {
         reader.warn(entry, slug::CONTRACTOR_UNCLEAR, &[]);
     }
-    reader.line_of(entry, &kept?, ORGANISATION)
+    reader.line_from(entry, &name?, ORGANISATION)
 }

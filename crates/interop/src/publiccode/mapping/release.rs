@@ -5,16 +5,16 @@ use kreisnetz_entries::{scalar, text};
 
 use super::super::finding::{Level, slug};
 use super::super::reader::{Entry, Reader};
-use super::{absent, used_instead};
+use super::{report_missing, report_substitution};
 
 /// Known minor versions (`0.x`) of the standard.
 const MINORS: [u32; 7] = [0, 2, 3, 4, 5, 6, 7];
 const NEWEST: &str = "0.7";
 
 /// Checks `publiccodeYmlVersion`, which may be a string, an integer or a float.
-pub(crate) fn standard(reader: &mut Reader<'_>, entry: Option<&Entry<'_>>) {
+pub(crate) fn check_standard_version(reader: &mut Reader<'_>, entry: Option<&Entry<'_>>) {
     let Some(entry) = entry else {
-        return absent(
+        return report_missing(
             reader,
             Level::Warning,
             "publiccodeYmlVersion",
@@ -30,7 +30,7 @@ pub(crate) fn standard(reader: &mut Reader<'_>, entry: Option<&Entry<'_>>) {
     match (major, minor) {
         (Some(0), Some(minor)) if MINORS.contains(&minor) => {}
         (Some(major), Some(minor)) if major > 0 || minor > MINORS[MINORS.len() - 1] => {
-            let value = reader.shown(raw);
+            let value = reader.display(raw);
             reader.warn(
                 entry,
                 slug::VERSION_NEWER,
@@ -72,7 +72,7 @@ pub(crate) fn state(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'stat
         "stable" => "operation",
         "obsolete" => "discontinued",
         _ => {
-            used_instead(reader, entry, slug::STATE_UNKNOWN, raw, "development");
+            report_substitution(reader, entry, slug::STATE_UNKNOWN, raw, "development");
             "development"
         }
     };

@@ -6,15 +6,15 @@ use super::super::categories;
 use super::super::draft::{Draft, Software};
 use super::super::finding::{Level, slug};
 use super::super::language::{self, Tag};
-use super::super::reader::{Bound, Entry, Reader};
-use super::{keyword, unique};
+use super::super::reader::{Entry, LengthLimits, Reader};
+use super::{add_keyword, dedup};
 
-const PLATFORM: Bound = Bound::most(40);
+const PLATFORM: LengthLimits = LengthLimits::max(40);
 const PLATFORMS_MAX: usize = 10;
 const CATEGORIES_MAX: usize = 10;
-const LANGUAGE: Bound = Bound::most(20);
+const LANGUAGE: LengthLimits = LengthLimits::max(20);
 const LANGUAGES_MAX: usize = 30;
-const DEPENDENCY: Bound = Bound::most(60);
+const DEPENDENCY: LengthLimits = LengthLimits::max(60);
 const DEPENDENCIES_MAX: usize = 20;
 
 /// Imports predefined and free-form platforms.
@@ -24,7 +24,7 @@ pub(crate) fn platforms(reader: &mut Reader<'_>, software: &mut Software, entry:
         .iter()
         .filter_map(|item| reader.line(item, PLATFORM))
         .collect();
-    unique(&mut software.platforms);
+    dedup(&mut software.platforms);
     reader.limit(entry, &mut software.platforms, PLATFORMS_MAX);
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn categories(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Ent
         if let Some(category) = categories::category(raw) {
             draft.software.categories.push(category.to_owned());
         } else {
-            let value = reader.shown(raw);
+            let value = reader.display(raw);
             reader.findings.push(
                 item.node.at,
                 Level::Note,
@@ -45,15 +45,15 @@ pub(crate) fn categories(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Ent
                 slug::CATEGORY_TO_KEYWORD,
                 &[("value", value)],
             );
-            keyword(reader, draft, &item);
+            add_keyword(reader, draft, &item);
         }
     }
-    unique(&mut draft.software.categories);
+    dedup(&mut draft.software.categories);
     reader.limit(entry, &mut draft.software.categories, CATEGORIES_MAX);
 }
 
 /// Returns the software type, or `None` if it is unknown.
-pub(crate) fn form(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
+pub(crate) fn software_type(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let raw = reader.raw(entry)?;
     let form = categories::software_type(raw);
     if form.is_none() {
@@ -68,7 +68,7 @@ pub(crate) fn localisation(reader: &mut Reader<'_>, software: &mut Software, ent
         match key.name {
             "localisationReady" => software.localisation_ready = reader.boolean(&key),
             "availableLanguages" => languages(reader, software, &key),
-            _ => reader.unknown(&key, &["localisationReady", "availableLanguages"]),
+            _ => reader.report_unknown(&key, &["localisationReady", "availableLanguages"]),
         }
     }
 }
@@ -78,13 +78,13 @@ fn languages(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>
         let Some(language) = reader.line(&item, LANGUAGE) else {
             continue;
         };
-        if language::tag(&language) == Tag::Invalid {
+        if language::parse_tag(&language) == Tag::Invalid {
             reader.warn_value(&item, slug::LANGUAGE_INVALID, &language);
         } else {
             software.languages.push(language);
         }
     }
-    unique(&mut software.languages);
+    dedup(&mut software.languages);
     reader.limit(entry, &mut software.languages, LANGUAGES_MAX);
 }
 
@@ -92,34 +92,34 @@ fn languages(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>
 pub(crate) fn depends_on(reader: &mut Reader<'_>, software: &mut Software, entry: &Entry<'_>) {
     for kind in reader.section(entry) {
         if !matches!(kind.name, "open" | "proprietary" | "hardware") {
-            reader.unknown(&kind, &["open", "proprietary", "hardware"]);
+            reader.report_unknown(&kind, &["open", "proprietary", "hardware"]);
             continue;
         }
         for item in reader.items(&kind) {
-            let named = if item.node.pairs().is_empty() {
+            let dependency_name = if item.node.pairs().is_empty() {
                 reader.line(&item, DEPENDENCY)
             } else {
                 dependency(reader, &item)
             };
-            software.depends_on.extend(named);
+            software.depends_on.extend(dependency_name);
         }
     }
-    unique(&mut software.depends_on);
+    dedup(&mut software.depends_on);
     reader.limit(entry, &mut software.depends_on, DEPENDENCIES_MAX);
 }
 
 /// Formats a dependency, e.g. `PostgreSQL 14`, `PHP ≥ 7.4` or `MySQL ≥ 1.1 ≤ 1.3`.
 fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
-    let (mut name, mut exact, mut least, mut most) = (None, None, None, None);
+    let (mut name, mut exact, mut min, mut max) = (None, None, None, None);
     for key in reader.section(entry) {
         let part = match key.name {
             "name" => &mut name,
             "version" => &mut exact,
-            "versionMin" => &mut least,
-            "versionMax" => &mut most,
+            "versionMin" => &mut min,
+            "versionMax" => &mut max,
             "optional" => continue,
             _ => {
-                reader.unknown(
+                reader.report_unknown(
                     &key,
                     &["name", "version", "versionMin", "versionMax", "optional"],
                 );
@@ -136,22 +136,22 @@ fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let mut text = name?;
     // Skip wildcards and versions that are already part of the name.
     exact = exact.filter(|version| version != "*" && !text.ends_with(version.as_str()));
-    for (sign, version) in [("", exact), (" ≥", least), (" ≤", most)] {
+    for (operator, version) in [("", exact), (" ≥", min), (" ≤", max)] {
         if let Some(version) = version {
-            text = format!("{text}{sign} {version}");
+            text = format!("{text}{operator} {version}");
         }
     }
-    if text::fits(&text, DEPENDENCY.most) {
+    if text::fits(&text, DEPENDENCY.max) {
         return Some(text);
     }
-    let length = text::clusters(&text);
+    let length = text::grapheme_count(&text);
     reader.warn(
         entry,
         slug::TEXT_CUT,
         &[
-            ("limit", DEPENDENCY.most.to_string()),
+            ("limit", DEPENDENCY.max.to_string()),
             ("length", length.to_string()),
         ],
     );
-    Some(text::shorten(&text, DEPENDENCY.most))
+    Some(text::shorten(&text, DEPENDENCY.max))
 }

@@ -4,11 +4,11 @@ use kreisnetz_entries::text;
 
 use super::super::draft::Draft;
 use super::super::finding::slug;
-use super::super::reader::{Bound, Entry, Reader};
+use super::super::reader::{Entry, LengthLimits, Reader};
 use super::super::{standard, web};
-use super::unique;
+use super::dedup;
 
-const STANDARD: Bound = Bound::most(40);
+const STANDARD: LengthLimits = LengthLimits::max(40);
 const STANDARDS_MAX: usize = 20;
 const LEIKA_DIGITS: usize = 14;
 const LEIKA_MAX: usize = 20;
@@ -23,26 +23,26 @@ pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry
         };
         draft
             .standards
-            .extend(id.and_then(|id| supported(reader, &id)));
+            .extend(id.and_then(|id| standard_id(reader, &id)));
     }
-    unique(&mut draft.standards);
+    dedup(&mut draft.standards);
     reader.limit(entry, &mut draft.standards, STANDARDS_MAX);
 }
 
 /// Normalizes an identifier: both `alias:gdpr` and its URL become `gdpr`. Overlong identifiers are
 /// dropped, since truncation would change their meaning.
-fn supported(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
+fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
     if let Some((alias, _)) = standard::ALIASES
         .iter()
-        .find(|(_, resource)| web::same_place(resource, raw))
+        .find(|(_, resource)| web::same_location(resource, raw))
     {
         return Some((*alias).to_owned());
     }
-    if !text::fits(raw, STANDARD.most) {
+    if !text::fits(raw, STANDARD.max) {
         let args = [
-            ("value", reader.shown(raw)),
-            ("limit", STANDARD.most.to_string()),
+            ("value", reader.display(raw)),
+            ("limit", STANDARD.max.to_string()),
         ];
         reader.warn(entry, slug::STANDARD_TOO_LONG, &args);
         return None;
@@ -53,11 +53,11 @@ fn supported(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
 }
 
 /// Imports `leika` from the German section. Items are strings or mappings with a `leika-id`.
-pub(crate) fn germany(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
+pub(crate) fn german_section(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     for key in reader.section(entry) {
         match key.name {
             "leika" => leika(reader, draft, &key),
-            _ => reader.kept(&key),
+            _ => reader.report_unmapped(&key),
         }
     }
 }
@@ -71,7 +71,7 @@ fn leika(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
         };
         draft.leika.extend(id.and_then(|id| leika_key(reader, &id)));
     }
-    unique(&mut draft.leika);
+    dedup(&mut draft.leika);
     reader.limit(entry, &mut draft.leika, LEIKA_MAX);
 }
 

@@ -5,17 +5,17 @@ use super::super::reader::{Entry, Reader, is_placeholder};
 
 /// Reports and returns the number of listed users.
 pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> usize {
-    counted(reader, entry, slug::USED_BY)
+    count_items(reader, entry, slug::USED_BY)
 }
 
 /// Reports the number of listed funders.
 pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
-    counted(reader, entry, slug::FUNDED_BY);
+    count_items(reader, entry, slug::FUNDED_BY);
 }
 
-fn counted(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) -> usize {
+fn count_items(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) -> usize {
     let items = reader.items(entry);
-    let empty = |item: &&Entry<'_>| {
+    let is_blank = |item: &&Entry<'_>| {
         item.node
             .text()
             .map_or(item.node.pairs().is_empty(), |text| {
@@ -24,7 +24,7 @@ fn counted(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) ->
     };
     if let Some(placeholder) = items
         .iter()
-        .filter(empty)
+        .filter(is_blank)
         .find(|item| item.node.text().is_some_and(is_placeholder))
     {
         reader.warn_value(
@@ -33,7 +33,7 @@ fn counted(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) ->
             placeholder.node.text().unwrap_or_default(),
         );
     }
-    let count = items.len() - items.iter().filter(empty).count();
+    let count = items.len() - items.iter().filter(is_blank).count();
     if count > 0 {
         reader.note(entry, finding, &[("count", count.to_string())]);
     }

@@ -2,7 +2,7 @@
 //! automatically.
 
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef, Writer};
-use kreisnetz_entries::schema::{self, Field, GivenBy, Known, Need, Shape};
+use kreisnetz_entries::schema::{self, Field, Presence, SetBy, Shape, ValidationContext};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
 pub(super) const MARKUP: &str =
@@ -42,14 +42,14 @@ pub(super) struct Attacker<'a> {
 impl Attack {
     /// Whether the attack produces valid entries. Invalid ones are excluded from search, but still
     /// shown at their URL.
-    pub(super) fn keeps_rules(self) -> bool {
+    pub(super) fn is_valid(self) -> bool {
         matches!(self, Self::Markup | Self::Overlong | Self::Blank)
     }
 }
 
 impl Attacker<'_> {
     /// Returns a copy of `model` under `slug`, with as many hostile fields as possible.
-    pub(super) fn spoil(&self, model: &Entry, slug: &str) -> Vec<u8> {
+    pub(super) fn corrupt(&self, model: &Entry, slug: &str) -> Vec<u8> {
         let schema = schema::of(model.kind().unwrap());
         let mut fields = schema::envelope(schema);
         fields.retain(|field| !["v", "kind", "slug"].contains(&field.name));
@@ -63,10 +63,10 @@ impl Attacker<'_> {
         );
         let mut root = model.root().clone();
         root.insert("slug", slug.into());
-        let mut root = self.worst_table(root, &fields, &|root| {
-            !self.attack.keeps_rules()
+        let mut root = self.hostile_table(root, &fields, &|root| {
+            !self.attack.is_valid()
                 || Entry::parse(&root.encode()).is_ok_and(|entry| {
-                    entry.conformance_given(Known::default().with_author(&self.writer))
+                    entry.conformance_with(ValidationContext::default().with_author(&self.writer))
                         == Conformance::Conforming
                 })
         });
@@ -80,7 +80,7 @@ impl Attacker<'_> {
         Tree::Map(root).encode()
     }
 
-    fn worst_table(
+    fn hostile_table(
         &self,
         mut table: TreeMap,
         fields: &[Field],
@@ -88,14 +88,14 @@ impl Attacker<'_> {
     ) -> TreeMap {
         for field in fields
             .iter()
-            .filter(|field| field.given_by == GivenBy::Author || !self.attack.keeps_rules())
+            .filter(|field| field.set_by == SetBy::Author || !self.attack.is_valid())
         {
-            let worst = self.worst(table.get(field.name), &field.shape, &|value| {
+            let hostile_value = self.hostile_value(table.get(field.name), &field.shape, &|value| {
                 let mut table = table.clone();
                 table.insert(field.name, value);
                 accepts(Tree::Map(table))
             });
-            if let Some(value) = worst {
+            if let Some(value) = hostile_value {
                 table.insert(field.name, value);
             }
         }
@@ -104,7 +104,7 @@ impl Attacker<'_> {
 
     /// Returns a hostile value that passes `accepts`. In a table, the fields are replaced one at a
     /// time.
-    fn worst(
+    fn hostile_value(
         &self,
         old: Option<&Tree>,
         shape: &Shape,
@@ -114,9 +114,9 @@ impl Attacker<'_> {
         match shape {
             Shape::Table(fields) => {
                 let table = old.cloned().or_else(new)?.as_map()?.clone();
-                Some(Tree::Map(self.worst_table(table, fields, accepts)))
+                Some(Tree::Map(self.hostile_table(table, fields, accepts)))
             }
-            Shape::List { of, .. } => {
+            Shape::List { element: of, .. } => {
                 let items = old.map_or(&[][..], Tree::items);
                 let list = |first| {
                     Tree::List(
@@ -126,7 +126,7 @@ impl Attacker<'_> {
                             .collect(),
                     )
                 };
-                self.worst(items.first(), of, &|first| accepts(list(first)))
+                self.hostile_value(items.first(), of, &|first| accepts(list(first)))
                     .map(list)
             }
             Shape::Term(_) | Shape::Bool if old.is_some() && self.attack != Attack::Garbage => None,
@@ -162,14 +162,14 @@ impl Attacker<'_> {
                 let required = fields
                     .iter()
                     .enumerate()
-                    .filter(|(place, field)| *place == 0 || field.need == Need::Required);
+                    .filter(|(index, field)| *index == 0 || field.presence == Presence::Required);
                 Tree::Map(
                     required
                         .map(|(_, field)| Some((field.name, self.value(&field.shape)?)))
                         .collect::<Option<_>>()?,
                 )
             }
-            Shape::List { of, .. } => Tree::List(vec![self.value(of)?]),
+            Shape::List { element: of, .. } => Tree::List(vec![self.value(of)?]),
             Shape::Line { max } => line(max),
             Shape::LangText { .. } if self.attack == Attack::Markup => {
                 pair(language, MARKDOWN.into())
@@ -186,10 +186,10 @@ impl Attacker<'_> {
             Shape::Euro => Tree::Uint(self.pick(0, 1_000_000_000_000, u64::MAX)),
             Shape::Decimal => self.pick("0.0001", "999999999999.9999", "-1e999").into(),
             Shape::Date => self.pick("1990-01-01", "2099-12-31", "9999-12-31").into(),
-            Shape::FactDate => self
+            Shape::PastDate => self
                 .pick("1990-01-01", "2026-11-20", "-009999-01-01")
                 .into(),
-            Shape::DateOf(_) => pair("operation", self.value(&Shape::FactDate)?),
+            Shape::DateOf(_) => pair("operation", self.value(&Shape::PastDate)?),
             Shape::ScoreOf(terms) => pair(
                 terms.values().next()?,
                 Tree::Uint(self.pick(1, 5, u64::MAX)),

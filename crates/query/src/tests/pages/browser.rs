@@ -15,7 +15,7 @@ use crate::tests::world::SUDERBURG;
 
 #[test]
 #[ignore = "needs Chromium and `npm ci --prefix crates/web/browser`"]
-fn the_pages_are_usable_in_chromium() {
+fn pages_work_in_chromium() {
     let mut world = demo::world_with(&[SUDERBURG]);
     hostile::publish(&mut world, LOERRACH, Attack::Overlong);
     hostile::publish(&mut world, "12069", Attack::Markup);

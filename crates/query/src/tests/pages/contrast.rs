@@ -18,14 +18,14 @@ const PAIRS: [(&str, &str, f64); 4] = [
 fn contrast_meets_wcag_in_both_schemes() {
     let (light, dark) = SHEET.split_once("prefers-color-scheme: dark").unwrap();
     for (scheme, rules) in [("light", light), ("dark", dark)] {
-        for (foregrounds, backgrounds, least) in PAIRS {
+        for (foregrounds, backgrounds, minimum) in PAIRS {
             for foreground in foregrounds.split(' ') {
                 for background in backgrounds.split(' ') {
                     let [a, b] =
                         [foreground, background].map(|token| luminance(rules, token) + 0.05);
                     let contrast = a.max(b) / a.min(b);
                     assert!(
-                        contrast >= least,
+                        contrast >= minimum,
                         "{scheme}: {foreground} on {background} has {contrast:.2}"
                     );
                 }

@@ -20,7 +20,7 @@ const KUUBU: &str = "/entries/uelzen/kuubu";
 /// the asset before it turns hostile. Returns the URLs that show these entries.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
-    let kuubu = world.pin(UELZEN, "kuubu");
+    let kuubu = world.entry_ref(UELZEN, "kuubu");
     world.publish(
         ags,
         vec![
@@ -28,7 +28,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
             feedback("lob", &kuubu, "citizens", 5),
         ],
     );
-    let adopted = world.pin(ags, "evil-asset");
+    let adopted = world.entry_ref(ags, "evil-asset");
     world.publish(
         LUECHOW,
         vec![adoption(&format!("evil-{name}"), &adopted, "operation")],
@@ -82,15 +82,15 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
                         model.slug()
                     ));
                 }
-                attacker.spoil(model, &slug)
+                attacker.corrupt(model, &slug)
             }
             // The demo has no `node` or `vouch` drafts, and lists do not show these kinds.
-            None if attack.keeps_rules() => continue,
+            None if attack.is_valid() => continue,
             None => {
                 let Change::Put { entry, .. } = put(&slug, &json!({ "kind": kind.name() })) else {
                     unreachable!()
                 };
-                attacker.spoil(&Entry::parse(&entry).unwrap(), &slug)
+                attacker.corrupt(&Entry::parse(&entry).unwrap(), &slug)
             }
         };
         addresses.push(format!("/entries/{name}/{slug}"));
@@ -109,7 +109,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
 
 /// Publishes an asset, an adoption of kuubu and feedback as the municipality with the hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
-    let kuubu = world.pin(UELZEN, "kuubu");
+    let kuubu = world.entry_ref(UELZEN, "kuubu");
     world.publish(
         SUDERBURG,
         vec![
@@ -129,7 +129,7 @@ fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
             entries.push((
                 county::find(ags).unwrap().slug(),
                 Entry::parse(&bytes).unwrap(),
-                world.pin(ags, leaf.slug().as_str()),
+                world.entry_ref(ags, leaf.slug().as_str()),
             ));
         }
     }
@@ -138,7 +138,7 @@ fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
 }
 
 /// Visits every page on which an attack can appear, and asserts that an unrelated one is unchanged.
-fn withstand(world: &mut World, attack: Attack) -> Site {
+fn run_attack(world: &mut World, attack: Attack) -> Site {
     let unrelated = |site: &Site| site.page("/entries/coesfeld/digital-fit-lernmaterial", "de");
     let before = unrelated(&Site::new(world, demo::DAYS));
     let mut addresses = publish(world, LOERRACH, attack);
@@ -164,14 +164,14 @@ fn withstand(world: &mut World, attack: Attack) -> Site {
     }
     assert_eq!(before.one("main"), unrelated(&site).one("main"));
     // Hostile entries appear in lists and on other entries' pages only if they are valid.
-    for (address, least) in [("/entries?all=yes&publisher=loerrach", 10), (KUUBU, 1)] {
+    for (address, minimum) in [("/entries?all=yes&publisher=loerrach", 10), (KUUBU, 1)] {
         let page = site.page(address, "de");
         let count = local_links(&page)
             .filter(|link| link.contains("/evil-"))
             .count();
         assert!(
-            if attack.keeps_rules() {
-                count >= least
+            if attack.is_valid() {
+                count >= minimum
             } else {
                 count == 0
             },
@@ -184,7 +184,7 @@ fn withstand(world: &mut World, attack: Attack) -> Site {
 #[test]
 fn escapes_markup_and_shows_link_hosts() {
     let mut world = demo::world();
-    let page = withstand(&mut world, Attack::Markup).page("/entries/loerrach/evil-asset", "de");
+    let page = run_attack(&mut world, Attack::Markup).page("/entries/loerrach/evil-asset", "de");
     assert_eq!(page.one("h1").text, MARKUP);
     let description = page.all(".prose .prose")[0];
     assert!(description.text.contains("evil &lt;script&gt;"));
@@ -198,24 +198,24 @@ fn escapes_markup_and_shows_link_hosts() {
 #[test]
 fn renders_longest_words_and_largest_numbers() {
     let mut world = demo::world();
-    let page = withstand(&mut world, Attack::Overlong).page("/entries/loerrach/evil-asset", "en");
+    let page = run_attack(&mut world, Attack::Overlong).page("/entries/loerrach/evil-asset", "en");
     assert!(page.text.contains(&"W".repeat(10_000)));
     assert!(page.one(".costs").text.contains("€10,000,000,000"));
 }
 
 #[test]
 fn blank_texts_leave_no_empty_labels() {
-    withstand(&mut demo::world(), Attack::Blank);
+    run_attack(&mut demo::world(), Attack::Blank);
 }
 
 #[test]
 fn survives_control_characters_and_huge_numbers() {
-    withstand(&mut demo::world(), Attack::Forbidden);
+    run_attack(&mut demo::world(), Attack::Forbidden);
 }
 
 #[test]
 fn survives_garbage_in_every_field() {
-    withstand(&mut demo::world(), Attack::Garbage);
+    run_attack(&mut demo::world(), Attack::Garbage);
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn escapes_form_input() {
             let form = form_urlencoded::Serializer::new(String::new())
                 .extend_pairs(typed)
                 .finish();
-            let page = super::rules::check(&site.send(&address, language, Some(form.into())));
+            let page = super::invariants::check(&site.send(&address, language, Some(form.into())));
             assert!(
                 page.all("input")
                     .iter()

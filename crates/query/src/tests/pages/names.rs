@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::site::Site;
 use crate::tests::entries::{adoption, asset, evaluation, kuubu, put};
-use crate::tests::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_AGAIN, World};
+use crate::tests::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_RIVAL, World};
 
 fn body(site: &Site, address: &str) -> String {
     let response = site.respond(address, "de");
@@ -22,7 +22,7 @@ fn municipality_name_includes_class() {
         "body": { "level": "municipality", "ags": BEVENSEN, "short_name": "amt" },
     });
     world.publish(COESFELD, vec![kuubu("2.1.0")]);
-    let about = world.pin(COESFELD, "kuubu");
+    let about = world.entry_ref(COESFELD, "kuubu");
     let entries = vec![
         put("county", &profile),
         asset("hilfe", "Hilfe im Ort", "1"),
@@ -50,10 +50,10 @@ fn municipality_name_includes_class() {
 
 #[test]
 fn disputed_members_are_marked_and_merged() {
-    let mut world = World::new(COESFELD, &[COESFELD, UELZEN, UELZEN_AGAIN]);
+    let mut world = World::new(COESFELD, &[COESFELD, UELZEN, UELZEN_RIVAL]);
     world.publish(COESFELD, vec![kuubu("2.1.0")]);
-    let about = world.pin(COESFELD, "kuubu");
-    for ags in [UELZEN, UELZEN_AGAIN] {
+    let about = world.entry_ref(COESFELD, "kuubu");
+    for ags in [UELZEN, UELZEN_RIVAL] {
         let entries = vec![
             asset("hilfe", "Hilfe im Ort", "1"),
             evaluation("bericht", &[&about], "final"),
@@ -61,7 +61,7 @@ fn disputed_members_are_marked_and_merged() {
         world.publish(ags, entries);
     }
     let subject = (world.id(COESFELD), "kuubu".parse().unwrap());
-    assert_eq!(world.catalogs(3).evaluation_count(&subject), 1);
+    assert_eq!(world.view(3).evaluation_count(&subject), 1);
     let site = Site::new(&world, 3);
     let id = &world.id(UELZEN).to_string()[..8];
     for address in [
@@ -77,5 +77,5 @@ fn disputed_members_are_marked_and_merged() {
     }
     let map = body(&site, "/map");
     let is_shown = |ags| map.contains(&world.id(ags).to_string()[..8]);
-    assert_ne!(is_shown(UELZEN), is_shown(UELZEN_AGAIN));
+    assert_ne!(is_shown(UELZEN), is_shown(UELZEN_RIVAL));
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_entries::county;
 
 use super::html::Element;
-use super::rules::csv_rows;
+use super::invariants::csv_rows;
 use super::site::{LANGUAGES, Site, local_links};
 use crate::tests::demo;
 use crate::tests::entries::{adoption, kuubu};
@@ -17,16 +17,16 @@ pub(super) const COMPARISON: &str =
 
 #[test]
 fn crawls_all_routes_in_german() {
-    visit_everything("de", "en");
+    crawl_all_routes("de", "en");
 }
 
 #[test]
 fn crawls_all_routes_in_english() {
-    visit_everything("en", "de");
+    crawl_all_routes("en", "de");
 }
 
 /// Sends `other` as the browser language, to catch links that drop the `lang` parameter.
-fn visit_everything(language: &str, other: &str) {
+fn crawl_all_routes(language: &str, other: &str) {
     let world = demo::world();
     let starts = [
         "/?",
@@ -70,7 +70,7 @@ fn visit_everything(language: &str, other: &str) {
         assert_eq!(
             *titles.entry(&page.one("title").text).or_insert(path),
             path,
-            "two pages have one title"
+            "duplicate page title"
         );
     }
 }
@@ -197,7 +197,7 @@ fn pages_stay_small_with_all_counties() {
         .collect();
     let mut world = World::new(LUECHOW, &counties);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     for (ags, stage) in counties
         .iter()
         .filter(|ags| **ags != UELZEN)

@@ -5,12 +5,12 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{FetchData, Problem};
-use kreisnetz_web::{FormRequest, Outcome, Proposal, Proposals, Request, Response, Settings};
+use kreisnetz_web::{FormRequest, Outcome, Proposal, ProposalStore, Request, Response, Settings};
 use serde_json::json;
 
 use super::attack::MARKUP;
 use super::html::Element;
-use super::rules;
+use super::invariants;
 use crate::tests::world::World;
 use crate::{Context, HomeView, QueryView};
 use kreisnetz_home::config::Config;
@@ -26,7 +26,7 @@ pub(super) struct Site {
 /// A proposal backend that adds no validation and fails to save.
 struct NoStorage;
 
-impl Proposals for NoStorage {
+impl ProposalStore for NoStorage {
     fn check(&self, _: &Proposal) -> Result<Vec<Problem>, Failure> {
         Ok(Vec::new())
     }
@@ -40,7 +40,7 @@ impl Site {
     /// Creates the site as of `days` after the first head.
     pub(super) fn new(world: &World, days: u64) -> Self {
         Self {
-            catalogs: world.catalogs(days),
+            catalogs: world.view(days),
             home: HomeView::new(&world.home(), &Config::default()),
             has_forms: false,
         }
@@ -96,7 +96,7 @@ impl Site {
     pub(super) fn expect(&self, status: u16, address: &str, language: &str) -> Element {
         let response = self.respond(address, language);
         assert_eq!(response.status, status, "{address}");
-        rules::check(&response)
+        invariants::check(&response)
     }
 
     pub(super) fn page(&self, address: &str, language: &str) -> Element {
@@ -113,12 +113,12 @@ impl Site {
         language: &str,
         is_wanted: impl Fn(&str) -> bool,
     ) -> BTreeMap<String, Element> {
-        let mut waiting: VecDeque<_> = starts
+        let mut queue: VecDeque<_> = starts
             .iter()
             .map(|start| (start.as_ref().to_owned(), String::new()))
             .collect();
         let (mut pages, mut seen, mut broken) = (BTreeMap::new(), BTreeSet::new(), Vec::new());
-        while let Some((address, referrer)) = waiting.pop_front() {
+        while let Some((address, referrer)) = queue.pop_front() {
             if pages.contains_key(&address) {
                 continue;
             }
@@ -127,8 +127,8 @@ impl Site {
                 continue;
             };
             for link in local_links(&page).filter(|link| is_wanted(link)) {
-                if pattern(link).is_some_and(|pattern| seen.insert(pattern)) {
-                    waiting.push_back((link.to_owned(), address.clone()));
+                if dedup_key(link).is_some_and(|pattern| seen.insert(pattern)) {
+                    queue.push_back((link.to_owned(), address.clone()));
                 }
             }
             pages.insert(address, page);
@@ -163,7 +163,7 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
 
 /// Returns a URL's deduplication key: the path, the parameter names, and the values of parameters
 /// that select a different page. `None` if it has too many filters.
-fn pattern(address: &str) -> Option<BTreeSet<String>> {
+fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let mut pattern = BTreeSet::from([path.to_owned()]);
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {

@@ -11,7 +11,7 @@ const KUUBU: &str = "/entries/uelzen/kuubu";
 
 /// Asserts that the German and the English page each contain their expected text.
 #[track_caller]
-fn assert_says(site: &Site, address: &str, texts: [&str; 2]) {
+fn assert_page_contains(site: &Site, address: &str, texts: [&str; 2]) {
     for (language, expected) in LANGUAGES.into_iter().zip(texts) {
         let page = site.page(address, language);
         let text = page
@@ -33,7 +33,7 @@ fn assert_no_dead_link(site: &Site, start: &str) {
 
 fn adopted() -> World {
     let mut world = World::with_kuubu();
-    let about = world.pin(UELZEN, "kuubu");
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
         COESFELD,
         vec![adoption("nachnutzung-kuubu", &about, "operation")],
@@ -46,7 +46,7 @@ fn starting_node_shows_sync_progress() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     assert_no_dead_link(&Site::new(&world, 0), "/");
     world.publish(COESFELD, vec![kuubu("1")]);
-    assert_says(
+    assert_page_contains(
         &Site::new(&world, 0),
         "/",
         [
@@ -66,12 +66,12 @@ fn warns_of_stale_data() {
             .is_empty()
     );
     let site = Site::new(&world, 3);
-    assert_says(
+    assert_page_contains(
         &site,
         "/",
         ["Seit 3 Tagen kein Abgleich", "other counties for 3 days"],
     );
-    assert_says(&site, KUUBU, ["Stand vom 20.11.2026", "20 Nov 2026"]);
+    assert_page_contains(&site, KUUBU, ["Stand vom 20.11.2026", "20 Nov 2026"]);
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn silent_publishers_are_listed_and_marked() {
     let world = adopted();
     let site = Site::new(&world, 800);
     for address in ["/entries?q=kuubu", KUUBU] {
-        assert_says(&site, address, ["verstummt seit", "silent since"]);
+        assert_page_contains(&site, address, ["verstummt seit", "silent since"]);
     }
     assert!(local_links(&site.page("/entries?q=kuubu", "de")).any(|link| link == KUUBU));
     assert_no_dead_link(&site, KUUBU);
@@ -89,7 +89,7 @@ fn silent_publishers_are_listed_and_marked() {
 fn empty_search_links_to_request_form() {
     let world = World::with_kuubu();
     let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
-    assert_says(
+    assert_page_contains(
         &site,
         address,
         [
@@ -112,14 +112,14 @@ fn recalled_entry_warns_and_hides_adoption() {
     world.withdraw(UELZEN, "kuubu", "recall");
     let site = Site::new(&world, 2);
     for address in [KUUBU, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe"] {
-        assert_says(
+        assert_page_contains(
             &site,
             address,
             ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
         );
     }
     for address in ["/", "/new", "/entries?q=kuubu"] {
-        assert_says(&site, address, ["zurückgerufen", "recalled"]);
+        assert_page_contains(&site, address, ["zurückgerufen", "recalled"]);
     }
     assert!(site.page(KUUBU, "de").all(".steps").is_empty());
     assert_no_dead_link(&site, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe");
@@ -134,7 +134,7 @@ fn announces_newer_version() {
         site.page(KUUBU, "de").one(".notice a").attribute("href"),
         Some("/new")
     );
-    assert_says(&site, "/new", ["2.2.0"; 2]);
+    assert_page_contains(&site, "/new", ["2.2.0"; 2]);
     assert_eq!(
         site.page("/new.atom", "en")
             .one("entry link")
@@ -149,13 +149,13 @@ fn conflict_shown_only_on_publisher_page() {
     let conflict = world.fork(UELZEN);
     let site = Site::new(&world, 1);
     let page = "/publishers/uelzen";
-    assert_says(
+    assert_page_contains(
         &site,
         page,
         ["Uelzen hat zwei Kataloge", "Uelzen signed two catalogs"],
     );
     for head in conflict.heads() {
-        assert_says(&site, page, [head.digest().to_string().as_str(); 2]);
+        assert_page_contains(&site, page, [head.digest().to_string().as_str(); 2]);
     }
     assert!(
         !site
@@ -169,14 +169,14 @@ fn conflict_shown_only_on_publisher_page() {
 #[test]
 fn status_page_lists_foreign_heads() {
     let mut world = adopted();
-    world.steal(vec![asset("falle", "Falle", "1")], START);
+    world.receive_foreign_head(vec![asset("falle", "Falle", "1")], START);
     let site = Site::new(&world, 1);
-    assert_says(
+    assert_page_contains(
         &site,
         "/status",
         ["jetzt veröffentlicht: falle", "now published: falle"],
     );
-    assert_says(&site, "/status", ["kreisnetz recover"; 2]);
+    assert_page_contains(&site, "/status", ["kreisnetz recover"; 2]);
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn pages_survive_extreme_head_dates() {
     for seconds in [0, u64::MAX] {
         let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
         world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
-        world.steal(vec![asset("falle", "Falle", "1")], issued);
+        world.receive_foreign_head(vec![asset("falle", "Falle", "1")], issued);
         assert_no_dead_link(&Site::new(&world, 1), "/");
     }
 }
@@ -193,14 +193,14 @@ fn pages_survive_extreme_head_dates() {
 fn missing_costs_are_not_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
-    assert_says(&site, KUUBU, ["keine Angabe", "not stated"]);
-    assert_says(&site, KUUBU, ["Noch kein Kreis", "No county yet"]);
+    assert_page_contains(&site, KUUBU, ["keine Angabe", "not stated"]);
+    assert_page_contains(&site, KUUBU, ["Noch kein Kreis", "No county yet"]);
     let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
     world.publish(
         UELZEN,
         vec![with_field(kuubu("2.1.0"), "costs", tree(&yearly))],
     );
-    assert_says(
+    assert_page_contains(
         &Site::new(&world, 1),
         KUUBU,
         ["mindestens 25 500 €", "at least €25,500"],

@@ -77,11 +77,11 @@ fn words(text: &str) -> Vec<String> {
 }
 
 #[track_caller]
-fn assert_shows(place: &str, shown: &str, signed: &str) {
+fn assert_shows(view: &str, shown: &str, signed: &str) {
     let joined = |text| format!(" {} ", words(text).join(" "));
     assert!(
         words(signed).is_empty() || joined(shown).contains(&joined(signed)),
-        "{place} shows {shown:?} for {signed:?}"
+        "{view} shows {shown:?} for {signed:?}"
     );
 }
 
@@ -107,7 +107,7 @@ fn description(site: &Site, number: usize) -> Vec<String> {
 }
 
 /// Returns the text that a Markdown viewer shows, without list markers.
-fn viewed(markdown: &str) -> String {
+fn rendered_text(markdown: &str) -> String {
     let options =
         Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS;
     let text = |event| match event {
@@ -125,30 +125,30 @@ proptest! {
     fn descriptions_keep_every_word(texts in vec(text(30), 100)) {
         let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende").trim().to_owned()).collect();
         let world = world(&texts);
-        let (site, catalogs) = (Site::new(&world, 3), world.catalogs(3));
+        let (site, catalogs) = (Site::new(&world, 3), world.view(3));
         let screen = Screen { language: Language::German, width: 40, height: None, is_terminal: true, color: false, accessible: false, now: at(3) };
         for (number, text) in texts.iter().enumerate() {
             prop_assert_eq!(words(&description(&site, number).join(" ")), words(text), "{:?}", text);
             let request = ShowRequest { reference: format!("uelzen/text-{number}"), ..ShowRequest::default() };
-            assert_shows("the terminal", &show::all(&catalogs.show(&request).unwrap(), &screen), text);
+            assert_shows("the terminal", &show::render_full(&catalogs.show(&request).unwrap(), &screen), text);
         }
     }
 
     #[test]
     fn paper_keeps_every_word(texts in vec(text(12), 100)) {
         let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
-        let mut data = World::with_kuubu().catalogs(3).paper(&request).unwrap().data;
+        let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
         for text in texts {
             data.items[0].shown.entry.summary = Some(text.as_str().into());
             let mut paper = Paper::new(&data, Language::German);
             let html = paper.html().unwrap().replace("</p>", " </p>");
             assert_shows("the HTML paper", &Element::parse(&html).text, &text);
-            assert_shows("the Markdown paper", &viewed(&paper.markdown()), &text);
+            assert_shows("the Markdown paper", &rendered_text(&paper.markdown()), &text);
             // Also test the text at the start of a line, where Markdown could parse it as a list
             // item.
             paper.letterhead = kreisnetz_api::terminal::line(&text);
             paper.sections.clear();
-            assert_shows("a Markdown paragraph", &viewed(&paper.markdown()), &text);
+            assert_shows("a Markdown paragraph", &rendered_text(&paper.markdown()), &text);
         }
     }
 }
@@ -188,13 +188,13 @@ fn page_formats_lists_bold_and_links() {
 }
 
 #[test]
-fn snippet_keeps_signs() {
+fn snippet_keeps_punctuation() {
     let text = "Für Schüler*innen ab > 5 Jahren: 3*400 Euro - 10 % in C#.";
     let mut world = World::with_kuubu();
     let description = json!({ "de": format!("{text} {}", "Mehr dazu folgt. ".repeat(9).trim()) });
     let entry = with_description(asset("kurs", "Kurs", "1"), &description);
     world.publish(UELZEN, vec![entry]);
-    let hits = search(&world.catalogs(3), "Jahren").data.items;
+    let hits = search(&world.view(3), "Jahren").data.items;
     let snippet = hits[0].snippet.as_ref().unwrap().as_untrusted();
     assert!(snippet.starts_with(text), "{snippet}");
 }

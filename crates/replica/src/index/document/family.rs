@@ -20,12 +20,12 @@ enum Role {
     Material,
 }
 
-pub(super) fn of(publisher: PublisherId, entry: &Entry, derived: &Derived) -> Family {
+pub(super) fn build(publisher: PublisherId, entry: &Entry, derived: &Derived) -> Family {
     let own = |role| anchor(role, publisher, entry.slug());
-    let anchors = |role, named: Vec<EntryRef>| {
-        named
+    let anchors = |role, references: Vec<EntryRef>| {
+        references
             .into_iter()
-            .map(|named| derived.resolve(&named))
+            .map(|references| derived.resolve(&references))
             .map(move |(publisher, slug)| anchor(role, publisher, &slug))
     };
     let mut family = Family::default();
@@ -59,7 +59,7 @@ pub(super) fn of(publisher: PublisherId, entry: &Entry, derived: &Derived) -> Fa
         let material = body
             .items("material")
             .iter()
-            .filter_map(|item| EntryRef::of(item.as_map()?));
+            .filter_map(|item| EntryRef::from_map(item.as_map()?));
         let material = material.filter(|material| material.publisher() == publisher);
         family
             .anchors

@@ -8,7 +8,7 @@ use kreisnetz_identity::Class;
 use crate::derived::KnownPublisher;
 
 /// Returns the names of an entry's publisher, Land, kind, topics, audience, licence and programmes.
-pub(super) fn of(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
+pub(super) fn build(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
     let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
     let ags = publisher.identity.ags().map(|ags| ags.to_string());
     let mut labels = vec![&*name, &slug];

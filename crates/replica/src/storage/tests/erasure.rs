@@ -63,7 +63,7 @@ impl Fixture {
 
     fn start(&self, policy: Policy, now: Timestamp) -> Running {
         let charter = Arc::clone(&self.charter);
-        let (storage, view) = open(&self.home, charter, policy, Clock::Standing(now)).unwrap();
+        let (storage, view) = open(&self.home, charter, policy, Clock::Fixed(now)).unwrap();
         let (storage, thread) = storage.start().unwrap();
         Running {
             storage,
@@ -103,7 +103,7 @@ async fn blocking_purges_publisher_and_is_reversible() {
     let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut County::new(COESFELD), vec![marked()], NOW);
     assert!(node.put(catalog.clone()).await);
-    let own = node.storage.publish(super::PublishOrder {
+    let own = node.storage.publish(super::PublishCommand {
         changes: vec![put("rufbus", "rufbus")],
         based_on: None,
     });

@@ -36,12 +36,12 @@ impl Fields {
                     .unwrap_or_default()
             });
         let own = fields::all(language, &entry.kind, &body);
-        let (beside, mut below) = if entry.is_solution() {
+        let (sidebar_facts, mut main_facts) = if entry.is_solution() {
             (own, Vec::new())
         } else {
             (Vec::new(), own)
         };
-        below.extend(
+        main_facts.extend(
             [
                 related::measures(language, data, true),
                 related::matches(language, data),
@@ -50,8 +50,8 @@ impl Fields {
             .concat(),
         );
         let mut lookups = 0..LOOKUPS_MAX;
-        let mut aside = details(ui, &beside, &mut lookups);
-        let licence = fields::one(language, &entry.kind, "licence", &Value::Null)
+        let mut aside = details(ui, &sidebar_facts, &mut lookups);
+        let licence = fields::field_fact(language, &entry.kind, "licence", &Value::Null)
             .and_then(|field| aside.iter_mut().find(|detail| detail.name == field.name));
         if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
             detail.lines.push(vec![Span::plain(&meaning)]);
@@ -65,14 +65,14 @@ impl Fields {
             .as_array()
             .into_iter()
             .flatten()
-            .filter_map(|feature| fields::translated(language, feature));
+            .filter_map(|feature| fields::best_translation(language, feature));
         Self {
             features: features
                 .map(|(lang, text)| (lang.to_owned(), Span::plain(text).text))
                 .collect(),
-            requirements: fields::translated(language, &requirements)
+            requirements: fields::best_translation(language, &requirements)
                 .map(|(lang, text)| (lang.to_owned(), rich_text::blocks(text))),
-            main: details(ui, &below, &mut lookups),
+            main: details(ui, &main_facts, &mut lookups),
             aside,
         }
     }
@@ -84,8 +84,8 @@ fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detai
         let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
         let text = see.map_or_else(|| fact.text.clone(), |see| format!("{} → {see}", fact.text));
         let mut spans = Vec::new();
-        for piece in text.split_inclusive([' ', '(']) {
-            let word = piece.trim_end_matches([' ', ',', ';', ':', ')']);
+        for token in text.split_inclusive([' ', '(']) {
+            let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
             let link = match external_host(word) {
                 Some(_) => Some(Span::link(word, word.to_owned())),
                 None if word.contains('/') && lookups.next().is_some() => word
@@ -100,7 +100,7 @@ fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detai
             };
             spans.extend([
                 link.unwrap_or_else(|| Span::plain(word)),
-                Span::plain(&piece[word.len()..]),
+                Span::plain(&token[word.len()..]),
             ]);
         }
         spans

@@ -2,19 +2,19 @@
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Admission, AdoptionCounts, Amount, Costs, Day, Experience, ShowData};
-use kreisnetz_present::wording::text::{joined, line};
+use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs};
 
 use crate::links::mailto;
-use crate::pages::map::kilometres;
+use crate::pages::map::distance_km;
 use crate::table::{Bar, Cell, Figure, Row, Table};
 use crate::ui::Ui;
 
 /// Number of years in an adoption timeline, including the current one.
-const YEARS: i16 = 6;
+const TIMELINE_YEARS: i16 = 6;
 
 pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
-    let (counts, language, stated) = (data.entry.adopters, ui.language, &data.costs);
+    let (counts, language, reported) = (data.entry.adopters, ui.language, &data.costs);
     if data.entry.kind != "asset" && counts == AdoptionCounts::default() {
         return Vec::new();
     }
@@ -29,14 +29,14 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         .iter()
         .filter(|note| note.independent == Some(true))
         .count();
-    let days = stated.effort_days.map(|days| {
-        let range = costs::bounds(language, days);
+    let days = reported.effort_days.map(|days| {
+        let range = costs::bare_range(language, days);
         ui.text("web-days", &args!["range" => range, "count" => days.max])
     });
-    let yearly = joined(
+    let yearly = join_nonempty(
         [
-            Some(costs::brief(language, stated)),
-            stated.five_years.map(|sum| costs::caveat(language, sum)),
+            Some(costs::brief(language, reported)),
+            reported.five_years.map(|sum| costs::caveat(language, sum)),
         ],
         "; ",
     );
@@ -47,7 +47,7 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
             adopters::other_counts(language, counts),
         ),
         figure(
-            stated.five_years.map(|sum| costs::money(language, sum)),
+            reported.five_years.map(|sum| costs::money(language, sum)),
             ui.say("web-figure-costs"),
             yearly,
         ),
@@ -65,14 +65,14 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     let rows = data.all_adopters().map(|adopter| {
         let experience = &adopter.experience;
         let distance =
-            kilometres(&ui.overview.own, &adopter.publisher).map(|km| ui.fill("web-away", km));
+            distance_km(&ui.overview.own, &adopter.publisher).map(|km| ui.fill("web-away", km));
         let first_stage = experience
             .stages
             .first()
             .filter(|first| first.stage != adopter.stage)
             .map(|first| adopters::stage(ui.language, &first.stage, Some(first.day), false));
         let contact = experience.contact.as_ref().map(|contact| {
-            let details = joined(
+            let details = join_nonempty(
                 [Some(line(&contact.email)), contact.phone.as_ref().map(line)],
                 ", ",
             );
@@ -101,13 +101,16 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
         Row::new(cells, adopter.publisher.admission == Admission::Own)
     });
     let year = today.date().year();
-    let course = Cell::new(ui.fill("web-course", format!("{}–{year}", year - YEARS + 1)));
+    let timeline_heading = Cell::new(ui.fill(
+        "web-course",
+        format!("{}–{year}", year - TIMELINE_YEARS + 1),
+    ));
     Table {
         caption: ui.say("web-adopters-caption"),
         headings: vec![
             ui.heading("web-county"),
             ui.heading("web-stage"),
-            course,
+            timeline_heading,
             ui.heading("web-facet-model"),
             ui.heading("web-ask"),
         ],
@@ -118,13 +121,13 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
 /// Draws an adoption timeline on a yearly grid. Bars are thin before rollout, half height during it
 /// and full height in operation.
 fn timeline(experience: &Experience, today: Day) -> Vec<Bar> {
-    let year_width = 99.0 / f64::from(YEARS);
+    let year_width = 99.0 / f64::from(TIMELINE_YEARS);
     let offset = |day: Day| {
-        let years = day.date().year() - today.date().year() + YEARS - 1;
+        let years = day.date().year() - today.date().year() + TIMELINE_YEARS - 1;
         ((f64::from(years) + f64::from(day.date().day_of_year()) / 366.0) * year_width)
             .clamp(0.0, 99.0)
     };
-    let grid = (0..=YEARS).map(|year| Bar {
+    let grid = (0..=TIMELINE_YEARS).map(|year| Bar {
         class: "grid",
         from: f64::from(year) * year_width,
         width: 0.5,
@@ -166,10 +169,10 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
         data.all_adopters()
             .map(|adopter| (&adopter.publisher, &adopter.experience.costs, String::new())),
     );
-    sources.retain(|(_, stated, _)| data.entry.is_adoptable() && **stated != Costs::default());
+    sources.retain(|(_, reported, _)| data.entry.is_adoptable() && **reported != Costs::default());
     let highest = sources
         .iter()
-        .filter_map(|(_, stated, _)| Some(stated.five_years?.cents))
+        .filter_map(|(_, reported, _)| Some(reported.five_years?.cents))
         .max()
         .unwrap_or_default();
     let money = |amount: Option<Amount>| match amount {
@@ -177,19 +180,19 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             .note(costs::sureness(language, amount.sureness)),
         None => ui.heading("not-stated"),
     };
-    let rows = sources.into_iter().map(|(publisher, stated, role)| {
-        let days = stated
+    let rows = sources.into_iter().map(|(publisher, reported, role)| {
+        let days = reported
             .effort_days
             .map(|days| ui.text("web-days", &args!["range" => days, "count" => days]));
         let cells = vec![
-            Cell::new(line(&publisher.name)).note(joined(
-                [role, costs::unit_prices(language, &stated.unit_prices)],
+            Cell::new(line(&publisher.name)).note(join_nonempty(
+                [role, costs::unit_prices(language, &reported.unit_prices)],
                 "; ",
             )),
-            money(stated.once),
-            money(stated.year),
+            money(reported.once),
+            money(reported.year),
             days.map_or_else(|| money(None), Cell::new),
-            stated.five_years.map_or_else(
+            reported.five_years.map_or_else(
                 || money(None),
                 |sum| money(Some(sum)).share(sum.cents, highest),
             ),

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
-use kreisnetz_present::wording::text::{capital, line};
+use kreisnetz_present::wording::text::{capitalize, line};
 
 use crate::links::Link;
 use crate::ui::Ui;
@@ -11,12 +11,12 @@ use crate::ui::Ui;
 const VALUES_SHOWN: usize = 6;
 
 /// Parameter that accepts a minimum number of adopters or a kind of evidence.
-const PROVEN: &str = "proven";
+const PROVEN_PARAMETER: &str = "proven";
 
 /// Maps URL parameters to index facets.
 const FACETS: [(&str, &str); 6] = [
     ("topic", "topic"),
-    (PROVEN, "evidence"),
+    (PROVEN_PARAMETER, "evidence"),
     ("publisher", "publisher"),
     ("land", "land"),
     ("model", "operating_model"),
@@ -37,7 +37,7 @@ pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRe
     for (parameter, facet) in FACETS {
         for value in ui.all(parameter) {
             match value.parse() {
-                Ok(count) if parameter == PROVEN => request.min_adopters = Some(count),
+                Ok(count) if parameter == PROVEN_PARAMETER => request.min_adopters = Some(count),
                 _ => request.facet.push(format!("{facet}={value}")),
             }
         }
@@ -46,7 +46,7 @@ pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRe
 }
 
 /// Returns the active filters as links that remove them.
-pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
+pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
     let filters = [("kind", "kind")].into_iter().chain(FACETS);
     filters
         .filter_map(|(parameter, facet)| {
@@ -55,7 +55,8 @@ pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
                 .iter()
                 .map(|value| label(ui, facet, value))
                 .collect();
-            (!labels.is_empty()).then(|| Link::new(labels.join(", "), ui.with(parameter, "")))
+            (!labels.is_empty())
+                .then(|| Link::new(labels.join(", "), ui.with_parameter(parameter, "")))
         })
         .collect()
 }
@@ -63,31 +64,36 @@ pub(super) fn chosen(ui: &Ui<'_>) -> Vec<Link> {
 /// Returns the facets that have no active filter, omitting values shared by all hits.
 pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
     let values = |facet| data.facets.get(facet).into_iter().flatten();
-    let open = FACETS
+    let unfiltered = FACETS
         .into_iter()
         .filter(|(parameter, _)| ui.parameter(parameter).is_none());
-    open.filter_map(|(parameter, facet)| {
-        let mut offered: Vec<&FacetValue> = values(facet).collect();
-        if parameter == PROVEN {
-            offered.splice(..0, values(MIN_ADOPTERS));
-            offered
-                .retain(|of| ["1", "3", "10", "piloted", "evaluated"].contains(&of.value.as_str()));
-        }
-        let mut links = offered
-            .into_iter()
-            .filter(|of| of.count != data.total)
-            .map(|of| {
-                Link::new(label(ui, facet, &of.value), ui.with(parameter, &of.value))
-                    .note(ui.number(of.count))
-            });
-        let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
-        (!first.is_empty()).then(|| Group {
-            name: ui.say(&format!("web-facet-{parameter}")),
-            first,
-            rest: links.collect(),
+    unfiltered
+        .filter_map(|(parameter, facet)| {
+            let mut offered: Vec<&FacetValue> = values(facet).collect();
+            if parameter == PROVEN_PARAMETER {
+                offered.splice(..0, values(MIN_ADOPTERS));
+                offered.retain(|facet_value| {
+                    ["1", "3", "10", "piloted", "evaluated"].contains(&facet_value.value.as_str())
+                });
+            }
+            let mut links = offered
+                .into_iter()
+                .filter(|facet_value| facet_value.count != data.total)
+                .map(|facet_value| {
+                    Link::new(
+                        label(ui, facet, &facet_value.value),
+                        ui.with_parameter(parameter, &facet_value.value),
+                    )
+                    .note(ui.number(facet_value.count))
+                });
+            let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
+            (!first.is_empty()).then(|| Group {
+                name: ui.say(&format!("web-facet-{parameter}")),
+                first,
+                rest: links.collect(),
+            })
         })
-    })
-    .collect()
+        .collect()
 }
 
 fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
@@ -98,9 +104,9 @@ fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
             .parse::<u64>()
             .ok()
             .map(|count| ui.fill("web-proven-by", count)),
-        _ => Facet::named(facet)
+        _ => Facet::by_name(facet)
             .and_then(|facet| facet.label(ui.language.tag(), value))
-            .map(capital),
+            .map(capitalize),
     };
     known.unwrap_or_else(|| value.to_owned())
 }

@@ -1,0 +1,66 @@
+//! `kreisnetz.adopt/1`: a declared adoption.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{FetchData, File, Publisher, UntrustedText};
+
+/// An adoption that was signed or, in a dry run, would be.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdoptData {
+    /// `county/slug` of the adopted entry.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// The publisher's version string for the entry.
+    pub version: Option<UntrustedText>,
+    /// The publisher's current version, if it differs from the one in use.
+    pub offered: Option<UntrustedText>,
+    /// SHA-256 of the adopted entry.
+    pub digest: String,
+    /// SHA-256 of the adoption entry, for use as the request's `shown`.
+    pub entry: String,
+    /// Stage of the adoption, such as `operation`.
+    pub stage: String,
+    /// `county/slug` of the adoption.
+    pub adoption_ref: String,
+    /// Epoch of the head that signs it.
+    pub epoch: u64,
+    /// Sequence number of that head (predicted in a dry run).
+    pub seq: u64,
+    /// Digest of that head; `null` in a dry run.
+    pub head: Option<String>,
+    /// Files that were fetched and verified.
+    pub files: Vec<File>,
+    pub total_bytes: u64,
+    /// Bytes downloaded by this request.
+    pub fetched_bytes: u64,
+    /// Bytes that were already stored locally.
+    pub resumed_bytes: u64,
+    /// Publishers whose nodes served the files.
+    pub holders: Vec<Publisher>,
+    /// The folder the files were written to.
+    pub to: Option<String>,
+    /// SPDX licence expression, if any.
+    pub licence: Option<UntrustedText>,
+    /// Prerequisites stated by the publisher.
+    pub needs: Option<UntrustedText>,
+    /// Command that undoes the adoption.
+    pub undo: Option<String>,
+}
+
+impl AdoptData {
+    /// Merges in the result of the fetch that preceded signing.
+    pub fn merge_fetch(&mut self, fetched: FetchData) {
+        (self.total_bytes, self.fetched_bytes, self.resumed_bytes) = (
+            fetched.total_bytes,
+            fetched.fetched_bytes,
+            fetched.resumed_bytes,
+        );
+        (self.files, self.holders) = (fetched.files, fetched.holders);
+    }
+}
+
+impl Document for AdoptData {
+    const SCHEMA: &'static str = "kreisnetz.adopt/1";
+}

@@ -1,0 +1,54 @@
+//! `kreisnetz.adopters/1`: the counties that use an entry.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{
+    AdoptionCost, AdoptionCounts, CostSummary, Day, Experience, Publisher, ReportedCosts,
+    UntrustedText,
+};
+
+/// The counts of [`AdoptersData`].
+pub type AdopterCounts = AdoptionCounts;
+
+/// The counties that use an entry.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdoptersData {
+    /// Reference of the entry, `county/slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// One item per county.
+    pub items: Vec<AdopterItem>,
+    /// Number of distinct counties per class, including classes omitted from `items`.
+    pub counts: AdopterCounts,
+    /// Cost and effort reported by adopters, if any.
+    #[serde(default)]
+    pub stated: Option<ReportedCosts>,
+    /// Estimated cost for this county.
+    #[serde(default)]
+    pub costs: CostSummary,
+}
+
+/// One county that uses an entry.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdopterItem {
+    pub publisher: Publisher,
+    /// Stage of the adoption, such as `operation`.
+    pub stage: String,
+    /// Day on which this stage began.
+    pub since: Option<Day>,
+    /// The publisher's version string for the version in use.
+    pub version: Option<UntrustedText>,
+    /// Day on which the county last confirmed that it operates the solution.
+    pub confirmed: Option<Day>,
+    /// Cost reported by the adopter, if any.
+    #[serde(default)]
+    pub cost: Option<AdoptionCost>,
+    #[serde(flatten)]
+    pub experience: Experience,
+}
+
+impl Document for AdoptersData {
+    const SCHEMA: &'static str = "kreisnetz.adopters/1";
+}

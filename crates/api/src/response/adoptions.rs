@@ -1,0 +1,71 @@
+//! `kreisnetz.adoptions/1`: the entries that this county uses.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{Day, InboxItem, Moment, Publisher, UntrustedText};
+
+/// The entries that this county has adopted.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdoptionsData {
+    pub items: Vec<AdoptionItem>,
+}
+
+/// One adopted entry.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdoptionItem {
+    /// `county/slug` of the adopted entry.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// `county/slug` of the adoption.
+    pub adoption_ref: String,
+    /// Publisher of the adopted entry.
+    pub publisher: Publisher,
+    /// Stage of the adoption, such as `operation`.
+    pub stage: String,
+    /// Day on which this stage began.
+    pub since: Option<Day>,
+    /// The publisher's version string for the adopted version.
+    pub version: Option<UntrustedText>,
+    /// The publisher's current version.
+    pub latest_version: Option<UntrustedText>,
+    /// Whether the entry has changed since it was adopted. Always false for a discontinued entry.
+    pub newer: bool,
+    /// Deadline for confirming that the solution is still in operation.
+    pub confirm_by: Option<Day>,
+    pub note: Option<UntrustedText>,
+    pub cost: AdoptionCost,
+    /// Bytes of the entry's files that are stored locally.
+    pub held_bytes: u64,
+    /// Total size of the entry's files.
+    pub total_bytes: u64,
+    /// Whether the publisher has not reconfirmed the adopted files since its key recovery.
+    pub files_unconfirmed: bool,
+    /// State of the adopted entry. Also `withdrawn`, `not_admitted` if the publisher is no longer a
+    /// member, or `blocked` if the charter or the local policy blocks it.
+    pub provider_state: Option<String>,
+    /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
+    #[serde(default)]
+    pub silent_since: Option<Moment>,
+    /// Notices about support and succession, read or unread.
+    #[serde(default)]
+    pub notices: Vec<InboxItem>,
+}
+
+/// Cost stated in an adoption.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct AdoptionCost {
+    /// One-time cost in cents.
+    pub once_cents: Option<u64>,
+    /// Yearly cost in cents.
+    pub year_cents: Option<u64>,
+    /// Currency of the amounts, always `EUR`.
+    pub currency: String,
+    /// Rollout effort in person-days.
+    pub effort_days: Option<u64>,
+}
+
+impl Document for AdoptionsData {
+    const SCHEMA: &'static str = "kreisnetz.adoptions/1";
+}

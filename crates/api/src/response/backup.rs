@@ -1,0 +1,67 @@
+//! `kreisnetz.backup/1` and `kreisnetz.backup_list/1`: one backup, and all backups in a folder.
+
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::Moment;
+
+/// Result of writing, verifying or restoring a backup.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct BackupData {
+    pub dry_run: bool,
+    pub file: String,
+    pub bytes: u64,
+    /// Id of the backup's publisher, 64 hex digits.
+    pub publisher: String,
+    /// Check digits of that id.
+    pub check_digits: String,
+    /// Slug of that publisher.
+    pub slug: String,
+    /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
+    /// policy and drafts may be forged.
+    pub signed: bool,
+    /// Whether a trial restore into a temporary directory was performed and opened.
+    #[serde(default)]
+    pub rehearsed: bool,
+    pub created: Option<Moment>,
+    /// Epoch of the backed-up head.
+    pub epoch: u64,
+    /// Sequence number of the backed-up head.
+    pub seq: u64,
+    /// Number of live entries.
+    pub entries: u64,
+    /// Number of files in the backup.
+    pub members: u64,
+    /// Configured paths outside the home directory, which are not backed up.
+    pub outside: Vec<String>,
+    /// Older backups deleted according to `backup.keep`.
+    pub removed: Vec<String>,
+    /// Home directory into which the backup was restored.
+    pub home: Option<String>,
+    /// Path to which the previous contents of the home directory were moved.
+    pub replaced: Option<String>,
+    /// Suggested next commands.
+    pub next: Vec<String>,
+}
+
+impl Document for BackupData {
+    const SCHEMA: &'static str = "kreisnetz.backup/1";
+}
+
+/// The backups in a directory.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct BackupListData {
+    /// Newest first.
+    pub items: Vec<BackupItem>,
+}
+
+impl Document for BackupListData {
+    const SCHEMA: &'static str = "kreisnetz.backup_list/1";
+}
+
+/// A file whose name marks it as a backup.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct BackupItem {
+    pub file: String,
+    pub bytes: u64,
+}

@@ -1,0 +1,150 @@
+//! `kreisnetz.export/1` and `kreisnetz.import/1`: catalogs that were exported or imported as one
+//! file.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::Publisher;
+
+/// Result of exporting a bundle.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct ExportData {
+    pub dry_run: bool,
+    pub file: String,
+    pub bytes: u64,
+    /// Number of catalogs in the bundle.
+    pub catalogs: u64,
+    /// Number of live entries in the bundle.
+    pub entries: u64,
+    /// SHA-256 of the file, as `sha256sum` prints it.
+    pub sha256: String,
+    /// Known publishers that were omitted.
+    pub skipped: Vec<SkippedPublisher>,
+}
+
+/// Result of exporting catalogs to a third-party format.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct DerivedData {
+    pub dry_run: bool,
+    /// Output path; `null` for stdout.
+    pub file: Option<String>,
+    pub bytes: u64,
+    /// `ttl`, `jsonld`, `rdfxml` or `csv`.
+    pub format: String,
+    /// The exported text, if no file was given.
+    pub content: Option<String>,
+}
+
+impl Document for DerivedData {
+    const SCHEMA: &'static str = "kreisnetz.derived/1";
+}
+
+/// A publisher omitted from a bundle.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct SkippedPublisher {
+    /// Slug of the publisher.
+    pub publisher: String,
+    /// The reason, always `no_catalog`.
+    pub reason: String,
+}
+
+/// Result of importing or checking a bundle.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct ImportData {
+    /// Whether the bundle was only checked, not imported.
+    pub check: bool,
+    pub catalogs: ImportCounts,
+    /// Number of live entries in the stored catalogs.
+    pub entries: u64,
+    /// Bytes read from the bundle.
+    pub bytes: u64,
+    pub refused: Vec<RejectedCatalog>,
+    /// Catalogs that are new or newer.
+    pub stored: Vec<StoredCatalog>,
+    /// Catalogs skipped because a newer version is stored. Counted as `held`.
+    pub old: Vec<OutdatedCatalog>,
+    pub end: BundleIntegrity,
+}
+
+/// Number of catalogs per outcome.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ImportCounts {
+    /// New or newer, and now stored.
+    pub stored: u64,
+    /// Already stored in the same or a newer version.
+    pub held: u64,
+    pub refused: u64,
+}
+
+/// A catalog that was refused.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct RejectedCatalog {
+    /// The publisher, if its identity is valid.
+    pub publisher: Option<Publisher>,
+    /// The claimed publisher id, if it can be parsed.
+    pub id: Option<String>,
+    /// Identifies the Fluent message `refused-<reason>`.
+    pub reason: String,
+    /// The English message.
+    pub message: String,
+}
+
+/// A catalog that is new or newer.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct StoredCatalog {
+    pub publisher: Publisher,
+    /// Sequence number of its head.
+    pub seq: u64,
+}
+
+/// A catalog that is older than the stored one.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct OutdatedCatalog {
+    pub publisher: Publisher,
+    /// Epoch of the head in the bundle.
+    pub epoch: u64,
+    /// Sequence number of the head in the bundle.
+    pub seq: u64,
+    /// Epoch of the stored head.
+    pub held_epoch: u64,
+    /// Sequence number of the stored head.
+    pub held_seq: u64,
+}
+
+/// Whether a bundle arrived complete and unaltered.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BundleIntegrity {
+    /// Complete and unaltered.
+    #[default]
+    Whole,
+    /// Truncated.
+    CutOff,
+    /// Modified after it was written.
+    Altered,
+}
+
+impl ImportData {
+    /// Whether the import yielded no usable catalog, and the bundle was damaged or a catalog was
+    /// refused.
+    #[must_use]
+    pub const fn is_failed(&self) -> bool {
+        let usable = self.catalogs.stored + self.catalogs.held;
+        usable == 0 && (self.catalogs.refused > 0 || !matches!(self.end, BundleIntegrity::Whole))
+    }
+
+    /// Whether a catalog was refused or the bundle was damaged.
+    #[must_use]
+    pub const fn is_partial(&self) -> bool {
+        self.catalogs.refused > 0 || !matches!(self.end, BundleIntegrity::Whole)
+    }
+}
+
+impl Document for ExportData {
+    const SCHEMA: &'static str = "kreisnetz.export/1";
+}
+
+impl Document for ImportData {
+    const SCHEMA: &'static str = "kreisnetz.import/1";
+}

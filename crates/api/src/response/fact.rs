@@ -1,0 +1,97 @@
+//! Typed values of an entry's properties.
+
+use kreisnetz_entries::vocabulary::Vocabulary;
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+use super::costs::{Amount, CostRange, UnitPrice};
+use super::reported::ReportedRange;
+use crate::{AdoptionCounts, Day, Moment, UntrustedText};
+
+/// The value of a property, independent of language and output format.
+///
+/// The JSON form has no type tag. [`CompareData`](crate::CompareData) restores the types from the
+/// row keys. All strings are untrusted.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FactValue {
+    Text(UntrustedText),
+    Number(u64),
+    /// A decimal number such as `1462.59`.
+    Decimal(String),
+    Cents(u64),
+    /// A number of counties.
+    Counties(u64),
+    Day(Day),
+    Time(Moment),
+    /// First and last day. In JSON, an ISO 8601 interval with `..` for an open end.
+    Period(Option<Day>, Option<Day>),
+    Term(&'static Vocabulary, String),
+    /// The name of an entry kind.
+    Kind(String),
+    /// An entry state or adoption stage.
+    State(String),
+    /// A kind of evidence, such as `piloted`.
+    Evidence(String),
+    Amount(Amount),
+    CostRange(CostRange),
+    UnitPrice(UnitPrice),
+    /// A range of person-days.
+    Effort(ReportedRange),
+    Adoptions(AdoptionCounts),
+    /// The number of `goals`, or of measures in a state. In JSON, `running:2`.
+    Tally(String, u64),
+    /// An equivalent entry and the [reason](crate::Equivalence::why). In JSON, `why:county/slug`.
+    Equivalent {
+        why: String,
+        reference: String,
+    },
+    List(Vec<Self>),
+    /// A field whose type is given by the entry's schema, or a value that only programs read.
+    Json(Value),
+}
+
+impl FactValue {
+    pub fn text(text: impl Into<UntrustedText>) -> Self {
+        Self::Text(text.into())
+    }
+
+    /// Collects `items`, returning `None` if there are none.
+    pub fn list(items: impl IntoIterator<Item = Self>) -> Option<Self> {
+        let items = Vec::from_iter(items);
+        (!items.is_empty()).then_some(Self::List(items))
+    }
+
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        match self {
+            Self::Text(text) => json!(text),
+            Self::Number(number) | Self::Cents(number) | Self::Counties(number) => json!(number),
+            Self::Decimal(text)
+            | Self::Term(_, text)
+            | Self::Kind(text)
+            | Self::State(text)
+            | Self::Evidence(text) => json!(text),
+            Self::Day(day) => json!(day),
+            Self::Time(time) => json!(time),
+            Self::Period(from, until) => {
+                let end = |day: &Option<Day>| day.map_or("..".to_owned(), |day| day.to_string());
+                json!(format!("{}/{}", end(from), end(until)))
+            }
+            Self::Amount(amount) => json!(amount),
+            Self::CostRange(range) => json!(range),
+            Self::UnitPrice(price) => json!(price),
+            Self::Effort(range) => json!(range),
+            Self::Adoptions(counts) => json!(counts),
+            Self::Tally(what, count) => json!(format!("{what}:{count}")),
+            Self::Equivalent { why, reference } => json!(format!("{why}:{reference}")),
+            Self::List(items) => items.iter().map(Self::to_json).collect(),
+            Self::Json(value) => value.clone(),
+        }
+    }
+}
+
+impl Serialize for FactValue {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.to_json().serialize(serializer)
+    }
+}

@@ -1,0 +1,50 @@
+//! `kreisnetz.fetch/1`: result and progress of fetching an asset's files.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{File, Publisher, UntrustedText};
+
+/// Result of fetching an asset's files.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct FetchData {
+    /// `county/slug` of the asset.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// The publisher's version string for the entry.
+    pub version: Option<UntrustedText>,
+    /// SHA-256 of the entry, if a revision other than the current one was requested.
+    pub entry: Option<String>,
+    /// SHA-256 of the list of files; `null` for an entry without files.
+    pub manifest: Option<String>,
+    pub dry_run: bool,
+    /// Sorted by path.
+    pub files: Vec<File>,
+    /// Total size, counting identical files once.
+    pub total_bytes: u64,
+    /// Bytes downloaded by this request, or to be downloaded in a dry run.
+    pub fetched_bytes: u64,
+    /// Bytes that were already stored locally.
+    pub resumed_bytes: u64,
+    /// Publishers whose nodes served the files, or would be asked in a dry run.
+    pub holders: Vec<Publisher>,
+    /// Output path, if a single file was requested.
+    #[serde(default)]
+    pub to: Option<String>,
+}
+
+impl Document for FetchData {
+    const SCHEMA: &'static str = "kreisnetz.fetch/1";
+}
+
+/// The progress of a fetch.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+pub struct FetchProgress {
+    /// Bytes stored so far.
+    pub done: u64,
+    /// Total size in bytes.
+    pub total: u64,
+    /// Number of nodes currently sending.
+    pub sources: u64,
+}

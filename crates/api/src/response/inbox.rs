@@ -1,0 +1,153 @@
+//! `kreisnetz.inbox/1`: messages that concern this county.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{Moment, Problem, Publisher, UntrustedText};
+
+/// Messages that concern this county, the most urgent first.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct InboxData {
+    /// Unread messages, and recalls that still affect this county.
+    pub items: Vec<InboxItem>,
+    /// Number of unread messages.
+    pub unread: u64,
+    /// Number of read messages omitted from `items`.
+    pub read: u64,
+}
+
+/// A message, with the entry that it is about.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct InboxItem {
+    /// Argument for `inbox read`. Stable until a new event occurs.
+    pub id: String,
+    pub what: InboxKind,
+    /// `county/slug` of the entry that triggered the message.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// `county/slug` of the affected local entry or adoption.
+    pub about: Option<String>,
+    /// Publisher of the entry.
+    pub publisher: Option<Publisher>,
+    /// Time of the event. Blocks have no timestamp, so the start of the current day is used for
+    /// them.
+    pub at: Moment,
+    /// Title of the entry.
+    pub title: Option<UntrustedText>,
+    /// The version that this county adopted.
+    pub version_before: Option<UntrustedText>,
+    /// The version that its publisher offers now.
+    pub version_after: Option<UntrustedText>,
+    /// Stage of an adoption.
+    pub stage: Option<String>,
+    /// Depends on `what`: the reason for a withdrawal, the rule that a local entry violates, the
+    /// last day of maintenance, the day of a silent publisher's last head, the reference of the
+    /// continued entry, or the source of a block (`charter` or `policy`).
+    pub reason: Option<String>,
+    /// Email addresses of the other adopters of an entry that is losing support.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_users: Vec<UntrustedText>,
+    /// Validation errors of a local entry.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub problems: Vec<Problem>,
+    pub read: bool,
+    /// Suggested next command.
+    pub next: String,
+}
+
+/// The kinds of messages, the most urgent first.
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
+#[serde(rename_all = "snake_case")]
+pub enum InboxKind {
+    /// An adopted entry was recalled.
+    Recall,
+    /// The charter or the local policy blocks an adopted entry or its publisher.
+    Blocked,
+    /// A publisher has not reconfirmed fetched or adopted files since its key recovery.
+    FilesUnconfirmed,
+    /// A local entry is invalid, so no node indexes it.
+    Refused,
+    /// An adopted entry was withdrawn for a reason other than a recall.
+    Withdrawn,
+    /// An adopted entry was discontinued.
+    Discontinued,
+    /// The publisher of an adopted entry is no longer a member, and the entry has no successor.
+    Unavailable,
+    /// The maintenance of an adopted entry has ended.
+    MaintenanceEnded,
+    /// The maintenance of an adopted entry ends within 180 days.
+    MaintenanceEnding,
+    /// The publisher of an adopted entry has signed nothing for 30 days.
+    PublisherSilent,
+    /// A successor county continues an adopted entry.
+    Continued,
+    /// The county that publishes an adopted entry has a new identity.
+    NewIdentity,
+    /// An adoption in operation is due for confirmation.
+    ConfirmDue,
+    /// An adopted entry has a new version.
+    NewVersion,
+    /// An adopted entry changed without a new version number.
+    Revised,
+    /// Another publisher has a matching offer or need, or has accepted this county's offer.
+    Support,
+    /// Another publisher adopted a local entry or updated its adoption.
+    Adoption,
+    /// An evaluation of a local or adopted entry.
+    Evaluation,
+    /// A pilot of a local or adopted entry.
+    Pilot,
+    /// User feedback on a local entry.
+    Feedback,
+    /// A reply to this county's evaluation or feedback.
+    Reply,
+}
+
+impl InboxKind {
+    /// Whether the message requires action by the county.
+    #[must_use]
+    pub fn needs_decision(self) -> bool {
+        self <= Self::NewVersion
+    }
+
+    /// Whether the message warns that an adopted entry may become unsupported.
+    #[must_use]
+    pub fn is_loss_of_support(self) -> bool {
+        self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
+    }
+
+    /// Returns the name used in JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Recall => "recall",
+            Self::Blocked => "blocked",
+            Self::FilesUnconfirmed => "files_unconfirmed",
+            Self::Refused => "refused",
+            Self::Withdrawn => "withdrawn",
+            Self::Discontinued => "discontinued",
+            Self::Unavailable => "unavailable",
+            Self::MaintenanceEnded => "maintenance_ended",
+            Self::MaintenanceEnding => "maintenance_ending",
+            Self::PublisherSilent => "publisher_silent",
+            Self::Continued => "continued",
+            Self::NewIdentity => "new_identity",
+            Self::Revised => "revised",
+            Self::ConfirmDue => "confirm_due",
+            Self::NewVersion => "new_version",
+            Self::Support => "support",
+            Self::Adoption => "adoption",
+            Self::Evaluation => "evaluation",
+            Self::Pilot => "pilot",
+            Self::Feedback => "feedback",
+            Self::Reply => "reply",
+        }
+    }
+}
+
+impl Document for InboxData {
+    const SCHEMA: &'static str = "kreisnetz.inbox/1";
+}

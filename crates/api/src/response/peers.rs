@@ -1,0 +1,99 @@
+//! `kreisnetz.peers/1`: known peers.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{Moment, Publisher};
+
+/// The known peers.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct PeersData {
+    pub items: Vec<PeerItem>,
+}
+
+/// A peer and its connection state.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct PeerItem {
+    /// The peer's publisher; `null` until the peer has identified itself.
+    pub publisher: Option<Publisher>,
+    /// libp2p peer id of the node.
+    pub peer_id: String,
+    /// Self-reported software version; `null` if disconnected or not reported.
+    pub version: Option<String>,
+    pub state: PeerState,
+    pub path: Option<PeerPath>,
+    pub transport: Option<PeerTransport>,
+    /// The address in use, or the last one tried.
+    pub address: Option<String>,
+    /// Whether this node opened the connection, so that the peer listens at `address`.
+    pub outbound: bool,
+    /// Time of the last state change.
+    pub since: Option<Moment>,
+    /// Round-trip time in milliseconds.
+    pub rtt_ms: Option<u64>,
+    /// Number of heads that the peer is missing.
+    pub heads_behind: Option<u64>,
+    /// Number of heads that this node is missing.
+    pub heads_ahead: Option<u64>,
+    /// Last time frontiers were compared.
+    pub reconciled_at: Option<Moment>,
+    /// Penalty points for protocol violations.
+    pub offence_points: u64,
+    /// Time of the next dial attempt.
+    pub retry_at: Option<Moment>,
+    /// Why the peer is unreachable, if known.
+    #[serde(default)]
+    pub unreached: Option<UnreachablePeer>,
+}
+
+/// A node that could not be reached, and the reason.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct UnreachablePeer {
+    /// IP address and port, or URL, that `reason` refers to; `null` if no address is known.
+    pub address: Option<String>,
+    /// The most informative failure among all addresses tried: `other_peer`, `ourselves`,
+    /// `proxy_password`, `certificate`, `certificate_date`, `certificate_name`, `no_node`,
+    /// `proxy_refused`, `proxy_unreachable`, `unknown_name`, `refused`, `broken`, `unreachable`,
+    /// `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` or `no_address`. Identifies the Fluent
+    /// message `unreached-<reason>`.
+    pub reason: String,
+}
+
+/// The state of the connection to a node.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PeerState {
+    Connected,
+    Dialling,
+    /// Waiting to retry after a failure.
+    Backoff,
+    /// None of its addresses responds.
+    Unreachable,
+    /// Banned for protocol violations.
+    Banned,
+}
+
+/// Whether a connection is direct or goes through a proxy.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PeerPath {
+    Direct,
+    Proxy,
+}
+
+/// The transport protocol of a connection.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PeerTransport {
+    /// QUIC over UDP.
+    Quic,
+    /// TLS over TCP.
+    Tcp,
+    /// TLS tunnelled through HTTPS requests.
+    Https,
+}
+
+impl Document for PeersData {
+    const SCHEMA: &'static str = "kreisnetz.peers/1";
+}

@@ -1,0 +1,84 @@
+//! `kreisnetz.publish/1`: response to `publish` and `withdraw`.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+use crate::{Problem, Publisher, UntrustedText};
+
+/// Result of signing a new head of the local catalog.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct PublishData {
+    pub dry_run: bool,
+    pub publisher: Publisher,
+    pub epoch: u64,
+    /// Previous sequence number; 0 for the first publication.
+    pub seq_before: u64,
+    /// New sequence number; equals `seq_before` if nothing changed.
+    pub seq_after: u64,
+    /// Digest of the new head; `null` in a dry run.
+    pub head: Option<String>,
+    /// Merkle root of the catalog.
+    pub root: String,
+    /// Number of leaves, including tombstones.
+    pub count: u64,
+    pub changes: Vec<Change>,
+    /// Digest of the changes. Pass it as `shown` to ensure that exactly these changes are signed.
+    pub shown: String,
+    /// Problems found in the drafts.
+    pub problems: Vec<Problem>,
+    /// Members that lose their membership because the changes revoke vouches.
+    #[serde(default)]
+    pub lapsing: Vec<Publisher>,
+    /// Publishers whose nodes are known to have the new head. If the list is empty, the head may
+    /// exist only on this node.
+    pub held_by: Vec<Publisher>,
+    /// Command that undoes the change.
+    pub undo: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Operation {
+    Add,
+    Change,
+    /// Replaces the entry with a tombstone.
+    Withdraw,
+}
+
+/// A change to one entry of the catalog.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Change {
+    pub op: Operation,
+    /// Reference of the entry, `county/slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// Kind of the entry, such as `asset`.
+    pub kind: String,
+    /// Version before the change; `null` for a new entry.
+    pub version_before: Option<UntrustedText>,
+    /// Version after the change; `null` for a withdrawn entry.
+    pub version_after: Option<UntrustedText>,
+    /// Combined size of the entry and its files.
+    pub bytes: u64,
+    /// SHA-256 of the new entry; `null` for a tombstone.
+    pub digest: Option<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub files: Vec<PlannedFile>,
+    /// Number of other counties that already have these files. Omitted in a dry run or if there are
+    /// no files.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub files_held_by: Option<u64>,
+}
+
+/// An asset file to be published.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct PlannedFile {
+    /// Path relative to the asset's directory.
+    pub path: String,
+    pub size_bytes: u64,
+}
+
+impl Document for PublishData {
+    const SCHEMA: &'static str = "kreisnetz.publish/1";
+}

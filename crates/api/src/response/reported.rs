@@ -1,0 +1,33 @@
+//! Cost and effort reported by adopters.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// Cost and effort reported by an entry's adopters. Not every county reports every figure, so the
+/// ranges must not be summed.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ReportedCosts {
+    /// Lower median of the effort in person-days.
+    pub effort_days: Option<u64>,
+    /// Lower median of the one-off cost in cents.
+    pub once_cents: Option<u64>,
+    /// Lower median of the yearly cost in cents.
+    pub year_cents: Option<u64>,
+    /// Number of counties that state any of the figures.
+    pub adopters: u64,
+    /// Range of the effort in person days.
+    pub effort_days_range: Option<ReportedRange>,
+    /// Range of the one-time costs in cents.
+    pub once_cents_range: Option<ReportedRange>,
+    /// Range of the yearly costs in cents.
+    pub year_cents_range: Option<ReportedRange>,
+}
+
+/// The lowest and the highest value that several counties state.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ReportedRange {
+    pub min: u64,
+    pub max: u64,
+    /// Number of counties that state a value.
+    pub counties: u64,
+}

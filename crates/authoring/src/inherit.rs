@@ -1,0 +1,381 @@
+//! `publish --from`: copies the entries of a predecessor county or an earlier identity into our
+//! catalog.
+//!
+//! Entries are copied in their signed form, so dangling references do not block the copy. The
+//! copies list the same files, which the node fetches after signing.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
+use kreisnetz_catalog::Position;
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
+use kreisnetz_entries::schema::ValidationContext;
+use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_store::Reader;
+
+use super::changes::ChangeSet;
+use super::plan::Plan;
+use super::publish::require_confirmed;
+use super::{Announce, Authoring, PlanSources, View};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_query::naming_failure;
+use kreisnetz_replica::derived::{KnownPublisher, NamingError};
+
+/// Additional results of planning.
+#[derive(Default)]
+struct Outcome {
+    /// Our copies of the old entries, including those from earlier runs.
+    entries: Vec<Entry>,
+    /// Old entries that would be invalid in our catalog or have no free slug.
+    skipped: Vec<String>,
+    /// Whether our predecessors or successors differ from those of the earlier identity.
+    lost_lineage: bool,
+}
+
+impl<N: Announce> Authoring<N> {
+    /// Plans or publishes copies of the entries of `from`. Also returns all our copies, so that a
+    /// second run can fetch files that the first one missed.
+    pub async fn inherit(
+        &self,
+        from: String,
+        request: PublishRequest,
+    ) -> Result<(ApiResponse<PublishData>, Vec<Entry>), Failure> {
+        let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
+        let outcome = Arc::new(Mutex::new(Outcome::default()));
+        let (slot, request) = (Arc::clone(&outcome), Arc::new(request));
+        let make_plan = move |sources: &PlanSources, next: Position| {
+            let (plan, outcome) = plan(sources, &from, &request.slugs, next)?;
+            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
+            *slot.lock().unwrap_or_else(PoisonError::into_inner) = outcome;
+            Ok(plan)
+        };
+        let (plan, signed) = self.plan_and_sign(expect, dry_run, make_plan).await?;
+        let mut response = self.report(plan, signed, dry_run, wait).await?;
+        let outcome = std::mem::take(&mut *outcome.lock().unwrap_or_else(PoisonError::into_inner));
+        if !outcome.skipped.is_empty() {
+            response = response.warn("not_taken_over", Some(outcome.skipped.join(", ")));
+        }
+        if outcome.lost_lineage {
+            response = response.warn("lineage_lost", None);
+        }
+        response.data.undo = None;
+        Ok((response, outcome.entries))
+    }
+}
+
+fn plan(
+    sources: &PlanSources,
+    from: &str,
+    named: &[String],
+    next: Position,
+) -> Result<(Plan, Outcome), Failure> {
+    let view = sources.view();
+    let own = view.derived.publisher(&view.own());
+    let own = own.ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let old = resolve_source(&view, own, from)?;
+    let mut copier = Copier {
+        view: &view,
+        reader: &sources.store_view.reader,
+        own,
+        old,
+        is_successor: old.identity.ags() != own.identity.ags(),
+        today: sources.clock.today().to_string(),
+        seq: next.seq,
+        copied: BTreeMap::new(),
+        change_set: ChangeSet::default(),
+        outcome: Outcome::default(),
+    };
+    let mut pending = copier.select(named)?;
+    // Copy in dependency order, because a reference pins the digest of its target's new copy.
+    while !pending.is_empty() {
+        let is_ready = |(_, entry): &(EntryRef, Entry)| {
+            let mut targets = references(entry.root()).into_iter();
+            targets.all(|to| {
+                to.publisher() != old.identity.publisher() || !pending.contains_key(to.slug())
+            })
+        };
+        let ready = pending.iter().filter(|(_, item)| is_ready(item));
+        let mut ready: Vec<Slug> = ready.map(|(slug, _)| slug.clone()).collect();
+        if ready.is_empty() {
+            // The remaining entries form a cycle. Break it by letting one reference keep pointing
+            // to the old entry. Readers are redirected from there to the copy.
+            ready.extend(pending.keys().next().cloned());
+        }
+        for (reference, entry) in ready.iter().filter_map(|slug| pending.remove(slug)) {
+            copier.copy(&reference, &entry)?;
+        }
+    }
+    let Copier {
+        mut change_set,
+        mut outcome,
+        is_successor,
+        ..
+    } = copier;
+    let (succession, old) = (&view.derived.succession, old.identity.publisher());
+    outcome.lost_lineage = !is_successor
+        && (succession.successors(&old) != succession.successors(&view.own())
+            || !succession
+                .predecessors(&old)
+                .eq(succession.predecessors(&view.own())));
+    change_set
+        .descriptions
+        .sort_by(|a, b| a.reference.cmp(&b.reference));
+    Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
+}
+
+/// Resolves the publisher to copy from. If `name` is our own name, it means our earlier identity,
+/// which has the same AGS.
+fn resolve_source<'v>(
+    view: &'v View,
+    own: &KnownPublisher,
+    name: &str,
+) -> Result<&'v KnownPublisher, Failure> {
+    let ags = own.identity.ags();
+    let is_earlier = |known: &&KnownPublisher| {
+        ags.is_some()
+            && known.identity.ags() == ags
+            && known.identity.publisher() != view.own()
+            && known.head.is_some()
+    };
+    let failure = |code, variant| {
+        let failure = Failure::new(code).detail(variant).hint(variant);
+        failure.with("name", name)
+    };
+    let resolved = view.membership.resolve(&view.derived, name);
+    let is_own_name = name == own.stable_slug()
+        || ags.is_some_and(|ags| name == ags.to_string())
+        || resolved.as_ref().is_ok_and(|(id, _)| *id == view.own());
+    if is_own_name {
+        let earlier: Vec<_> = view
+            .derived
+            .publishers
+            .values()
+            .filter(is_earlier)
+            .collect();
+        return match earlier[..] {
+            [only] => Ok(only),
+            [] => Err(failure(ErrorCode::NotFound, "old_catalog")),
+            _ => {
+                let ids = earlier
+                    .iter()
+                    .map(|known| known.identity.publisher().to_string());
+                let slugs = ids.collect();
+                Err(naming_failure(name, NamingError::Ambiguous { slugs }))
+            }
+        };
+    }
+    let (id, old) = resolved.map_err(|error| naming_failure(name, error))?;
+    if is_earlier(&old) || view.derived.successors(id).any(|id| id == view.own()) {
+        return Ok(old);
+    }
+    match old.identity.ags().zip(ags) {
+        Some((old, own)) if old == own => Err(failure(ErrorCode::NotFound, "old_catalog")),
+        Some((old, own)) if !old.is_municipality() && !own.is_municipality() => {
+            Err(failure(ErrorCode::Usage, "not_successor")
+                .with("old", old)
+                .with("own", own))
+        }
+        _ => Err(failure(ErrorCode::Usage, "no_succession")),
+    }
+}
+
+struct Copier<'a> {
+    view: &'a View,
+    reader: &'a Reader,
+    own: &'a KnownPublisher,
+    old: &'a KnownPublisher,
+    /// `false` if we are a new identity of the same county.
+    is_successor: bool,
+    today: String,
+    /// Sequence number of the head that will be signed.
+    seq: u64,
+    /// Maps each old slug to references to the old entry and to our copy.
+    copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
+    change_set: ChangeSet,
+    outcome: Outcome,
+}
+
+impl Copier<'_> {
+    /// Returns the old entries that still need copying, and records those already copied.
+    fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
+        let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
+        let mut selected = BTreeMap::new();
+        let mut unknown: Vec<&String> = named.iter().collect();
+        for leaf in self.reader.leaves(&old).map_err(read_failure)? {
+            let Some((reference, entry)) = self.live_entry(self.old, leaf.slug())? else {
+                continue;
+            };
+            let slug = leaf.slug();
+            unknown.retain(|name| *name != slug.as_str());
+            let is_selected = named.is_empty() || named.iter().any(|name| name == slug.as_str());
+            if let Some(own_slug) = copies.get(slug) {
+                if let Some((new, copy)) = self.live_entry(self.own, own_slug)? {
+                    self.outcome.entries.extend(is_selected.then_some(copy));
+                    self.copied.insert(slug.clone(), (reference, new));
+                }
+            } else if is_selected && self.is_transferable(&entry, !named.is_empty()) {
+                selected.insert(slug.clone(), (reference, entry));
+            }
+        }
+        match unknown.first() {
+            Some(name) => Err(Failure::new(ErrorCode::NotFound)
+                .with("ref", format!("{}/{name}", self.old.slug()))),
+            None => Ok(selected),
+        }
+    }
+
+    /// Maps old slugs to the slugs of our existing copies. For a new identity, tombstones count as
+    /// copies, so that withdrawn entries are not revived.
+    fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
+        let (own, succession) = (self.view.own(), &self.view.derived.succession);
+        let leaves = self.reader.leaves(&own).map_err(read_failure)?;
+        let copies = leaves.iter().filter_map(|leaf| {
+            let slug = leaf.slug().clone();
+            if !self.is_successor {
+                return Some((slug.clone(), slug));
+            }
+            let named = succession.continuation_target(&(own, slug.clone()))?;
+            (named.ags() == self.old.identity.ags()).then(|| (named.slug().clone(), slug))
+        });
+        Ok(copies.collect())
+    }
+
+    fn is_transferable(&self, entry: &Entry, is_named: bool) -> bool {
+        let derived = &self.view.derived;
+        let subject = (self.old.identity.publisher(), entry.slug().clone());
+        match entry.kind() {
+            Some(kind) if schema::of(kind).singleton => false,
+            // The vouches of a merged county remain valid, so copies would count twice.
+            Some(Kind::Vouch) => !self.is_successor,
+            // Another successor has already copied this entry.
+            _ if derived.is_continued(&subject) && !is_named => false,
+            Some(Kind::Adoption) => derived.adoptions.subject_of(&subject).is_some_and(|about| {
+                let mut adoptions = derived.adoptions.for_subject(about).into_iter();
+                about.0 != self.view.own()
+                    && adoptions.all(|adoption| adoption.adopter != self.view.own())
+            }),
+            _ => true,
+        }
+    }
+
+    fn live_entry(
+        &self,
+        publisher: &KnownPublisher,
+        slug: &Slug,
+    ) -> Result<Option<(EntryRef, Entry)>, Failure> {
+        let id = publisher.identity.publisher();
+        let Some(leaf) = self.reader.leaf(&id, slug).map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let Some((digest, _)) = leaf.entry() else {
+            return Ok(None);
+        };
+        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        let reference = EntryRef::new(id, slug.clone(), leaf.rev(), digest);
+        Ok(entry.map(|entry| (reference.with_ags(publisher.identity.ags()), entry)))
+    }
+
+    fn copy(&mut self, old: &EntryRef, entry: &Entry) -> Result<(), Failure> {
+        let writer = self.own.writer();
+        let copy = self
+            .free_slug(old.slug())?
+            .and_then(|slug| Entry::parse(&self.rewrite(old, entry, &slug).encode()).ok())
+            .filter(|copy| {
+                copy.conformance_with(ValidationContext::default().with_author(&writer))
+                    == Conformance::Conforming
+            });
+        let Some(copy) = copy else {
+            self.outcome.skipped.push(old.slug().to_string());
+            return Ok(());
+        };
+        let new = EntryRef::new(writer.id(), copy.slug().clone(), self.seq, copy.digest());
+        let pair = (old.clone(), new.with_ags(writer.ags()));
+        self.copied.insert(old.slug().clone(), pair);
+        self.change_set.put(&self.own.slug(), &copy, None, None);
+        self.outcome.entries.push(copy);
+        Ok(())
+    }
+
+    /// Chooses the slug for a copy: the old slug or, if that is taken, `OLDCOUNTY-SLUG`. Returns
+    /// `None` if the slug has a tombstone, because it may belong to a withdrawn copy that must not
+    /// be revived.
+    fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
+        let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
+        for slug in std::iter::once(old.clone()).chain(prefixed) {
+            match self
+                .reader
+                .leaf(&self.view.own(), &slug)
+                .map_err(read_failure)?
+            {
+                Some(leaf) if leaf.entry().is_none() => break,
+                None if self.copied.values().all(|(_, new)| *new.slug() != slug) => {
+                    return Ok(Some(slug));
+                }
+                _ => {}
+            }
+        }
+        Ok(None)
+    }
+
+    fn rewrite(&self, old: &EntryRef, entry: &Entry, slug: &Slug) -> Tree {
+        let mut root = self.repin(entry.root());
+        root.insert("slug", Tree::from(slug.as_str()));
+        root.insert("modified", Tree::from(self.today.as_str()));
+        if self.is_successor {
+            root.insert("continues", old.to_tree());
+            // Without an area, the service would appear to cover the successor's entire territory.
+            if let (Some(Kind::Service), Some(ags)) = (entry.kind(), old.ags())
+                && let Some(Tree::Map(body)) = root.get_mut("body")
+                && body.get("area").is_none()
+            {
+                body.insert("area", Tree::List(vec![Tree::from(ags.to_string())]));
+            }
+        }
+        Tree::Map(root)
+    }
+
+    /// Rewrites references to old entries so that they point to our copies. `about` references to
+    /// an older version are left unchanged.
+    fn repin(&self, map: &TreeMap) -> TreeMap {
+        let mut copy = TreeMap::default();
+        for (key, value) in map.iter() {
+            copy.insert(key, self.repin_value(key, value));
+        }
+        copy
+    }
+
+    fn repin_value(&self, key: &str, value: &Tree) -> Tree {
+        match value {
+            Tree::List(items) => Tree::List(
+                items
+                    .iter()
+                    .map(|item| self.repin_value(key, item))
+                    .collect(),
+            ),
+            Tree::Map(map) => {
+                let copied = EntryRef::from_map(map).and_then(|to| {
+                    let (old, new) = self.copied.get(to.slug())?;
+                    (to.publisher() == old.publisher()
+                        && (key != "about" || to.digest() == old.digest()))
+                    .then(|| new.clone().with_part(to.part().map(str::to_owned)))
+                });
+                copied.map_or_else(|| Tree::Map(self.repin(map)), |new| new.to_tree())
+            }
+            other => other.clone(),
+        }
+    }
+}
+
+fn references(map: &TreeMap) -> Vec<EntryRef> {
+    let values = map
+        .iter()
+        .flat_map(|(_, value)| std::iter::once(value).chain(value.items()));
+    let nested = values.filter_map(Tree::as_map).flat_map(references);
+    EntryRef::from_map(map).into_iter().chain(nested).collect()
+}

@@ -1,0 +1,81 @@
+//! The owner of a new identity: a county or independent city, a municipality, or a partner.
+
+use kreisnetz_api::PublisherKind;
+use kreisnetz_entries::county::{self, County};
+use kreisnetz_entries::text::{self};
+use kreisnetz_identity::{Ags, Class, Identity};
+
+/// The organisation that an identity belongs to.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum IdentityOwner {
+    /// A county or independent city, named by the official list.
+    County(&'static County),
+    /// A municipality within a county, with a self-declared name.
+    Municipality {
+        /// Eight-digit AGS.
+        ags: Ags,
+        name: String,
+    },
+    /// Another organisation, such as an association, company or research institute.
+    Partner { name: String },
+}
+
+impl IdentityOwner {
+    /// Returns the owner of `identity`, or `None` for a county that is not on the official list.
+    pub fn from_identity(identity: &Identity) -> Option<Self> {
+        match (identity.class(), identity.ags()) {
+            (Class::County, Some(ags)) => county::by_ags(ags).map(Self::County),
+            (Class::Municipality, Some(ags)) => Some(Self::Municipality {
+                ags,
+                name: identity.name().to_owned(),
+            }),
+            (Class::Partner, _) => Some(Self::Partner {
+                name: identity.name().to_owned(),
+            }),
+            _ => None,
+        }
+    }
+
+    /// Whether `identity` belongs to this owner.
+    pub fn owns(&self, identity: &Identity) -> bool {
+        Self::from_identity(identity).as_ref() == Some(self)
+    }
+
+    pub const fn class(&self) -> Class {
+        match self {
+            Self::County(_) => Class::County,
+            Self::Municipality { .. } => Class::Municipality,
+            Self::Partner { .. } => Class::Partner,
+        }
+    }
+
+    pub fn kind(&self) -> PublisherKind {
+        match self {
+            Self::County(_) => PublisherKind::County,
+            Self::Municipality { .. } => PublisherKind::Municipality,
+            Self::Partner { .. } => PublisherKind::Partner,
+        }
+    }
+
+    pub fn ags(&self) -> Option<Ags> {
+        match self {
+            Self::County(county) => Some(county.ags()),
+            Self::Municipality { ags, .. } => Some(*ags),
+            Self::Partner { .. } => None,
+        }
+    }
+
+    /// Returns the full name, as used in the inception and in entries.
+    pub fn full_name(&self) -> String {
+        match self {
+            Self::County(county) => county.full_name(),
+            Self::Municipality { name, .. } | Self::Partner { name } => name.clone(),
+        }
+    }
+
+    /// Returns the value for `node.county`: the AGS, or a partner's slug.
+    pub fn key(&self) -> String {
+        self.ags()
+            .map_or_else(|| text::slugify(&self.full_name()), |ags| ags.to_string())
+    }
+}

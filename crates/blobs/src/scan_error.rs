@@ -1,0 +1,66 @@
+//! Errors from scanning the files of a draft.
+
+use std::io;
+
+use crate::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
+
+/// Error scanning files. Paths are relative to the draft's folder if possible.
+#[derive(Debug, thiserror::Error)]
+pub enum ScanError {
+    #[error("{path}: no such file or folder")]
+    NotFound { path: String },
+    /// The path is absolute or has an empty, `.` or `..` component.
+    #[error("{path}: path must be relative, without `.`, `..` or empty components")]
+    OutsideRoot { path: String },
+    /// The path is a symlink. Its target is not inspected.
+    #[error("{path}: is a symbolic link, which is not followed")]
+    Symlink { path: String },
+    /// The path is a device, pipe or socket.
+    #[error("{path}: is neither a file nor a folder")]
+    SpecialFile { path: String },
+    /// The name is not UTF-8. `path` contains replacement characters.
+    #[error("{path}: the name is not UTF-8")]
+    NotUtf8 { path: String },
+    /// Two names differ only in their Unicode normalisation.
+    #[error("{path}: two file names differ only in Unicode normalisation; rename one")]
+    NameCollision { path: String },
+    /// Folders are nested too deeply.
+    #[error("{path}: path has more than {DEPTH_MAX} components")]
+    TooDeep { path: String },
+    #[error("{path}: file too large ({size} bytes, limit {FILE_BYTES_MAX})")]
+    FileTooLarge {
+        path: String,
+        /// Size of the file in bytes.
+        size: u64,
+    },
+    /// The total size exceeds the limit.
+    #[error("{path}: asset too large ({size} bytes, limit {ASSET_BYTES_MAX})")]
+    AssetTooLarge {
+        /// The first file that exceeds the limit.
+        path: String,
+        /// Total size up to and including that file.
+        size: u64,
+    },
+    #[error("{path}: too many files in the asset (limit {FILES_MAX})")]
+    TooManyFiles {
+        /// The first file that exceeds the limit.
+        path: String,
+    },
+    /// The size changed while the file was read.
+    #[error("{path}: changed while being read")]
+    Changed { path: String },
+    #[error("{path}: {source}")]
+    Io { path: String, source: io::Error },
+}
+
+impl ScanError {
+    /// Converts an I/O error at `path`.
+    pub(crate) fn at(path: &str, error: impl Into<io::Error>) -> Self {
+        let (path, source) = (path.to_owned(), error.into());
+        if source.kind() == io::ErrorKind::NotFound {
+            Self::NotFound { path }
+        } else {
+            Self::Io { path, source }
+        }
+    }
+}

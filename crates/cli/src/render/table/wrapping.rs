@@ -1,0 +1,162 @@
+//! Tables whose cells wrap instead of being truncated.
+
+use unicode_width::UnicodeWidthStr;
+
+use super::{GAP, Table};
+use crate::render::layout::{Fact, facts, padded, wrapped};
+use crate::render::screen::Layout;
+
+/// Minimum width at which wrapped text is still readable.
+const READABLE_WIDTH_MIN: usize = 16;
+/// Maximum number of lines per cell.
+const LINES_MAX: usize = 12;
+
+impl Table<'_> {
+    /// Renders the table with wrapped cells. If the terminal is too narrow, renders each data
+    /// column as a separate block.
+    pub(crate) fn render_wrapped(&self) -> String {
+        if self.screen.layout() != Layout::Terminal || self.rows.is_empty() {
+            return self.render();
+        }
+        // Prefer splitting references in the headings to giving up the side-by-side layout.
+        match self
+            .column_widths(UnicodeWidthStr::width)
+            .or_else(|| self.column_widths(widest_part))
+        {
+            Some(widths) => self.render_side_by_side(&widths),
+            None => self.render_blocks(),
+        }
+    }
+
+    /// Computes column widths such that no word is split, giving spare width to the narrowest
+    /// columns first. `heading` returns a heading's minimum width. Returns `None` if the columns do
+    /// not fit.
+    fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
+        let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
+        let word = |text: &str| {
+            text.split(' ')
+                .map(UnicodeWidthStr::width)
+                .max()
+                .unwrap_or_default()
+        };
+        let mut widths: Vec<usize> = self
+            .widest(word, heading)
+            .into_iter()
+            .zip(&full)
+            .map(|(word, full)| word.max(READABLE_WIDTH_MIN.min(*full)))
+            .collect();
+        let gaps = GAP * widths.len().saturating_sub(1);
+        let spare = self
+            .screen
+            .width
+            .checked_sub(gaps + widths.iter().sum::<usize>())?;
+        for _ in 0..spare {
+            let too_narrow = widths
+                .iter_mut()
+                .zip(&full)
+                .filter(|(width, full)| **width < **full);
+            let Some((narrowest, _)) = too_narrow.min_by_key(|(width, _)| **width) else {
+                break;
+            };
+            *narrowest += 1;
+        }
+        Some(widths)
+    }
+
+    fn widest(&self, cell: impl Fn(&str) -> usize, heading: impl Fn(&str) -> usize) -> Vec<usize> {
+        let cells = |index: usize| {
+            self.rows
+                .iter()
+                .filter_map(move |row| row.get(index))
+                .map(|value| cell(&value.text))
+        };
+        let columns = self.columns.iter().enumerate();
+        columns
+            .map(|(index, column)| {
+                cells(index)
+                    .chain([heading(&column.heading)])
+                    .max()
+                    .unwrap_or_default()
+            })
+            .collect()
+    }
+
+    fn render_side_by_side(&self, widths: &[usize]) -> String {
+        let headings = self
+            .columns
+            .iter()
+            .zip(widths)
+            .map(|(column, width)| heading(&column.heading, *width));
+        let mut text: String = lines(&headings.collect::<Vec<_>>(), widths)
+            .iter()
+            .map(|line| self.screen.bold(line) + "\n")
+            .collect();
+        for row in &self.rows {
+            let cells = row
+                .iter()
+                .zip(widths)
+                .map(|(cell, width)| limit_lines(wrapped(&cell.text, *width)));
+            lines(&cells.collect::<Vec<_>>(), widths)
+                .iter()
+                .for_each(|line| text.extend([line, "\n"]));
+        }
+        text
+    }
+
+    fn render_blocks(&self) -> String {
+        let block = |(index, column): (usize, &super::Column)| {
+            let rows = self.rows.iter().filter_map(|row| {
+                Some(Fact::with_label(&row.first()?.text, &row.get(index)?.text))
+            });
+            format!(
+                "{}\n{}",
+                self.screen.bold(&column.heading),
+                facts(self.screen, &rows.collect::<Vec<_>>())
+            )
+        };
+        self.columns.iter().enumerate().skip(1).map(block).collect()
+    }
+}
+
+/// Returns the width of a reference when split after its slash.
+fn widest_part(heading: &str) -> usize {
+    heading
+        .split_inclusive('/')
+        .map(UnicodeWidthStr::width)
+        .max()
+        .unwrap_or_default()
+}
+
+/// Splits a heading after its slash if it exceeds `width`.
+fn heading(text: &str, width: usize) -> Vec<String> {
+    if text.width() <= width {
+        vec![text.to_owned()]
+    } else {
+        text.split_inclusive('/').map(str::to_owned).collect()
+    }
+}
+
+/// Joins the wrapped cells of one row into output lines.
+fn lines(cells: &[Vec<String>], widths: &[usize]) -> Vec<String> {
+    let height = cells.iter().map(Vec::len).max().unwrap_or_default();
+    let line = |number: usize| {
+        let parts = cells
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| padded(cell.get(number).map_or("", String::as_str), *width));
+        parts
+            .collect::<Vec<_>>()
+            .join(&" ".repeat(GAP))
+            .trim_end()
+            .to_owned()
+    };
+    (0..height).map(line).collect()
+}
+
+fn limit_lines(mut lines: Vec<String>) -> Vec<String> {
+    if lines.len() > LINES_MAX {
+        lines.truncate(LINES_MAX - 1);
+        lines.push("…".to_owned());
+    }
+    lines
+}

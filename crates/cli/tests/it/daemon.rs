@@ -1,0 +1,276 @@
+//! The node as a system service: signals, reloading settings, deleted sockets and permissions.
+
+use std::fs;
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+use std::process::Command;
+
+use crate::health::{assert_check_level, enable_metrics, wait_check_level};
+use crate::prerequisites::require_root;
+use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, service, wait_for, wrap_command};
+
+#[test]
+fn sighup_reloads_only_valid_settings() {
+    let mut town = Town::founded(1);
+    let port = enable_metrics(&town.nodes[0]);
+    let node = &mut town.nodes[0];
+    let file = node.home.join("config.toml");
+    let before = fs::read_to_string(&file).unwrap();
+    node.start();
+    node.wait_ready();
+    wait_check_level(node, port, "disk_low", 0);
+    node.run(&["config", "set", "health.disk_free_min", "1000TiB"])
+        .ok();
+    node.run(&["config", "set", "network.connections_in", "9"])
+        .ok();
+    node.signal("-HUP");
+    wait_check_level(node, port, "disk_low", 1);
+    wait_check_level(node, port, "restart_needed", 1);
+    assert!(
+        node.run(&["status"])
+            .stdout
+            .contains("network.connections_in")
+    );
+
+    fs::write(&file, "[health]\ndisk_free_min = \"a lot\"\n").unwrap();
+    node.signal("-HUP");
+    wait_check_level(node, port, "settings_refused", 1);
+    assert_check_level(port, "disk_low", 1);
+    assert!(
+        node.log().contains("config.toml:2"),
+        "the log names the file and line"
+    );
+
+    fs::write(&file, before).unwrap();
+    node.signal("-HUP");
+    for id in ["settings_refused", "disk_low", "restart_needed"] {
+        wait_check_level(node, port, id, 0);
+    }
+    assert_eq!(node.stop(), 0);
+}
+
+#[test]
+fn closing_terminal_stops_node() {
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    // `script` provides a terminal, which closes when `script` is killed.
+    node.start_wrapped(
+        &[
+            "sh",
+            "-c",
+            "exec script --quiet --return --command \"'$0' $*\" /dev/null",
+        ],
+        &[],
+    );
+    node.wait_ready();
+    node.kill();
+    wait_for("the node to exit", || {
+        node.run(&["status", "--json"]).json()["source"] == "store"
+    });
+    node.start();
+    node.wait_ready();
+    assert_eq!(node.stop(), 0);
+}
+
+#[test]
+fn recreates_deleted_sockets() {
+    let mut town = Town::founded(1);
+    let port = enable_metrics(&town.nodes[0]);
+    let node = &mut town.nodes[0];
+    node.start();
+    node.wait_ready();
+    let run = node.home.join("run");
+    for gone in [run.join("read.sock"), run.join("control.sock"), run.clone()] {
+        if gone.is_dir() {
+            fs::remove_dir_all(&gone).unwrap()
+        } else {
+            fs::remove_file(&gone).unwrap()
+        }
+        wait_for("the sockets", || {
+            run.join("read.sock").exists() && run.join("control.sock").exists()
+        });
+        node.wait_ready();
+        node.publish();
+    }
+    assert_ne!(node.run(&["run"]).code, 0, "the home is still in use");
+
+    fs::remove_dir_all(&run).unwrap();
+    fs::write(&run, "in the way").unwrap();
+    wait_for("the node to report not ready", || {
+        crate::portals::get(port, "/health/ready", &[]).0 == 503
+    });
+    assert_check_level(port, "part_failed", 2);
+    fs::remove_file(&run).unwrap();
+    wait_check_level(node, port, "part_failed", 0);
+    assert_eq!(node.stop(), 0);
+}
+
+/// Recursively lists the files in `folder` with their owner and ctime.
+fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
+    let mut files: Vec<_> = fs::read_dir(folder)
+        .unwrap()
+        .map(|file| file.unwrap().path())
+        .collect();
+    files.sort();
+    let of = |path: &Path| {
+        let found = fs::symlink_metadata(path).unwrap();
+        let own = (
+            path.display().to_string(),
+            found.uid(),
+            found.ctime(),
+            found.ctime_nsec(),
+        );
+        std::iter::once(own).chain(if found.is_dir() {
+            file_metadata(path)
+        } else {
+            Vec::new()
+        })
+    };
+    files.iter().flat_map(|path| of(path)).collect()
+}
+
+#[test]
+#[ignore = "needs root"]
+fn root_cannot_run_node_and_drops_to_owner() {
+    require_root();
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    node.start();
+    node.wait_ready();
+    node.publish();
+    assert_eq!(node.stop(), 0);
+    node.chown_to(NOBODY);
+    node.user = None;
+    let before = file_metadata(&node.home);
+    let refused = node.run(&["run"]);
+    assert!(
+        refused.code == 14 && refused.stderr.contains("nobody") && refused.stderr.contains("root"),
+        "{refused:?}"
+    );
+    assert_eq!(file_metadata(&node.home), before, "nothing was written");
+
+    node.run(&["draft", "new", "service", "raeume"]).ok();
+    node.run(&["config", "set", "backup.keep", "5"]).ok();
+    for file in ["drafts/raeume.toml", "config.toml"] {
+        assert_eq!(
+            fs::metadata(node.home.join(file)).unwrap().uid(),
+            NOBODY,
+            "{file}"
+        );
+    }
+    let secret = tempfile::tempdir().unwrap();
+    let refused = node.run(&[
+        "export",
+        "bundle",
+        "-o",
+        secret.path().join("kreise.bundle").to_str().unwrap(),
+    ]);
+    assert!(
+        refused.code == 14 && refused.stderr.contains("runs as nobody"),
+        "{refused:?}"
+    );
+    node.user = Some(NOBODY);
+    node.start();
+    node.wait_ready();
+    node.user = None;
+    assert_eq!(node.run(&["status", "--json"]).json()["source"], "node");
+    assert_eq!(node.stop(), 0);
+    let foreign: Vec<_> = file_metadata(&node.home)
+        .into_iter()
+        .filter(|(path, owner, ..)| *owner != NOBODY && !path.ends_with("node.log"))
+        .collect();
+    assert_eq!(foreign, []);
+}
+
+/// Recreates systemd's directory layout in a mount namespace, so that home and sockets are found at
+/// their default paths.
+#[test]
+#[ignore = "needs root and namespaces"]
+fn group_has_read_only_access_under_systemd() {
+    const GROUP: u32 = NOBODY;
+    require_root();
+    let mut town = Town::founded(1);
+    town.nodes[0].write_draft("raeume", &service("Räume"));
+    town.nodes[0].chown_to(NOBODY);
+    let script = "set -e; cp -a \"$0\" \"$0.copy\"; for f in /run /var/lib; do mount -t tmpfs -o mode=755 tmpfs $f; done; \
+                  mkdir /run/kreisnetz; mv \"$0.copy\" /var/lib/kreisnetz; chmod 700 /var/lib/kreisnetz; \
+                  chown 65534:65534 /run/kreisnetz; chmod 750 /run/kreisnetz; echo; exec sleep infinity";
+    let machine = Tmpfs::unshare(&["--mount", "sh", "-c", script], &town.nodes[0].home);
+    let holder = machine.pid().to_string();
+    let command_as = |user: u32, group: u32, words: &[&str]| -> Command {
+        let (user, group) = (format!("--reuid={user}"), format!("--regid={group}"));
+        let prefix = [
+            "nsenter",
+            "--mount",
+            "--target",
+            &holder,
+            "setpriv",
+            &user,
+            &group,
+            "--clear-groups",
+        ];
+        let mut call = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
+        for name in [
+            "KREISNETZ_HOME",
+            "STATE_DIRECTORY",
+            "RUNTIME_DIRECTORY",
+            "HTTPS_PROXY",
+            "https_proxy",
+            "LC_ALL",
+            "LC_MESSAGES",
+        ] {
+            call.env_remove(name);
+        }
+        call.args(words)
+            .env("LANG", "en_GB.UTF-8")
+            .env("HOME", "/nowhere")
+            .env("KREISNETZ_NODE__RESERVE", "0B");
+        wrap_command(&prefix, &call)
+    };
+    let run = |user, group, words: &[&str]| {
+        CommandOutput::from(command_as(user, group, words).output().unwrap())
+    };
+
+    let mut service = command_as(NOBODY, GROUP, &["run"]);
+    service
+        .env("STATE_DIRECTORY", "/var/lib/kreisnetz")
+        .env("RUNTIME_DIRECTORY", "/run/kreisnetz");
+    let log = fs::File::create(town.folder().join("service.log")).unwrap();
+    let mut node = service
+        .stdout(log.try_clone().unwrap())
+        .stderr(log)
+        .spawn()
+        .unwrap();
+    let (member, stranger) = (1234, 4321);
+    wait_for("the node", || {
+        run(member, GROUP, &["status", "--json"]).json()["source"] == "node"
+    });
+    run(0, 0, &["publish", "--yes", "--no-input"]).ok();
+    let found = run(member, GROUP, &["search", "Grillplatz", "--json"]).ok();
+    assert!(found.stdout.contains("uelzen/raeume"), "{found:?}");
+    let refused = run(
+        member,
+        GROUP,
+        &[
+            "withdraw",
+            "raeume",
+            "--reason",
+            "mistake",
+            "--yes",
+            "--no-input",
+            "--json",
+        ],
+    );
+    refused.fails(14, "permission_denied");
+    run(stranger, stranger, &["search", "Grillplatz", "--json"]).fails(14, "permission_denied");
+
+    assert!(
+        Command::new("kill")
+            .arg(node.id().to_string())
+            .status()
+            .unwrap()
+            .success()
+    );
+    assert_eq!(node.wait().unwrap().code(), Some(0));
+    run(member, GROUP, &["search", "Grillplatz", "--json"]).fails(14, "permission_denied");
+}

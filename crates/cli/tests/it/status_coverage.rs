@@ -1,0 +1,159 @@
+//! Checks that no `status` field or metric is stuck at a constant value.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+
+use serde_json::Value;
+
+use crate::health::enable_metrics;
+use crate::portals::get;
+use crate::town::{Node, Town, service, wait_for};
+
+/// Prefixes of the fields and metrics that this test does not expect to change.
+const UNCHANGED: &[&str] = &[
+    // Fixed by the build.
+    "version",
+    "revision",
+    "store.format",
+    "kreisnetz_build_info",
+    // Fixed by the identity and the charter.
+    "publisher.",
+    "network.",
+    "keys.check_digits",
+    // Tested in `recovery`.
+    "keys.moved",
+    "kreisnetz_moved",
+    "kreisnetz_foreign_heads",
+    "keys.foreign_heads.",
+    // Tested in `admission`.
+    "members.lapsed",
+    "members.sole_supports",
+    "members.vouches",
+    // Tested in `health`.
+    "kreisnetz_check{",
+    "kreisnetz_ready",
+];
+
+const BACKUPS: (&str, &str) = ("KREISNETZ_BACKUP__DIR", "backups");
+
+/// Observed values of each field or metric.
+#[derive(Default)]
+struct Observed(BTreeMap<String, BTreeSet<String>>);
+
+impl Observed {
+    fn add(&mut self, name: &str, value: &Value) {
+        match value.as_object() {
+            Some(fields) => fields.iter().for_each(|(field, value)| {
+                self.add(format!("{name}.{field}").trim_start_matches('.'), value);
+            }),
+            None => {
+                let values = self.0.entry(name.to_owned()).or_default();
+                values.insert(value.to_string());
+            }
+        }
+    }
+
+    /// Records the status and the metrics, and returns the status.
+    fn sample(&mut self, node: &Node, port: u16) -> Value {
+        let status = node.run(&["status", "--json"]).json()["data"].take();
+        self.add("", &status);
+        let (_, _, metrics) = get(port, "/metrics", &[]);
+        for line in metrics.lines().filter(|line| !line.starts_with('#')) {
+            let (name, value) = line.rsplit_once(' ').unwrap();
+            self.add(name, &value.into());
+        }
+        status
+    }
+
+    fn constants(&self) -> Vec<String> {
+        let is_exempt = |name: &str| UNCHANGED.iter().any(|exempt| name.starts_with(exempt));
+        self.0
+            .iter()
+            .filter(|(name, values)| values.len() < 2 && !is_exempt(name))
+            .map(|(name, _)| name.clone())
+            .collect()
+    }
+}
+
+/// Starts a second identity that claims the first node's county. Returns its publisher id and peer
+/// id.
+fn start_impostor(town: &Town, node: &mut Node) -> (String, String) {
+    let made = node.init("03360", &town.folder().join("charter.cbor"));
+    let made = made.ok().json();
+    node.listen();
+    node.start();
+    node.wait_ready();
+    node.publish();
+    let text = |pointer| made.pointer(pointer).unwrap().as_str().unwrap().to_owned();
+    (text("/data/publisher/id"), text("/data/peer_id"))
+}
+
+#[test]
+fn every_field_and_metric_changes() {
+    let mut town = Town::founded(2);
+    let port = enable_metrics(&town.nodes[1]);
+    town.nodes[1].start_with(&[BACKUPS]);
+    town.nodes[1].wait_ready();
+    let mut seen = Observed::default();
+    seen.sample(&town.nodes[1], port);
+
+    town.nodes[0].start();
+    let (uelzen, node) = (&town.nodes[0], &town.nodes[1]);
+    uelzen.wait_ready();
+    node.wait_peers(1);
+    let long = service("Räume").replace("Gemeinden", &"Ein langer Satz. ".repeat(200));
+    (0..30).for_each(|number| node.write_draft(&format!("raeume-{number}"), &long));
+    node.publish();
+    wait_for("the entries", || !uelzen.search("Räume").is_empty());
+    uelzen
+        .run(&["adopt", "luechow-dannenberg/raeume-0", "--yes"])
+        .ok();
+    fs::create_dir(node.home.join("backups")).unwrap();
+    node.run(&[
+        "backup",
+        "create",
+        node.home.join("backups").to_str().unwrap(),
+    ])
+    .ok();
+    let proposals = node.home.join("drafts/proposals");
+    fs::create_dir(&proposals).unwrap();
+    fs::write(proposals.join("rufbus.toml"), service("Rufbus")).unwrap();
+
+    let mut elsewhere = Town::unfounded(1);
+    let (id, peer) = start_impostor(&town, &mut elsewhere.nodes[0]);
+    node.run(&["trust", &id]).ok();
+    let mut wait_members = |field: &str, count: u64| {
+        wait_for(field, || seen.sample(node, port)["members"][field] == count);
+    };
+    wait_members("pending", 1);
+    node.run(&["trust", &id, "--allow"]).ok();
+    wait_members("disputed", 1);
+    wait_members("pending", 0);
+    node.run(&["trust", &id, "--forget"]).ok();
+    let founder = uelzen.run(&["status", "--json"]).json()["data"]["publisher"]["id"].take();
+    node.run(&["trust", founder.as_str().unwrap(), "--block"])
+        .ok();
+    wait_members("admitted", 1);
+    node.run(&["trust", founder.as_str().unwrap(), "--forget"])
+        .ok();
+
+    let node = &mut town.nodes[1];
+    node.stop();
+    node.recover(&[]).ok();
+    let address = format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", elsewhere.nodes[0].port);
+    node.start_with(&[
+        BACKUPS,
+        ("KREISNETZ_NETWORK__BOOTSTRAP", &address),
+        ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),
+    ]);
+    node.wait_ready();
+    node.wait_peers(1);
+    node.write_draft("rufbus", &service("Rufbus"));
+    node.publish();
+    wait_for("every field and metric to change", || {
+        seen.sample(node, port);
+        let constants = seen.constants();
+        println!("still constant: {constants:?}");
+        constants.is_empty()
+    });
+}

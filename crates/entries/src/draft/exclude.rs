@@ -1,0 +1,143 @@
+//! Detects files that are probably not meant to be published: hidden files, tool artifacts and
+//! secrets.
+
+use memchr::memmem;
+
+/// Lowercase names of files and folders that operating systems and tools create.
+const JUNK_NAMES: &[&str] = &[
+    "thumbs.db",
+    "ehthumbs.db",
+    "desktop.ini",
+    "$recycle.bin",
+    "system volume information",
+    "__macosx",
+    "icon\r",
+    "cvs",
+    "node_modules",
+    "__pycache__",
+];
+/// Lowercase names of files that typically contain passwords or keys.
+const SECRET_NAMES: &[&str] = &[
+    ".env",
+    ".netrc",
+    "_netrc",
+    ".pgpass",
+    ".htpasswd",
+    ".git-credentials",
+    "credentials",
+    "credentials.json",
+    "id_rsa",
+    "id_dsa",
+    "id_ecdsa",
+    "id_ed25519",
+    "passwords.txt",
+    "passwort.txt",
+    "passwörter.txt",
+    "kennwort.txt",
+    "kennwörter.txt",
+    "zugangsdaten.txt",
+];
+/// Extensions of files that typically contain passwords or keys.
+const SECRET_EXTENSIONS: &[&str] = &[
+    ".env",
+    ".passphrase",
+    ".tfstate",
+    ".p12",
+    ".pfx",
+    ".ppk",
+    ".kdbx",
+    ".jks",
+    ".keystore",
+];
+/// Prefixes of well-known access tokens.
+const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"];
+/// Minimum number of characters after the prefix, to distinguish a real token from a mention of
+/// one.
+const TOKEN_CHARS_MIN: usize = 16;
+
+/// Returns whether a file or folder is skipped when its parent folder is published.
+///
+/// Covers hidden files, version control data, lock files of office programs, and system files.
+#[must_use]
+pub fn is_excluded(name: &str) -> bool {
+    let name = name.to_lowercase();
+    name.starts_with('.')
+        || name.starts_with("~$")
+        || name.ends_with('~')
+        || (name.starts_with('#') && name.ends_with('#'))
+        || JUNK_NAMES.contains(&name.as_str())
+}
+
+/// Returns whether a file name suggests that the file contains a secret.
+#[must_use]
+pub fn is_secret_name(name: &str) -> bool {
+    let name = name.to_lowercase();
+    SECRET_NAMES.contains(&name.as_str())
+        || SECRET_EXTENSIONS
+            .iter()
+            .any(|extension| name.ends_with(extension))
+}
+
+/// Returns whether `bytes`, the start of a file, contain a private key (RFC 7468) or an access
+/// token.
+#[must_use]
+pub fn contains_secret(bytes: &[u8]) -> bool {
+    let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();
+    let is_token = |prefix: &&[u8]| {
+        memmem::find_iter(bytes, prefix).any(|offset| {
+            let rest = bytes[offset + prefix.len()..].iter();
+            rest.take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_' || **byte == b'-')
+                .count()
+                >= TOKEN_CHARS_MIN
+        })
+    };
+    let is_own_key = bytes.starts_with(b"# kreisnetz ") && has(b"Keep it secret");
+    is_own_key || has(b"PRIVATE KEY-----") || TOKEN_PREFIXES.iter().any(is_token)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn skips_hidden_and_system_files() {
+        for name in [
+            ".git",
+            ".env",
+            ".DS_Store",
+            "._plan.pdf",
+            "~$plan.docx",
+            ".~lock.plan.odt#",
+            "Thumbs.db",
+            "__MACOSX",
+            "plan.txt~",
+            "#app.js#",
+            "Icon\r",
+            "node_modules",
+        ] {
+            assert!(is_excluded(name), "{name}");
+        }
+        for name in ["plan.docx", "README", "env.example", "a.git.txt"] {
+            assert!(!is_excluded(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn detects_secrets_by_name_and_content() {
+        assert!(
+            is_secret_name("id_ed25519")
+                && is_secret_name("Server.PFX")
+                && is_secret_name("prod.env")
+                && is_secret_name("Passwörter.txt")
+                && !is_secret_name("id_ed25519.pub")
+        );
+        assert!(
+            contains_secret(b"-----BEGIN OPENSSH PRIVATE KEY-----\n")
+                && contains_secret(b"token: glpat-abcdefghij0123456789")
+        );
+        assert!(
+            !contains_secret(b"A token begins with ghp_ and is secret.")
+                && !contains_secret(b"-----BEGIN CERTIFICATE-----")
+        );
+    }
+}

@@ -1,0 +1,211 @@
+//! Lenient parsing of dates, numbers and other user input in German or English notation.
+//!
+//! Used for command-line flags and drafts. Signed entries allow only one form per value; see
+//! [`scalar`].
+
+use jiff::civil::Date;
+
+use crate::{county, scalar, text};
+
+const MONTHS: [[&str; 2]; 12] = [
+    ["januar", "january"],
+    ["februar", "february"],
+    ["maerz", "march"],
+    ["april", "april"],
+    ["mai", "may"],
+    ["juni", "june"],
+    ["juli", "july"],
+    ["august", "august"],
+    ["september", "september"],
+    ["oktober", "october"],
+    ["november", "november"],
+    ["dezember", "december"],
+];
+/// Spaces that group digits: ordinary, no-break and narrow no-break.
+const SPACES: [char; 3] = [' ', '\u{a0}', '\u{202f}'];
+
+/// Parses `2026-03-01`, `01.03.2026`, `1. März 2026` or `1 Mar 2026`.
+///
+/// Rejects two-digit years and dates with slashes as ambiguous.
+#[must_use]
+pub fn date(text: &str) -> Option<Date> {
+    let text = text.trim();
+    if let Some(date) = scalar::date(text) {
+        return Some(date);
+    }
+    let parts: Vec<&str> = text
+        .split(|c| c == '.' || SPACES.contains(&c))
+        .filter(|part| !part.is_empty())
+        .collect();
+    let [day, month, year] = parts[..] else {
+        return None;
+    };
+    let month = month.parse().ok().or_else(|| month_from_name(month))?;
+    let year = year.parse().ok().filter(|year| *year >= 1000)?;
+    Date::new(year, month, day.parse().ok()?).ok()
+}
+
+fn month_from_name(name: &str) -> Option<i8> {
+    let name = text::slugify(name);
+    let matches_name = |month: &&str| name.len() >= 3 && month.starts_with(&name);
+    (1..)
+        .zip(MONTHS)
+        .find_map(|(number, names)| names.iter().any(matches_name).then_some(number))
+}
+
+/// Parses an unsigned integer with optional digit grouping: `92566`, `92.566`, `92 566` or
+/// `92,566`.
+#[must_use]
+pub fn integer(text: &str) -> Option<u64> {
+    let text = text.trim();
+    let Some(separator) = text.chars().find(|c| !c.is_ascii_digit()) else {
+        return text.parse().ok();
+    };
+    let (first, rest) = text.split_once(separator)?;
+    let is_grouped = (matches!(separator, '.' | ',') || SPACES.contains(&separator))
+        && (1..=3).contains(&first.len())
+        && !first.starts_with('0')
+        && rest
+            .split(separator)
+            .all(|group| scalar::is_digits(group, 3));
+    is_grouped.then(|| text.replace(separator, "").parse().ok())?
+}
+
+/// Parses an amount of up to ten billion euros into cents: `3500.5`, `3.500,00 €`, `3,500 EUR` or
+/// `3.500,-`.
+///
+/// A point or comma followed by three digits is a thousands separator.
+#[must_use]
+pub fn cents(text: &str) -> Option<u64> {
+    let text = text.trim().to_lowercase();
+    let number = ["euro", "eur", "€"]
+        .iter()
+        .find_map(|unit| text.strip_suffix(unit).or_else(|| text.strip_prefix(unit)))
+        .unwrap_or(&text)
+        .trim();
+    let number = [",-", ",--", ",–"]
+        .iter()
+        .find_map(|dash| number.strip_suffix(dash))
+        .unwrap_or(number);
+    scalar::cents(&normalise_number(number)?)
+}
+
+/// Parses a decimal such as `1462.59` or `1.462,59` into the canonical form used in entries.
+///
+/// A single point is the decimal point, as in TOML. `1,462` is rejected because it means different
+/// numbers in German and English.
+pub(crate) fn decimal(text: &str) -> Option<String> {
+    scalar::decimal(text).or_else(|| {
+        let (sign, digits) = text
+            .strip_prefix('-')
+            .map_or(("", text), |digits| ("-", digits));
+        if digits.matches(',').count() == 1 && integer(digits).is_some() {
+            return None;
+        }
+        scalar::decimal(&format!("{sign}{}", normalise_number(digits)?))
+    })
+}
+
+/// Removes digit grouping and converts the decimal separator to a point.
+fn normalise_number(text: &str) -> Option<String> {
+    if let Some(number) = integer(text) {
+        return Some(number.to_string());
+    }
+    let point = text.chars().rfind(|c| matches!(c, '.' | ','))?;
+    let (before, fraction) = text.split_once(point)?;
+    Some(format!("{}.{fraction}", integer(before)?))
+}
+
+/// Parses a boolean in German or English.
+#[must_use]
+pub fn boolean(text: &str) -> Option<bool> {
+    match text.trim().to_lowercase().as_str() {
+        "ja" | "yes" | "true" => Some(true),
+        "nein" | "no" | "false" => Some(false),
+        _ => None,
+    }
+}
+
+/// Parses a Land given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
+#[must_use]
+pub fn land(text: &str) -> Option<String> {
+    let wanted = text::slugify(text);
+    county::all()
+        .iter()
+        .find(|county| {
+            county.ags().land() == wanted
+                || county.land_code().eq_ignore_ascii_case(&wanted)
+                || text::slugify(county.land()) == wanted
+        })
+        .map(|county| county.ags().land().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_unambiguous_dates() {
+        for text in [
+            "2026-03-01",
+            "01.03.2026",
+            "1.3.2026",
+            "1. März 2026",
+            "1 Mar 2026",
+        ] {
+            assert_eq!(date(text), Some(jiff::civil::date(2026, 3, 1)), "{text}");
+        }
+        for text in [
+            "",
+            "01.03.26",
+            "03/01/2026",
+            "30.02.2026",
+            "1 Ma 2026",
+            "03.2026",
+        ] {
+            assert_eq!(date(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn parses_amounts() {
+        for text in [
+            "3500",
+            "3.500",
+            "3.500,00",
+            "3,500.00",
+            "3\u{a0}500 EUR",
+            "3.500,- €",
+            "€3,500",
+            "3500,0 Euro",
+        ] {
+            assert_eq!(cents(text), Some(350_000), "{text}");
+        }
+        assert_eq!(cents("3,5"), Some(350));
+        assert_eq!(cents("1.234.567,89"), Some(123_456_789));
+        for text in [
+            "",
+            "€",
+            "-1",
+            "0,125",
+            "3.50.0",
+            "3.500.00",
+            "35 00",
+            "1e3",
+            "1.",
+            ",5",
+            "5 USD",
+            "10000000001",
+        ] {
+            assert_eq!(cents(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn rejects_ambiguous_decimals() {
+        assert_eq!(decimal("-1.462,59").as_deref(), Some("-1462.59"));
+        assert_eq!(decimal("52.965").as_deref(), Some("52.965"));
+        assert_eq!(decimal("0,125").as_deref(), Some("0.125"));
+        assert_eq!(decimal("1,462"), None);
+    }
+}

@@ -1,0 +1,115 @@
+//! The peer id and addresses of the local node, as they appear in its publisher's `node` entry.
+
+use jiff::civil::Date;
+use kreisnetz_identity::{PublisherId, Signature};
+
+use crate::entry::Entry;
+use crate::kind::Kind;
+use crate::schema;
+use crate::tree::{Tree, TreeMap};
+
+/// Peer id and addresses of the node that signs a catalog.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct LocalNode {
+    /// The peer id in base58.
+    pub peer_id: String,
+    /// Addresses at which peers can reach the node, up to [`Self::ADDRESSES_MAX`]. Empty if it only
+    /// makes outbound connections.
+    pub addresses: Vec<String>,
+    /// Signature over [`Self::statement`] by the node's key. Prevents a publisher from claiming
+    /// another publisher's node.
+    pub proof: Option<Signature>,
+}
+
+impl LocalNode {
+    /// Maximum number of addresses per node.
+    pub const ADDRESSES_MAX: usize = schema::node::ADDRESSES_MAX;
+
+    /// Returns the message that a node signs to prove that it belongs to `publisher`.
+    #[must_use]
+    pub fn statement(publisher: &PublisherId) -> Vec<u8> {
+        kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
+    }
+
+    /// Returns the first node listed in a `node` entry, which is taken to be the signing node.
+    #[must_use]
+    pub fn from_entry(entry: &Entry) -> Option<Self> {
+        let view = entry.node()?;
+        let first = view.nodes().next()?;
+        let addresses = first.addresses().into_iter().map(str::to_owned).collect();
+        Some(Self {
+            peer_id: first.peer_id()?.to_owned(),
+            addresses,
+            proof: first.proof(),
+        })
+    }
+
+    /// Returns a copy of a `node` entry, updated with this node's details and dated `today`.
+    ///
+    /// Returns `None` if the entry is already up to date or is of another kind.
+    #[must_use]
+    pub fn update_entry(&self, entry: &Entry, today: Date) -> Option<Entry> {
+        if entry.kind() != Some(Kind::Node) {
+            return None;
+        }
+        let mut root = entry.root().clone();
+        let Some(Tree::Map(body)) = root.get_mut("body") else {
+            return None;
+        };
+        self.write_to(body);
+        if root == *entry.root() {
+            return None;
+        }
+        if entry.issued() > Some(today) {
+            root.insert("issued", Tree::from(today.to_string()));
+        }
+        root.insert("modified", Tree::from(today.to_string()));
+        Entry::parse(&Tree::Map(root).encode()).ok()
+    }
+
+    /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
+    ///
+    /// Updates the item with the same peer id. If there is none, updates the first item, which is
+    /// assumed to be this node under an earlier id.
+    pub(crate) fn write_to(&self, body: &mut TreeMap) {
+        let index = self.index_in(body);
+        if body.get("nodes").is_none() {
+            body.insert("nodes", Tree::List(vec![Tree::Map(TreeMap::default())]));
+        }
+        let Some(Tree::List(nodes)) = body.get_mut("nodes") else {
+            return;
+        };
+        let Some(Tree::Map(node)) = nodes.get_mut(index) else {
+            return;
+        };
+        node.insert("peer_id", Tree::from(self.peer_id.as_str()));
+        match self.proof {
+            Some(proof) => node.insert("proof", Tree::Bytes(proof.as_bytes().to_vec())),
+            None => node.remove("proof"),
+        };
+        if self.addresses.is_empty() {
+            node.remove("addresses");
+        } else {
+            node.insert(
+                "addresses",
+                Tree::List(
+                    self.addresses
+                        .iter()
+                        .map(|address| Tree::from(address.as_str()))
+                        .collect(),
+                ),
+            );
+        }
+    }
+
+    /// Returns the index of this node in `nodes`, or 0 if it is not listed.
+    pub(crate) fn index_in(&self, body: &TreeMap) -> usize {
+        let is_this = |node: &Tree| {
+            node.as_map().and_then(|node| node.text("peer_id")) == Some(&self.peer_id)
+        };
+        body.items("nodes")
+            .iter()
+            .position(is_this)
+            .unwrap_or_default()
+    }
+}

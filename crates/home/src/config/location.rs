@@ -1,0 +1,145 @@
+//! Locates the home folder.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use uzers::os::unix::UserExt;
+
+use crate::SYSTEM_HOME;
+
+/// The home folder and how it was chosen.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct HomeLocation {
+    pub home: PathBuf,
+    /// Whether the home was set by `--home` or `KREISNETZ_HOME`. If so, system-wide config files
+    /// are ignored.
+    pub explicit: bool,
+}
+
+/// Locates the home folder.
+///
+/// In order of precedence: the flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` (if
+/// it or `system` exists), and the user's data directory (XDG Base Directory Specification 0.8).
+#[must_use]
+pub fn find_home(
+    flag: Option<&Path>,
+    variables: &BTreeMap<String, String>,
+    system: &Path,
+) -> HomeLocation {
+    let variable = |name: &str| {
+        variables
+            .get(name)
+            .filter(|value| !value.is_empty())
+            .map(PathBuf::from)
+    };
+    if let Some(home) = flag
+        .map(Path::to_path_buf)
+        .or_else(|| variable("KREISNETZ_HOME"))
+    {
+        return HomeLocation {
+            home,
+            explicit: true,
+        };
+    }
+    let state = first_folder(variables, "STATE_DIRECTORY");
+    let machine = || {
+        [system, Path::new(SYSTEM_HOME)]
+            .iter()
+            .any(|path| path.exists())
+            .then(|| PathBuf::from(SYSTEM_HOME))
+    };
+    let user = || variable("XDG_DATA_HOME").map(|data| data.join("kreisnetz"));
+    // Never resolve relative to the working directory.
+    let user_home = || {
+        variable("HOME")
+            .filter(|home| home.is_absolute())
+            .or_else(passwd_home)
+            .unwrap_or_else(|| "/".into())
+    };
+    let fallback = || user_home().join(".local/share/kreisnetz");
+    let home = state
+        .or_else(machine)
+        .or_else(user)
+        .unwrap_or_else(fallback);
+    HomeLocation {
+        home,
+        explicit: false,
+    }
+}
+
+/// Returns the current user's home directory from passwd(5).
+fn passwd_home() -> Option<PathBuf> {
+    uzers::get_user_by_uid(uzers::get_current_uid()).map(|user| user.home_dir().to_path_buf())
+}
+
+/// Returns the first path in a colon-separated systemd directory variable (systemd.exec(5)).
+pub(super) fn first_folder(variables: &BTreeMap<String, String>, name: &str) -> Option<PathBuf> {
+    variables
+        .get(name)?
+        .split(':')
+        .next()
+        .filter(|folder| !folder.is_empty())
+        .map(PathBuf::from)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn variables(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
+        pairs
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+            .collect()
+    }
+
+    #[test]
+    fn flag_overrides_environment() {
+        let variables = variables(&[
+            ("KREISNETZ_HOME", "/srv/uelzen"),
+            ("STATE_DIRECTORY", "/var/lib/x"),
+            ("HOME", "/home/u"),
+        ]);
+        let none = Path::new("/nonexistent");
+        assert_eq!(
+            find_home(Some(Path::new("/tmp/h")), &variables, none),
+            HomeLocation {
+                home: "/tmp/h".into(),
+                explicit: true
+            }
+        );
+        assert_eq!(
+            find_home(None, &variables, none),
+            HomeLocation {
+                home: "/srv/uelzen".into(),
+                explicit: true
+            }
+        );
+    }
+
+    #[test]
+    fn falls_back_to_default_homes() {
+        let none = Path::new("/nonexistent");
+        let unit = variables(&[("STATE_DIRECTORY", "/var/lib/x"), ("HOME", "/home/u")]);
+        assert_eq!(
+            find_home(None, &unit, none),
+            HomeLocation {
+                home: "/var/lib/x".into(),
+                explicit: false
+            }
+        );
+        let user = variables(&[("HOME", "/home/u")]);
+        assert_eq!(
+            find_home(None, &user, none).home,
+            Path::new("/home/u/.local/share/kreisnetz")
+        );
+        assert!(
+            find_home(None, &variables(&[]), none).home.is_absolute(),
+            "without HOME"
+        );
+        assert_eq!(
+            find_home(None, &user, Path::new("/")).home,
+            Path::new("/var/lib/kreisnetz")
+        );
+    }
+}

@@ -1,0 +1,241 @@
+//! Collects the judgements of an entry (evaluations, pilots, feedback) and the effort its adopters
+//! report.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{
+    EvaluationInfo, JudgementInfo, ReplyInfo, ReportedCosts, ReportedRange, UntrustedText,
+};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use serde_json::{Map, Value};
+
+use super::QueryView;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_replica::derived::{AdoptionClass, Effort, Judgement, KnownPublisher, Subject};
+
+/// Maximum number of entries loaded when looking for services that use an asset.
+const SERVICES_MAX: usize = 200;
+
+impl QueryView {
+    /// Counts evaluations by members. If several members share an AGS, only the one with the most
+    /// evaluations is counted.
+    pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
+        let mut counts: BTreeMap<_, BTreeMap<_, u64>> = BTreeMap::new();
+        for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
+            if judgement.kind == Kind::Evaluation {
+                let author_key = known.identity.ags().ok_or(judgement.author);
+                let by_author = counts.entry(author_key).or_default();
+                *by_author.entry(judgement.author).or_default() += 1;
+            }
+        }
+        counts.values().filter_map(|it| it.values().max()).sum()
+    }
+
+    /// Returns members' judgements of an entry, newest first. Replies are nested under their
+    /// judgement.
+    pub(super) fn judgements(
+        &self,
+        subject: &Subject,
+        lang: &str,
+    ) -> Result<Vec<JudgementInfo>, Failure> {
+        let mut infos = Vec::new();
+        for (known, judgement) in self.derived.counted_judgements(subject, &self.membership) {
+            if judgement.is_reply {
+                continue;
+            }
+            if let Some(live) = self.live_entry(&judgement.entry())? {
+                infos.push(self.judgement_info(known, judgement, &live.entry, lang)?);
+            }
+        }
+        infos.sort_by(|a, b| (b.at, &a.reference).cmp(&(a.at, &b.reference)));
+        Ok(infos)
+    }
+
+    /// Returns the judgements of services that use `asset`. Only considers services run by the
+    /// asset's publisher or adopters, and skips judgements that are already in `direct`.
+    pub(super) fn service_judgements(
+        &self,
+        asset: &Subject,
+        direct: &[JudgementInfo],
+        lang: &str,
+    ) -> Result<Vec<JudgementInfo>, Failure> {
+        let counted = self
+            .derived
+            .counted_adoptions(asset, &self.membership, self.today());
+        let users: BTreeSet<_> = counted
+            .iter()
+            .map(|(_, adoption, _)| adoption.adopter)
+            .chain([asset.0])
+            .collect();
+        let judged = self
+            .derived
+            .judgements
+            .subjects()
+            .filter(|(publisher, _)| users.contains(publisher));
+        let mut infos = Vec::new();
+        for subject in judged.take(SERVICES_MAX) {
+            let uses = self
+                .live_entry(subject)?
+                .and_then(|found| Some(found.entry.service()?.uses()));
+            if uses
+                .iter()
+                .flatten()
+                .any(|used| self.derived.resolve(used) == *asset)
+            {
+                infos.extend(self.judgements(subject, lang)?);
+            }
+        }
+        let mut seen: BTreeSet<_> = direct.iter().map(|info| info.reference.clone()).collect();
+        infos.retain(|info| seen.insert(info.reference.clone()));
+        // The asset's publisher is not independent when judging a service built on it.
+        let maker = asset.0.to_string();
+        for info in infos.iter_mut().filter(|info| info.publisher.id == maker) {
+            info.independent = info.independent.and(Some(false));
+        }
+        Ok(infos)
+    }
+
+    fn judgement_info(
+        &self,
+        known: &KnownPublisher,
+        judgement: &Judgement,
+        entry: &Entry,
+        lang: &str,
+    ) -> Result<JudgementInfo, Failure> {
+        let (evaluation, pilot, feedback) = (entry.evaluation(), entry.pilot(), entry.feedback());
+        let mut scores = Map::new();
+        let evaluated = evaluation.iter().flat_map(|view| view.scores());
+        for (criterion, score) in evaluated.chain(feedback.iter().flat_map(|view| view.ratings())) {
+            scores.insert(criterion.to_owned(), Value::from(score));
+        }
+        let lesson = evaluation
+            .as_ref()
+            .and_then(|view| view.lessons().into_iter().next());
+        let text = lesson
+            .or_else(|| pilot.as_ref()?.findings())
+            .or_else(|| feedback.as_ref()?.text());
+        let period = evaluation
+            .and_then(|view| view.period())
+            .or_else(|| pilot?.period());
+        Ok(JudgementInfo {
+            reference: self.qualified_name(&judgement.author, &judgement.slug),
+            kind: judgement.kind.name().to_owned(),
+            title: super::item::title(entry, lang),
+            publisher: self.membership.publisher(known),
+            state: judgement.state.clone(),
+            at: moment_of(known.updated_at(judgement.rev, Some(entry))),
+            independent: evaluation
+                .is_some()
+                .then(|| self.derived.is_independent(judgement)),
+            recommendation: pilot
+                .and_then(|view| view.recommendation())
+                .map(str::to_owned),
+            audience: judgement.audience.clone(),
+            responses: feedback.and_then(|view| view.responses()),
+            scores,
+            text: best_text(text, lang),
+            limits: best_text(evaluation.and_then(|view| view.limitations()), lang),
+            from: period.map(|(from, _)| from.into()),
+            until: period.and_then(|(_, until)| until).map(Into::into),
+            digest: entry.digest().to_string(),
+            replies: self.replies(judgement, lang)?,
+        })
+    }
+
+    /// Returns the replies to a judgement. Only publishers of the judged entries can reply.
+    fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
+        let mut replies = Vec::new();
+        for (known, reply) in self
+            .derived
+            .counted_judgements(&judgement.entry(), &self.membership)
+        {
+            let is_from_publisher = judgement
+                .about
+                .iter()
+                .any(|(publisher, _)| *publisher == reply.author);
+            if !reply.is_reply || !is_from_publisher {
+                continue;
+            }
+            let live = self.live_entry(&reply.entry())?;
+            let text = live
+                .as_ref()
+                .and_then(|live| best_text(live.entry.feedback()?.text(), lang));
+            if let Some(text) = text {
+                let reference = self.qualified_name(&reply.author, &reply.slug);
+                replies.push(ReplyInfo {
+                    reference,
+                    publisher: self.membership.publisher(known),
+                    text,
+                });
+            }
+        }
+        Ok(replies)
+    }
+
+    /// Summarises the costs and effort reported by current adopters, counting each county once.
+    pub(super) fn reported_costs(&self, subject: &Subject) -> Option<ReportedCosts> {
+        let counted = self
+            .derived
+            .counted_adoptions(subject, &self.membership, self.today());
+        let used = counted
+            .into_iter()
+            .filter(|(_, _, class)| *class != AdoptionClass::Ended);
+        let efforts: Vec<Effort> = used
+            .map(|(_, adoption, _)| adoption.effort)
+            .filter(|effort| *effort != Effort::default())
+            .collect();
+        let sorted = |field: fn(&Effort) -> Option<u64>| {
+            let mut values: Vec<u64> = efforts.iter().filter_map(field).collect();
+            values.sort_unstable();
+            values
+        };
+        let (days, once, year) = (
+            sorted(|effort| effort.days),
+            sorted(Effort::once_cents),
+            sorted(Effort::year_cents),
+        );
+        (!efforts.is_empty()).then(|| ReportedCosts {
+            effort_days: lower_median(&days),
+            once_cents: lower_median(&once),
+            year_cents: lower_median(&year),
+            adopters: efforts.len() as u64,
+            effort_days_range: range(&days),
+            once_cents_range: range(&once),
+            year_cents_range: range(&year),
+        })
+    }
+}
+
+/// Returns the lower median, so that the result is always a value that was actually reported.
+fn lower_median(sorted: &[u64]) -> Option<u64> {
+    sorted.get(sorted.len().checked_sub(1)? / 2).copied()
+}
+
+pub(super) fn range(sorted: &[u64]) -> Option<ReportedRange> {
+    Some(ReportedRange {
+        min: *sorted.first()?,
+        max: *sorted.last()?,
+        counties: sorted.len() as u64,
+    })
+}
+
+/// Returns the evaluations among the judgements, in short form.
+pub(super) fn evaluations(infos: &[JudgementInfo]) -> Vec<EvaluationInfo> {
+    let is_evaluation = |info: &&JudgementInfo| info.kind == Kind::Evaluation.name();
+    let short = |info: &JudgementInfo| EvaluationInfo {
+        reference: info.reference.clone(),
+        title: info.title.clone(),
+        at: info.at,
+    };
+    infos.iter().filter(is_evaluation).map(short).collect()
+}
+
+pub(super) fn best_text(
+    text: Option<kreisnetz_entries::language::LangMap<'_>>,
+    lang: &str,
+) -> Option<UntrustedText> {
+    text.and_then(|text| text.best(lang))
+        .map(|(_, text)| UntrustedText::from(text))
+}

@@ -1,0 +1,304 @@
+//! Resolves names and references to publishers and entries.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::{Content, Head, Leaf};
+use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
+use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::{Slug, county};
+use kreisnetz_identity::{PublisherId, Verified};
+
+use super::QueryView;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{KnownPublisher, NamingError, Subject, Suggester, recalled};
+
+/// Alias for the local catalog in control API paths.
+const SELF: &str = "self";
+
+/// A live entry with its publisher.
+pub struct ResolvedEntry<'a> {
+    pub(super) known: &'a KnownPublisher,
+    pub(super) head: &'a Verified<Head>,
+    pub(super) leaf: Leaf,
+    /// The entry with unknown and invalid fields removed.
+    pub(super) entry: Entry,
+    pub(super) status: Status,
+}
+
+impl<'a> ResolvedEntry<'a> {
+    fn read(known: &'a KnownPublisher, head: &'a Verified<Head>, leaf: Leaf, entry: Entry) -> Self {
+        let SanitisedEntry { entry, status } = entry.read(&known.writer());
+        Self {
+            known,
+            head,
+            leaf,
+            entry,
+            status,
+        }
+    }
+
+    pub(super) fn reference(&self) -> String {
+        format!("{}/{}", self.known.slug(), self.leaf.slug())
+    }
+
+    /// Whether the publisher recalled the entry. If so, `entry` is the version we adopted.
+    pub(super) fn is_recalled(&self) -> bool {
+        self.leaf.entry().is_none()
+    }
+
+    pub(super) fn subject(&self) -> Subject {
+        (self.known.identity.publisher(), self.leaf.slug().clone())
+    }
+}
+
+impl QueryView {
+    /// Resolves a publisher by slug, unambiguous slug prefix, AGS, name or id.
+    ///
+    /// Publishers excluded from search can only be resolved by id.
+    pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
+        let known = self.any_publisher(name)?;
+        let id = known.identity.publisher();
+        if self.membership.is_member_or_own(&id) || name.parse() == Ok(id) {
+            return Ok(known);
+        }
+        Err(self.membership.admission_failure(&id, &known.slug()))
+    }
+
+    /// Resolves a publisher name, including publishers excluded from search.
+    pub(super) fn any_publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
+        if name == SELF {
+            return self.own();
+        }
+        let found = match self.membership.resolve(&self.derived, name) {
+            Err(NamingError::Unknown { nearest }) => match county::find_by_prefix(name) {
+                Ok(county) => self.membership.resolve(&self.derived, county.slug()),
+                Err(county::CountyError::Ambiguous { slugs }) => Err(NamingError::Ambiguous {
+                    slugs: slugs.into_iter().map(str::to_owned).collect(),
+                }),
+                Err(county::CountyError::NotFound { .. }) => Err(NamingError::Unknown { nearest }),
+            },
+            found => found,
+        };
+        found
+            .map(|(_, known)| known)
+            .map_err(|error| naming_failure(name, error))
+    }
+
+    /// Returns the node's own publisher.
+    pub(super) fn own(&self) -> Result<&KnownPublisher, Failure> {
+        self.derived
+            .publisher(&self.membership.own)
+            .ok_or(Failure::new(ErrorCode::NotInitialised))
+    }
+
+    /// Parses a reference and finds its publisher.
+    pub(super) fn parse_reference(
+        &self,
+        text: &str,
+    ) -> Result<(&KnownPublisher, Reference), Failure> {
+        let reference: Reference = text.parse().map_err(|_| {
+            self.with_suggestions(
+                text,
+                Failure::new(ErrorCode::Usage)
+                    .detail("reference")
+                    .with("ref", text),
+            )
+        })?;
+        let known = self
+            .publisher(reference.publisher().unwrap_or(SELF))
+            .map_err(|failure| self.with_suggestions(text, failure))?;
+        Ok((known, reference))
+    }
+
+    /// Like [`Self::parse_reference`], but redirects an unversioned reference to the publisher's
+    /// successor or new identity.
+    pub(super) fn current_reference(
+        &self,
+        text: &str,
+    ) -> Result<(&KnownPublisher, Reference), Failure> {
+        let (known, reference) = self.parse_reference(text)?;
+        let named = (known.identity.publisher(), reference.slug().clone());
+        let (publisher, slug) = self.derived.resolve_subject(&named);
+        Ok(match self.derived.publisher(&publisher) {
+            Some(current) if publisher != named.0 && reference.pin().is_none() => {
+                (current, Reference::new(Some(publisher.to_string()), slug))
+            }
+            _ => (known, reference),
+        })
+    }
+
+    /// Resolves a signed reference to `county/slug`.
+    pub(super) fn target_name(&self, reference: &EntryRef) -> String {
+        let (publisher, slug) = self.derived.resolve(reference);
+        self.qualified_name(&publisher, &slug)
+    }
+
+    fn with_suggestions(&self, text: &str, failure: Failure) -> Failure {
+        let suggester = Suggester {
+            reader: &self.reader,
+            derived: &self.derived,
+            membership: &self.membership,
+        };
+        suggester.add_suggestions(text, failure)
+    }
+
+    /// Resolves a reference to a publisher and slug. The entry need not be live.
+    ///
+    /// Fails for a bare slug that exists only in other catalogs, since the user probably forgot the
+    /// county.
+    pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
+        let (known, reference) = self.parse_reference(text)?;
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        if reference.publisher().is_none()
+            && self
+                .reader
+                .leaf(&subject.0, &subject.1)
+                .map_err(read_failure)?
+                .is_none()
+        {
+            let failure = self.with_suggestions(
+                text,
+                Failure::new(ErrorCode::NotFound)
+                    .with("ref", self.qualified_name(&subject.0, &subject.1)),
+            );
+            let end = format!("/{}", subject.1);
+            if failure
+                .suggestions()
+                .iter()
+                .any(|other| other.ends_with(&end))
+            {
+                return Err(failure);
+            }
+        }
+        Ok(subject)
+    }
+
+    /// Resolves a reference to a live entry. For a recalled entry that this county still uses,
+    /// returns the adopted version. Unversioned references are redirected to the entry's successor,
+    /// if any.
+    pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
+        let (known, reference) = self.current_reference(text)?;
+        let name = format!("{}/{}", known.slug(), reference.slug());
+        let found = self
+            .load_live(known, reference.slug(), &name)
+            .map_err(|failure| self.with_suggestions(text, failure))?;
+        match reference.pin() {
+            Some(pin) if !matches_pin(&found, pin) => Err(Failure::new(ErrorCode::NotFound)
+                .detail("version")
+                .with("ref", name)
+                .with("version", pin.version())),
+            _ => Ok(found),
+        }
+    }
+
+    fn load_live<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+        slug: &Slug,
+        name: &str,
+    ) -> Result<ResolvedEntry<'a>, Failure> {
+        let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
+        self.membership
+            .require_unblocked(&(known.identity.publisher(), slug.clone()), name)?;
+        let head = known.head.as_ref().ok_or_else(missing)?;
+        let leaf = self
+            .reader
+            .leaf(&known.identity.publisher(), slug)
+            .map_err(read_failure)?
+            .ok_or_else(missing)?;
+        let digest = match leaf.content() {
+            Content::Withdrawn { reason } => {
+                let subject = (known.identity.publisher(), slug.clone());
+                if let Some((leaf, entry)) =
+                    recalled(&self.reader, &self.derived, self.membership.own, &subject)?
+                {
+                    return Ok(ResolvedEntry::read(known, head, leaf, entry));
+                }
+                return Err(Failure::new(ErrorCode::Withdrawn)
+                    .detail("reason")
+                    .with("ref", name)
+                    .with("reason", reason));
+            }
+            Content::Live { digest, .. } => *digest,
+        };
+        // If the entry is replaced between the two reads, it briefly appears to be missing.
+        let bytes = self
+            .reader
+            .entry(&digest)
+            .map_err(read_failure)?
+            .ok_or_else(missing)?;
+        let entry = Entry::parse(&bytes)
+            .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", name))?;
+        Ok(ResolvedEntry::read(known, head, leaf, entry))
+    }
+
+    /// Looks up a live entry. Returns `None` if it is missing, withdrawn or blocked, or its
+    /// publisher is not a member.
+    pub(super) fn live_entry(
+        &self,
+        subject: &Subject,
+    ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+        let known = self.derived.publisher(&subject.0);
+        let Some(known) = known.filter(|_| self.membership.is_member_or_own(&subject.0)) else {
+            return Ok(None);
+        };
+        match self.load_live(known, &subject.1, subject.1.as_str()) {
+            Ok(found) => Ok(Some(found)),
+            Err(failure)
+                if matches!(
+                    failure.code(),
+                    ErrorCode::NotFound | ErrorCode::Withdrawn | ErrorCode::Blocked
+                ) =>
+            {
+                Ok(None)
+            }
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Returns an entry if it may be exported, i.e. it is live, valid and not recalled.
+    pub(super) fn exportable_entry<'a>(
+        &'a self,
+        known: &'a KnownPublisher,
+        slug: &Slug,
+    ) -> Result<Option<ResolvedEntry<'a>>, Failure> {
+        let found = self.live_entry(&(known.identity.publisher(), slug.clone()))?;
+        Ok(found.filter(|found| !found.is_recalled() && found.status.is_readable()))
+    }
+
+    /// Formats `county/slug`, using the publisher's id if it is unknown.
+    pub(super) fn qualified_name(&self, publisher: &PublisherId, slug: &Slug) -> String {
+        match self.derived.publisher(publisher) {
+            Some(known) => format!("{}/{slug}", known.slug()),
+            None => format!("{publisher}/{slug}"),
+        }
+    }
+}
+
+/// Whether `pin` matches the entry's version, or the sequence number of a head that contains its
+/// current revision.
+fn matches_pin(found: &ResolvedEntry<'_>, pin: &Pin) -> bool {
+    let is_seq = |seq| (found.leaf.rev()..=found.head.seq).contains(&seq);
+    found.entry.content_version() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
+}
+
+/// Converts a name resolution error into an API error.
+pub fn naming_failure(name: &str, error: NamingError) -> Failure {
+    match error {
+        NamingError::Unknown {
+            nearest: Some(nearest),
+        } => Failure::new(ErrorCode::NotFound)
+            .with("county", name)
+            .with("nearest", nearest)
+            .hint("nearest"),
+        NamingError::Unknown { nearest: None } => {
+            Failure::new(ErrorCode::NotFound).with("county", name)
+        }
+        NamingError::NoCatalog { slug } => Failure::new(ErrorCode::NotFound)
+            .detail("no_catalog")
+            .with("county", slug)
+            .hint("no_catalog"),
+        NamingError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
+            .with("name", name)
+            .with("candidates", slugs.join(", ")),
+    }
+}

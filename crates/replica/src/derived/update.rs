@@ -1,0 +1,241 @@
+//! Builds [`Derived`] from the store at startup, and updates it after each stored change before
+//! that change is announced.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::{Leaf, parse_head};
+use kreisnetz_entries::Vouch;
+use kreisnetz_entries::entry::{Entry, SanitisedEntry};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_store::Reader;
+use memchr::memmem::Finder;
+
+use super::known_publisher::ISSUED_MAX;
+use super::succession::Lineage;
+use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
+use kreisnetz_home::store::read_failure;
+
+/// Builds the derived state from the entire store.
+pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
+    let mut derived = Derived::default();
+    for publisher in reader.publishers().map_err(read_failure)? {
+        let Some(identity) = reader.identity(&publisher).map_err(read_failure)? else {
+            continue;
+        };
+        let head = reader.head_with_identity(&identity).map_err(read_failure)?;
+        let conflict = reader.conflict(&identity).map_err(read_failure)?;
+        let history = reader
+            .history(&publisher, ISSUED_MAX)
+            .map_err(read_failure)?;
+        let epoch = head.as_ref().map(|head| head.epoch);
+        // Oldest first, so that the higher-ranked head wins if two share a sequence number.
+        let issued = (history.iter().rev())
+            .filter_map(|bytes| parse_head(bytes).ok())
+            .filter(|head| Some(head.claims().epoch) == epoch)
+            .map(|head| (head.claims().seq, head.claims().issued));
+        let postdated = reader
+            .peer_state(&Postdated::key(&publisher))
+            .map_err(read_failure)?;
+        let mut known = KnownPublisher {
+            postdated: postdated.and_then(|bytes| serde_json::from_slice(&bytes).ok()),
+            head,
+            issued: Arc::new(issued.collect()),
+            ..KnownPublisher::new(Arc::new(identity))
+        };
+        if let Some(conflict) = conflict {
+            known.set_conflict(conflict);
+        }
+        derived.publishers.insert(publisher, known);
+    }
+    let publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
+    for publisher in publishers {
+        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
+            let subject = (publisher, leaf.slug().clone());
+            if affects_derived(leaf.kind()) {
+                update_statements(&subject, &mut derived, reader)?;
+            }
+            update_repository(
+                &subject,
+                Some(&leaf),
+                &BTreeMap::new(),
+                &mut derived,
+                reader,
+            )?;
+        }
+    }
+    Ok(derived)
+}
+
+/// Whether entries of this kind affect the derived state.
+fn affects_derived(kind: &str) -> bool {
+    matches!(
+        kind.parse(),
+        Ok(Kind::Adoption
+            | Kind::County
+            | Kind::Evaluation
+            | Kind::Pilot
+            | Kind::Feedback
+            | Kind::Service
+            | Kind::Vouch)
+    )
+}
+
+/// Whether an entry may affect the derived state, or did before this change. Examples are
+/// adoptions, judgements and the `county` entry.
+pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
+    let is_indexed =
+        derived.adoptions.contains(subject) || derived.judgements.by_entry(subject).is_some();
+    let is_indexed = is_indexed || derived.vouches.by_entry(subject).is_some();
+    let is_indexed = is_indexed || derived.succession.predecessors(&subject.0).next().is_some();
+    kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
+}
+
+/// Updates adoptions, judgements, vouches, succession and publisher details from one entry. Returns
+/// the other entries that are affected.
+pub(crate) fn update_statements(
+    subject: &Subject,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<Vec<Subject>, Failure> {
+    let Some(known) = derived.publisher(&subject.0).cloned() else {
+        return Ok(Vec::new());
+    };
+    let found = readable_entry(&known, subject, reader)?;
+    if subject.1.as_str() == Kind::County.name() {
+        let county = found.as_ref().and_then(|(_, entry)| entry.county());
+        let lineage = county
+            .as_ref()
+            .map(Lineage::from_county)
+            .unwrap_or_default();
+        if derived.succession.set_lineage(subject.0, lineage) {
+            for leaf in reader.leaves(&subject.0).map_err(read_failure)? {
+                update_continues(&known, &(subject.0, leaf.slug().clone()), derived, reader)?;
+            }
+        }
+        let confirmed_on = county.and_then(|county| county.confirmed_on());
+        let rural_type =
+            county.and_then(|county| county.rural_type().map(|(_, code)| code.to_owned()));
+        derived.publishers.entry(subject.0).and_modify(|known| {
+            (known.rural_type, known.confirmed_on) = (rural_type, confirmed_on)
+        });
+    }
+    update_continues(&known, subject, derived, reader)?;
+    // Admission must not depend on conformance, which varies between program versions.
+    let vouch = match &found {
+        Some((leaf, _)) if leaf.kind() != Kind::Vouch.name() => None,
+        _ => live_entry(subject, reader)?.and_then(|(_, entry)| Vouch::from_entry(&entry)),
+    };
+    derived.vouches.set(subject, vouch);
+    let is_indexed = found
+        .as_ref()
+        .and_then(|(leaf, entry)| Adoption::from_entry(subject.0, leaf.rev(), entry));
+    let mut changed: Vec<Subject> = match is_indexed {
+        Some((about, adoption)) => derived.adoptions.insert(about, adoption),
+        None => derived.adoptions.remove(subject).into_iter().collect(),
+    };
+    changed.extend(
+        match found.and_then(|(leaf, entry)| Judgement::from_entry(subject.0, leaf.rev(), &entry)) {
+            Some(judgement) => derived.judgements.insert(judgement),
+            None => derived.judgements.remove(subject),
+        },
+    );
+    Ok(changed)
+}
+
+/// Records an entry's `continues` field. The field only has an effect if the publisher declares a
+/// predecessor, so the entry is not read otherwise.
+fn update_continues(
+    known: &KnownPublisher,
+    subject: &Subject,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<(), Failure> {
+    let entry = match derived.succession.predecessors(&subject.0).next() {
+        Some(_) => readable_entry(known, subject, reader)?,
+        None => None,
+    };
+    let target = entry.and_then(|(_, entry)| entry.continues());
+    derived.succession.set_continues(subject, target);
+    Ok(())
+}
+
+/// Records an entry's repository and whether the entry needs a newer program version. Returns the
+/// mirrors that the entry may have superseded before this change.
+///
+/// The entry is read from the store unless it is in `received`. It is validated later, and only in
+/// the rare case that its repository matches a mirror's.
+pub(crate) fn update_repository(
+    subject: &Subject,
+    leaf: Option<&Leaf>,
+    received: &BTreeMap<Digest, Vec<u8>>,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<Vec<Subject>, Failure> {
+    static KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
+
+    let released = derived.mirrors_of(subject).collect();
+    let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
+    let bytes = match leaf.and_then(Leaf::entry) {
+        Some((digest, _)) => match received.get(&digest) {
+            Some(bytes) => Some(Cow::from(bytes)),
+            None => reader.entry(&digest).map_err(read_failure)?.map(Cow::from),
+        },
+        None => None,
+    };
+    // Admission accepts vouches of any version, so they are never left out.
+    if !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
+        derived.unsupported.insert(subject.clone());
+    } else {
+        derived.unsupported.remove(subject);
+    }
+    // Check the raw bytes for `repository` before parsing. Only software has a repository, and
+    // parsing an entry is slower than storing it.
+    let bytes = bytes.filter(|bytes| is_kind(Kind::Asset) && KEY.find(bytes).is_some());
+    let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
+        Some(entry) if entry.mirror().is_some() => (Repository::from_entry(&entry), None),
+        Some(entry) => (None, Repository::from_entry(&entry)),
+        None => (None, None),
+    };
+    derived.mirrors.set(subject, mirrored);
+    derived.originals.set(subject, original);
+    Ok(released)
+}
+
+/// Whether the entry needs a newer program version. Only parses the rare entries that contain
+/// `crit` or do not begin with `v: 1`.
+fn needs_upgrade(bytes: &[u8]) -> bool {
+    static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
+
+    let is_plain = matches!(bytes, [_, 0x61, b'v', 1, ..]) && CRIT.find(bytes).is_none();
+    !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
+}
+
+/// Returns the readable part of a live entry, or `None` if readers must skip it.
+pub(crate) fn readable_entry(
+    known: &KnownPublisher,
+    subject: &Subject,
+    reader: &Reader,
+) -> Result<Option<(Leaf, Entry)>, Failure> {
+    let writer = known.writer();
+    Ok(live_entry(subject, reader)?.and_then(|(leaf, entry)| {
+        let SanitisedEntry { entry, status } = entry.read(&writer);
+        status.is_readable().then_some((leaf, entry))
+    }))
+}
+
+fn live_entry(subject: &Subject, reader: &Reader) -> Result<Option<(Leaf, Entry)>, Failure> {
+    let Some(leaf) = reader.leaf(&subject.0, &subject.1).map_err(read_failure)? else {
+        return Ok(None);
+    };
+    let Some((digest, _)) = leaf.entry() else {
+        return Ok(None);
+    };
+    let Some(bytes) = reader.entry(&digest).map_err(read_failure)? else {
+        return Ok(None);
+    };
+    Ok(Entry::parse(&bytes).ok().map(|entry| (leaf, entry)))
+}

@@ -1,0 +1,102 @@
+//! Pins versions of other publishers' entries while this node's adoptions or evaluations refer to
+//! them.
+//!
+//! A catalog only contains the current version of an entry. A node that adopted or evaluated an
+//! earlier version still needs that version to show later changes or recalls, and to republish its
+//! own entry. A pin is an extra reference in [`ENTRY_PLACES`], so the entry is stored only once and
+//! can be looked up by digest as usual.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId};
+use redb::{ReadableTable, WriteTransaction};
+
+use crate::rows::{decode_leaf, decode_slug, version_range};
+use crate::tables::{BLOCKED, ENTRY_PLACES, KEPT, LEAVES, Version};
+use crate::{StorageError, entries};
+
+/// One version of an entry: its publisher, slug and digest.
+pub type PinnedVersion = (PublisherId, Slug, Digest);
+
+/// Maximum number of pinned versions, equal to the maximum number of entries in a catalog.
+pub const PINNED_MAX: usize = kreisnetz_catalog::ENTRIES_MAX;
+
+pub(crate) fn create_table(transaction: &WriteTransaction) -> Result<(), StorageError> {
+    transaction.open_table(KEPT)?;
+    Ok(())
+}
+
+pub(crate) fn versions(
+    table: &impl ReadableTable<Version, ()>,
+) -> Result<BTreeSet<PinnedVersion>, StorageError> {
+    table.iter()?.map(|row| decode(row?.0.value())).collect()
+}
+
+/// Replaces the pinned set with the first [`PINNED_MAX`] versions in `wanted`, skipping any that are
+/// not stored. Returns whether anything changed.
+pub(crate) fn replace(
+    transaction: &WriteTransaction,
+    wanted: &BTreeSet<PinnedVersion>,
+) -> Result<bool, StorageError> {
+    let mut table = transaction.open_table(KEPT)?;
+    let pinned = versions(&table)?;
+    let wanted: BTreeSet<PinnedVersion> = wanted.iter().take(PINNED_MAX).cloned().collect();
+    let mut changes: BTreeMap<Digest, i64> = BTreeMap::new();
+    for version in wanted.difference(&pinned) {
+        if can_pin(transaction, version)? {
+            table.insert(key(version), ())?;
+            *changes.entry(version.2).or_default() += 1;
+        }
+    }
+    for version in pinned.difference(&wanted) {
+        table.remove(key(version))?;
+        *changes.entry(version.2).or_default() -= 1;
+    }
+    entries::update_refcounts(transaction, [], &BTreeMap::new(), &changes)?;
+    Ok(!changes.is_empty())
+}
+
+/// Unpins the versions of a publisher's entries whose slug matches `is_affected`.
+pub(crate) fn release(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+    is_affected: impl Fn(&Slug) -> bool,
+) -> Result<(), StorageError> {
+    let mut table = transaction.open_table(KEPT)?;
+    let mut versions = Vec::new();
+    for row in table.range(version_range(publisher))? {
+        versions.push(decode(row?.0.value())?);
+    }
+    let mut changes: BTreeMap<Digest, i64> = BTreeMap::new();
+    for version in versions.iter().filter(|(_, slug, _)| is_affected(slug)) {
+        table.remove(key(version))?;
+        *changes.entry(version.2).or_default() -= 1;
+    }
+    entries::update_refcounts(transaction, [], &BTreeMap::new(), &changes)
+}
+
+/// Whether a version can be pinned. Erasure and blocking need explicit checks, because the same
+/// bytes may still be stored for another publisher.
+fn can_pin(transaction: &WriteTransaction, version: &PinnedVersion) -> Result<bool, StorageError> {
+    let entry = (version.0.as_bytes(), version.1.as_str());
+    let leaves = transaction.open_table(LEAVES)?;
+    let leaf = leaves.get(entry)?.map(|leaf| decode_leaf(leaf.value()));
+    Ok(!leaf.transpose()?.is_some_and(|leaf| leaf.is_erased())
+        && transaction.open_table(BLOCKED)?.get(entry)?.is_none()
+        && entries::contains(&transaction.open_table(ENTRY_PLACES)?, &version.2)?)
+}
+
+fn key((publisher, slug, digest): &PinnedVersion) -> (&[u8; 32], &str, &[u8; 32]) {
+    (publisher.as_bytes(), slug.as_str(), digest.as_bytes())
+}
+
+fn decode(
+    (publisher, slug, digest): (&[u8; 32], &str, &[u8; 32]),
+) -> Result<PinnedVersion, StorageError> {
+    Ok((
+        PublisherId::from_bytes(*publisher),
+        decode_slug(slug)?,
+        Digest::from_bytes(*digest),
+    ))
+}

@@ -1,0 +1,75 @@
+//! Store statistics.
+
+use kreisnetz_catalog::{Leaf, parse_head};
+use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
+
+use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
+use crate::{ReadError, Reader, StorageError, alarm, entries, record, superseded};
+
+/// Statistics about the contents of the store.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+pub struct StoreStats {
+    /// Number of publishers with a stored head.
+    pub catalogs: u64,
+    /// Number of leaves in all catalogs, including tombstones.
+    pub leaves: u64,
+    /// Number of live entries in current catalogs, excluding retained old versions.
+    pub entries: u64,
+    /// Total size of the entries, as declared by the heads.
+    pub entry_bytes: u64,
+    /// Sequence number of the last change.
+    pub sequence: u64,
+}
+
+impl Reader {
+    /// Returns statistics about the store.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn stats(&self) -> Result<StoreStats, ReadError> {
+        let transaction = self.begin()?;
+        let heads = transaction.open_table(HEADS)?;
+        let mut entry_bytes = 0;
+        for row in heads.iter()? {
+            entry_bytes += parse_head(row?.1.value())
+                .map_err(|_| StorageError::corrupt("invalid head"))?
+                .claims()
+                .bytes;
+        }
+        Ok(StoreStats {
+            catalogs: heads.len()?,
+            leaves: transaction.open_table(LEAVES)?.len()?,
+            entries: count_entries(&transaction)?,
+            entry_bytes,
+            sequence: record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?,
+        })
+    }
+
+    /// Returns [`StoreStats::entries`] without reading every head.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`] if the store cannot be read.
+    pub fn entry_count(&self) -> Result<u64, ReadError> {
+        count_entries(&self.begin()?)
+    }
+}
+
+/// Counts the entries in current catalogs, excluding those that are only retained. Adoptions of
+/// different counties can have identical bytes, so this counts references and not digests.
+fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
+    let retained = [
+        superseded::retained(transaction, LOSERS)?,
+        superseded::retained(transaction, SNAPSHOTS)?,
+        alarm::retained(transaction)?,
+    ]
+    .concat();
+    let retained = retained.iter().filter_map(Leaf::entry).count() as u64;
+    let pinned = transaction.open_table(KEPT)?.len()?;
+    let total = entries::total_references(
+        &transaction.open_table(META)?,
+        &transaction.open_table(ENTRY_PLACES)?,
+    )?;
+    Ok(total.saturating_sub(retained + pinned))
+}

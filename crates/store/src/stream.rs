@@ -1,0 +1,170 @@
+//! Streams a catalog or delta from a consistent snapshot, in bounded memory, for sending to a peer.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_catalog::{Head, Leaf};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, Verified};
+use redb::{Range, ReadOnlyTable, ReadTransaction};
+
+use crate::database::DatabaseHandle;
+use crate::rows::verify_entry;
+use crate::tables::{ENTRIES, ENTRY_PLACES, Id};
+use crate::{ReadError, StorageError};
+
+/// A delta read from the store: a head, its leaves, and an iterator over the live entries.
+///
+/// The snapshot's pages cannot be freed while this value exists, so slow consumers need a deadline.
+pub struct DeltaStream {
+    head: Verified<Head>,
+    leaves: Vec<Leaf>,
+    index: ReadOnlyTable<Id, (u64, u64)>,
+    entries: ReadOnlyTable<u64, &'static [u8]>,
+    scan: Scan,
+    next: usize,
+    omitted: BTreeSet<Slug>,
+    /// Quarantined entries, yielded last.
+    pub(crate) quarantined: Vec<Vec<u8>>,
+    /// Keeps the file open if the store is rewritten meanwhile.
+    _database: DatabaseHandle,
+}
+
+/// A sequential scan over the entries table.
+///
+/// Entries that arrived together are stored in leaf order, so a scan avoids one lookup per entry.
+/// Scanned entries are matched to leaves by digest, which must be computed anyway. Entries that
+/// arrived later are stored elsewhere in the table.
+#[derive(Default)]
+struct Scan {
+    rest: Option<Range<'static, u64, &'static [u8]>>,
+    /// The next entry, if already read ahead.
+    lookahead: Option<(Digest, Vec<u8>)>,
+    /// Number of consecutive leaves that did not match the next entry.
+    misses: u32,
+}
+
+/// After this many consecutive misses, the scan restarts just after the last entry that was looked
+/// up.
+const MISSES_MAX: u32 = 2;
+
+impl Scan {
+    fn starting_at(
+        entries: &ReadOnlyTable<u64, &'static [u8]>,
+        position: u64,
+    ) -> Result<Self, StorageError> {
+        Ok(Self {
+            rest: Some(entries.range(position..)?),
+            ..Self::default()
+        })
+    }
+
+    /// Returns the next entry if it has this digest.
+    fn take(&mut self, digest: &Digest) -> Result<Option<Vec<u8>>, StorageError> {
+        if self.lookahead.is_none() {
+            let Some(row) = self.rest.as_mut().and_then(Iterator::next) else {
+                return Ok(None);
+            };
+            let bytes = row?.1.value().to_vec();
+            self.lookahead = Some((Digest::of(&bytes), bytes));
+        }
+        let taken = self.lookahead.take_if(|(read, _)| read == digest);
+        self.misses = if taken.is_some() { 0 } else { self.misses + 1 };
+        Ok(taken.map(|(_, bytes)| bytes))
+    }
+}
+
+impl DeltaStream {
+    pub(crate) fn new(
+        transaction: &ReadTransaction,
+        database: DatabaseHandle,
+        head: Verified<Head>,
+        leaves: Vec<Leaf>,
+        omitted: BTreeSet<Slug>,
+    ) -> Result<Self, ReadError> {
+        Ok(Self {
+            head,
+            leaves,
+            index: transaction.open_table(ENTRY_PLACES)?,
+            entries: transaction.open_table(ENTRIES)?,
+            scan: Scan::default(),
+            next: 0,
+            omitted,
+            quarantined: Vec::new(),
+            _database: database,
+        })
+    }
+
+    /// Returns whether every live leaf has its entry, i.e. none is blocked or erased.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
+        !live.any(|leaf| self.omitted.contains(leaf.slug()))
+    }
+
+    #[must_use]
+    pub const fn head(&self) -> &Verified<Head> {
+        &self.head
+    }
+
+    /// Returns the requested leaves, sorted by slug.
+    #[must_use]
+    pub fn leaves(&self) -> &[Leaf] {
+        &self.leaves
+    }
+
+    /// Returns the bytes of an entry, checked against its digest.
+    fn read(&mut self, digest: &Digest) -> Result<Vec<u8>, ReadError> {
+        if let Some(bytes) = self.scan.take(digest)? {
+            return Ok(bytes);
+        }
+        let missing = || ReadError::Corrupt(format!("entry {digest} is missing"));
+        let (position, _) = self
+            .index
+            .get(digest.as_bytes())
+            .map_err(StorageError::from)?
+            .ok_or_else(missing)?
+            .value();
+        let bytes = verify_entry(
+            digest,
+            self.entries
+                .get(position)
+                .map_err(StorageError::from)?
+                .ok_or_else(missing)?
+                .value(),
+        )?;
+        if self.scan.rest.is_none() || self.scan.misses >= MISSES_MAX {
+            self.scan = Scan::starting_at(&self.entries, position + 1)?;
+        }
+        Ok(bytes)
+    }
+}
+
+/// Yields the entries in leaf order, each verified against its digest. Skips tombstones and blocked
+/// or erased entries.
+impl Iterator for DeltaStream {
+    type Item = Result<Vec<u8>, ReadError>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        loop {
+            let Some(leaf) = self.leaves.get(self.next) else {
+                return self.quarantined.pop().map(Ok);
+            };
+            self.next += 1;
+            let Some((digest, _)) = leaf.entry().filter(|_| !self.omitted.contains(leaf.slug()))
+            else {
+                continue;
+            };
+            return Some(self.read(&digest));
+        }
+    }
+}
+
+impl std::fmt::Debug for DeltaStream {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter
+            .debug_struct("DeltaStream")
+            .field("head", &self.head)
+            .field("next", &self.next)
+            .finish_non_exhaustive()
+    }
+}

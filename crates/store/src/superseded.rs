@@ -1,0 +1,196 @@
+//! Superseded catalogs that are retained temporarily: fork losers and pre-erasure snapshots.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId};
+use redb::{ReadTransaction, ReadableTable, TableDefinition, WriteTransaction};
+
+use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
+use crate::tables::{BLOCKED, Id, SupersededRow};
+use crate::{StorageError, entries};
+
+/// `LOSERS` or `SNAPSHOTS`.
+pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
+
+/// Publisher and digest of the head.
+pub(crate) type Key = (PublisherId, Digest);
+
+pub(crate) struct SupersededCatalog {
+    /// Start of the retention period, in Unix time.
+    pub(crate) since: Option<u64>,
+    pub(crate) head: Vec<u8>,
+    pub(crate) leaves: Vec<Leaf>,
+    /// Slugs whose bytes are blocked or erased.
+    pub(crate) omitted: BTreeSet<Slug>,
+}
+
+impl SupersededCatalog {
+    fn decode((since, head, leaves, omitted): SupersededRow<'_>) -> Result<Self, StorageError> {
+        let (leaves, omitted) = (leaves.into_iter(), omitted.into_iter());
+        Ok(Self {
+            since,
+            head: head.to_vec(),
+            leaves: leaves.map(decode_leaf).collect::<Result<_, _>>()?,
+            omitted: omitted.map(decode_slug).collect::<Result<_, _>>()?,
+        })
+    }
+
+    /// Returns the leaves that hold a reference to their entry.
+    fn retained(&self) -> Vec<Leaf> {
+        let leaves = self.leaves.iter();
+        let retained = leaves.filter(|leaf| !self.omitted.contains(leaf.slug()));
+        retained.cloned().collect()
+    }
+
+    fn write(
+        &self,
+        transaction: &WriteTransaction,
+        table: SupersededTable,
+        (publisher, head): Key,
+    ) -> Result<(), StorageError> {
+        let leaves: Vec<Vec<u8>> = self.leaves.iter().map(Leaf::encode).collect();
+        let row = (
+            self.since,
+            self.head.as_slice(),
+            leaves.iter().map(Vec::as_slice).collect(),
+            self.omitted.iter().map(Slug::as_str).collect(),
+        );
+        let mut table = transaction.open_table(table)?;
+        table.insert((publisher.as_bytes(), head.as_bytes()), row)?;
+        Ok(())
+    }
+}
+
+pub(crate) fn read(
+    table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
+    (publisher, head): Key,
+) -> Result<Option<SupersededCatalog>, StorageError> {
+    let row = table.get((publisher.as_bytes(), head.as_bytes()))?;
+    row.map(|row| SupersededCatalog::decode(row.value()))
+        .transpose()
+}
+
+/// Retains a catalog. Its entries must still be stored.
+pub(crate) fn insert(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    key: Key,
+    (head, leaves): (&[u8], Vec<Leaf>),
+    since: Option<u64>,
+) -> Result<(), StorageError> {
+    let catalog = SupersededCatalog {
+        since,
+        head: head.to_vec(),
+        leaves,
+        omitted: blocked_slugs(&transaction.open_table(BLOCKED)?, &key.0)?,
+    };
+    entries::retain(transaction, &catalog.retained(), &BTreeMap::new())?;
+    catalog.write(transaction, table, key)
+}
+
+/// Lists the catalogs of one or all publishers, each with the start of its retention period.
+pub(crate) fn list(
+    table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
+    publisher: Option<&PublisherId>,
+) -> Result<Vec<(Key, Option<u64>)>, StorageError> {
+    let rows = match publisher {
+        Some(publisher) => table.range(id_range(publisher))?,
+        None => table.iter()?,
+    };
+    let mut catalogs = Vec::new();
+    for row in rows {
+        let (key, value) = row?;
+        let (publisher, head) = key.value();
+        let key = (
+            PublisherId::from_bytes(*publisher),
+            Digest::from_bytes(*head),
+        );
+        catalogs.push((key, value.value().0));
+    }
+    Ok(catalogs)
+}
+
+pub(crate) fn set_since(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    key: Key,
+    since: u64,
+) -> Result<(), StorageError> {
+    let Some(mut catalog) = read(&transaction.open_table(table)?, key)? else {
+        return Ok(());
+    };
+    catalog.since = Some(since);
+    catalog.write(transaction, table, key)
+}
+
+/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the leaves whose
+/// references the caller must release.
+pub(crate) fn omit(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    publisher: &PublisherId,
+    slugs: &BTreeSet<Slug>,
+) -> Result<Vec<Leaf>, StorageError> {
+    let catalogs = list(&transaction.open_table(table)?, Some(publisher))?;
+    let mut released = Vec::new();
+    for (key, _) in catalogs {
+        let Some(mut catalog) = read(&transaction.open_table(table)?, key)? else {
+            continue;
+        };
+        let mut leaves = catalog.retained();
+        leaves.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
+        if !leaves.is_empty() {
+            catalog
+                .omitted
+                .extend(leaves.iter().map(Leaf::slug).cloned());
+            catalog.write(transaction, table, key)?;
+            released.append(&mut leaves);
+        }
+    }
+    Ok(released)
+}
+
+pub(crate) fn remove(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    (publisher, head): Key,
+) -> Result<(), StorageError> {
+    let mut table = transaction.open_table(table)?;
+    match table.remove((publisher.as_bytes(), head.as_bytes()))? {
+        Some(row) => entries::release(
+            transaction,
+            &SupersededCatalog::decode(row.value())?.retained(),
+        ),
+        None => Ok(()),
+    }
+}
+
+/// Removes all but the newest `count` catalogs of a publisher.
+pub(crate) fn trim(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    publisher: &PublisherId,
+    count: usize,
+) -> Result<(), StorageError> {
+    let mut catalogs = list(&transaction.open_table(table)?, Some(publisher))?;
+    catalogs.sort_by_key(|(_, since)| since.unwrap_or(u64::MAX));
+    catalogs
+        .iter()
+        .rev()
+        .skip(count)
+        .try_for_each(|(key, _)| remove(transaction, table, *key))
+}
+
+/// Returns all leaves in the table that hold a reference to their entry.
+pub(crate) fn retained(
+    transaction: &ReadTransaction,
+    table: SupersededTable,
+) -> Result<Vec<Leaf>, StorageError> {
+    let mut leaves = Vec::new();
+    for row in transaction.open_table(table)?.iter()? {
+        leaves.extend(SupersededCatalog::decode(row?.1.value())?.retained());
+    }
+    Ok(leaves)
+}

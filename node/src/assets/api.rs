@@ -1,0 +1,217 @@
+//! Handles API requests for asset files.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{FetchData, FetchProgress, Publisher};
+use kreisnetz_blobs::{Blob, ReadError, RetentionReason};
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_identity::PublisherId;
+use tokio::sync::watch;
+
+use super::Assets;
+use super::fetch::{FileSelection, distinct_bytes};
+use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
+
+impl Assets {
+    /// Fetches an asset, or only plans the fetch if `dry_run` is set. Returns immediately if the
+    /// entry has no files.
+    pub(crate) async fn handle_fetch(
+        &self,
+        asset: NamedAsset,
+        selection: FileSelection,
+        dry_run: bool,
+        progress: &watch::Sender<FetchProgress>,
+    ) -> Result<FetchData, Failure> {
+        let NamedAsset {
+            reference,
+            version,
+            files,
+            entry,
+            ..
+        } = asset.clone();
+        let (version, entry) = (
+            version.map(Into::into),
+            entry.map(|digest| digest.to_string()),
+        );
+        let Some(files) = files else {
+            let (files, holders) = (Vec::new(), Vec::new());
+            return Ok(FetchData {
+                reference,
+                version,
+                entry,
+                manifest: None,
+                dry_run,
+                files,
+                total_bytes: 0,
+                fetched_bytes: 0,
+                resumed_bytes: 0,
+                holders,
+                to: None,
+            });
+        };
+        let (manifest, fetched, resumed, holders) = if dry_run {
+            let plan = self.plan(&files, &selection).await?;
+            let total = distinct_bytes(&plan.manifest, &selection);
+            (
+                plan.manifest,
+                total - plan.stored_bytes,
+                plan.stored_bytes,
+                plan.holders,
+            )
+        } else {
+            let fetched = self
+                .fetch(&files, &selection, RetentionReason::Wanted, progress)
+                .await?;
+            self.sightings.record_fetch(&asset).await?;
+            (
+                fetched.manifest,
+                fetched.fetched,
+                fetched.resumed,
+                fetched.holders,
+            )
+        };
+        let mut listed = self.describe_files(&manifest).await?;
+        if let FileSelection::One(path) = &selection {
+            listed.retain(|file| file.path.as_untrusted() == path);
+            if listed.is_empty() {
+                return Err(
+                    Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"))
+                );
+            }
+        }
+        Ok(FetchData {
+            reference,
+            version,
+            entry,
+            manifest: Some(manifest.digest().to_string()),
+            dry_run,
+            files: listed,
+            total_bytes: fetched + resumed,
+            fetched_bytes: fetched,
+            resumed_bytes: resumed,
+            holders: self.describe_holders(&holders),
+            to: None,
+        })
+    }
+
+    /// Lists an asset's files and how much of each is stored. Empty if the manifest is not stored.
+    pub(crate) async fn known_files(
+        &self,
+        asset: NamedAsset,
+    ) -> Result<Vec<kreisnetz_api::File>, Failure> {
+        match self.stored_manifest(asset).await {
+            Ok(manifest) => self.describe_files(&manifest).await,
+            Err(failure) if failure.code() == ErrorCode::FilesIncomplete => Ok(Vec::new()),
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Returns the canonical encoding of a stored manifest.
+    pub(crate) async fn encoded_manifest(&self, asset: NamedAsset) -> Result<Vec<u8>, Failure> {
+        Ok(self.stored_manifest(asset).await?.encode())
+    }
+
+    /// Opens one file of an asset. Fails unless the file is fully downloaded.
+    pub(crate) async fn open_file(
+        &self,
+        asset: NamedAsset,
+        path: String,
+    ) -> Result<(File, u64), Failure> {
+        let reference = asset.reference.clone();
+        let manifest = self.stored_manifest(asset.clone()).await?;
+        let missing =
+            || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
+        let file = manifest
+            .files()
+            .iter()
+            .find(|file| file.path().as_str() == path)
+            .ok_or_else(missing)?;
+        let (assets, file) = (self.clone(), file.clone());
+        let open = move || Ok::<_, Failure>((assets.read_verified(&manifest, &file)?, file.size()));
+        let opened = tokio::task::spawn_blocking(open)
+            .await
+            .map_err(Failure::internal)??;
+        self.sightings.record_fetch(&asset).await?;
+        Ok(opened)
+    }
+
+    /// Verifies and opens a file. Marks the manifest invalid if its SHA-256 does not match.
+    /// Blocking.
+    pub(super) fn read_verified(
+        &self,
+        manifest: &Manifest,
+        file: &ManifestFile,
+    ) -> Result<File, Failure> {
+        match self.store.read(file) {
+            Ok(file) => Ok(file),
+            Err(ReadError::Incomplete) => Err(not_stored()),
+            Err(ReadError::Io(error)) => {
+                Err(Failure::new(ErrorCode::StoreDamaged).with("why", error))
+            }
+            Err(ReadError::ChecksumMismatch) => {
+                tracing::warn!(event = "false_checksum", manifest = %manifest.digest(), "manifest has a wrong SHA-256; deleting its files");
+                self.store
+                    .set_valid(manifest, false)
+                    .map_err(|error| write_failure(&error))?;
+                self.rejected.notify_one();
+                Err(checksum_mismatch())
+            }
+        }
+    }
+
+    async fn stored_manifest(&self, asset: NamedAsset) -> Result<Manifest, Failure> {
+        let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
+        let (store, digest) = (
+            self.store.clone(),
+            asset.files.as_ref().ok_or_else(missing)?.summary.digest,
+        );
+        if store.is_valid(&digest) == Some(false) {
+            return Err(checksum_mismatch());
+        }
+        let read = tokio::task::spawn_blocking(move || store.manifest(&digest))
+            .await
+            .map_err(Failure::internal)?;
+        read.map_err(|error| write_failure(&error))?
+            .ok_or_else(not_stored)
+    }
+
+    async fn describe_files(
+        &self,
+        manifest: &Manifest,
+    ) -> Result<Vec<kreisnetz_api::File>, Failure> {
+        let (store, manifest) = (self.store.clone(), manifest.clone());
+        let list = move || {
+            let file = |file: &ManifestFile| {
+                let blob = Blob::from(file);
+                let held = store
+                    .stored_groups(&blob)
+                    .map_err(|error| write_failure(&error))?;
+                Ok(kreisnetz_api::File {
+                    path: file.path().as_str().into(),
+                    size_bytes: file.size(),
+                    sha256: hex::encode(file.sha256()),
+                    blake3: hex::encode(file.blake3()),
+                    held_bytes: held.bytes(file.size()),
+                })
+            };
+            manifest.files().iter().map(file).collect()
+        };
+        tokio::task::spawn_blocking(list)
+            .await
+            .map_err(Failure::internal)?
+    }
+
+    fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
+        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        holders
+            .iter()
+            .filter_map(|id| Some(membership.publisher(derived.publisher(id)?)))
+            .collect()
+    }
+}
+
+fn not_stored() -> Failure {
+    Failure::new(ErrorCode::FilesIncomplete).detail("not_held")
+}

@@ -1,0 +1,305 @@
+//! Determines this node's reachable addresses and keeps the published `node` entry up to date.
+
+use std::time::{Duration, Instant};
+
+use ipnet::IpNet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::LocalNode;
+use kreisnetz_identity::Signature;
+use kreisnetz_net::dial_rules::DialRules;
+use kreisnetz_net::handle::NetworkHandle;
+use kreisnetz_net::peer_address::Contact;
+use libp2p::Multiaddr;
+use libp2p::multiaddr::Protocol;
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+
+use super::parse_all;
+use crate::service::Node;
+use kreisnetz_home::config::Config;
+
+/// Interval for polling the listen addresses.
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
+/// Minimum interval between heads signed only for an address change, so that a flapping address
+/// cannot flood the network.
+const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
+/// Interval for checking the `node` entry during an alarm.
+const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+
+/// The configured addresses at which others can reach this node.
+#[derive(Clone, Debug)]
+pub(super) struct AddressConfig {
+    peer_id: String,
+    /// Proves that the peer id belongs to this publisher.
+    proof: Signature,
+    /// Addresses from `network.external`. If any is an IP address, listen addresses are not
+    /// published.
+    external: Vec<Multiaddr>,
+    /// Rules that decide which of the `external` addresses peers can dial.
+    rules: DialRules,
+    /// Whether inbound connections are enabled.
+    accepts_inbound: bool,
+}
+
+impl AddressConfig {
+    /// Reads the address settings.
+    ///
+    /// # Errors
+    ///
+    /// Returns `config_invalid` if an address or range cannot be parsed.
+    pub(super) fn new(config: &Config, peer_id: String, proof: Signature) -> Result<Self, Failure> {
+        let external: Vec<Multiaddr> = parse_all("network.external", &config.network.external)?;
+        let ranges: Vec<IpNet> =
+            parse_all("network.private_ranges", &config.network.private_ranges)?;
+        let rules = DialRules::new(&ranges, &[]);
+        for address in &external {
+            if let Err(why) = rules.check(address) {
+                tracing::warn!(event = "address_not_published", %address, %why, "not publishing an address from network.external");
+            } else if !is_publishable(&peer_id, address) {
+                tracing::warn!(event = "address_not_published", %address, "not publishing this address: peers accept only public host names on port 443, and at most two");
+            }
+        }
+        Ok(Self {
+            peer_id,
+            proof,
+            external,
+            rules,
+            accepts_inbound: config.network.inbound,
+        })
+    }
+
+    /// Returns the data for the `node` entry, given the current listen addresses.
+    ///
+    /// A private address is included only if it is listed in `network.external` and allowed by
+    /// `network.private_ranges`.
+    pub(super) fn this_node(&self, listening: &[Multiaddr]) -> LocalNode {
+        let public = DialRules::default();
+        let configured = self.external.iter().filter(|address| {
+            self.rules.check(address).is_ok() && is_publishable(&self.peer_id, address)
+        });
+        let has_external_ip = self.external.iter().any(|address| ip_of(address).is_some());
+        let mut own: Vec<&Multiaddr> = listening
+            .iter()
+            .filter(|address| !has_external_ip && public.check(address).is_ok())
+            .collect();
+        // Sort, so that the same set of addresses always produces the same entry.
+        own.sort_unstable_by_key(ToString::to_string);
+        let advertised = own
+            .into_iter()
+            .chain(configured)
+            .filter(|_| self.accepts_inbound);
+        let mut addresses: Vec<String> = advertised
+            .map(|address| without_peer(address).to_string())
+            .collect();
+        addresses.dedup();
+        addresses.truncate(LocalNode::ADDRESSES_MAX);
+        LocalNode {
+            peer_id: self.peer_id.clone(),
+            addresses,
+            proof: Some(self.proof),
+        }
+    }
+}
+
+/// Whether peers would accept this address in a published entry.
+fn is_publishable(peer_id: &str, address: &Multiaddr) -> bool {
+    Contact::of(peer_id, [address.to_string().as_str()])
+        .is_ok_and(|contact| !contact.addresses().is_empty())
+}
+
+fn ip_of(address: &Multiaddr) -> Option<Protocol<'_>> {
+    address
+        .iter()
+        .next()
+        .filter(|part| matches!(part, Protocol::Ip4(_) | Protocol::Ip6(_)))
+}
+
+fn without_peer(address: &Multiaddr) -> Multiaddr {
+    address
+        .iter()
+        .filter(|part| !matches!(part, Protocol::P2p(_)))
+        .collect()
+}
+
+/// Schedules checks of the published entry against the actual addresses.
+#[derive(Debug, Default)]
+struct Schedule {
+    /// Time of the last check. `None` after startup or an address change.
+    checked: Option<Instant>,
+    signed: Option<Instant>,
+}
+
+impl Schedule {
+    /// Checks are rare during an alarm, because the entry may belong to a running clone of this
+    /// node. Otherwise the two would overwrite each other's entry forever.
+    fn is_due(&self, now: Instant, has_alarm: bool) -> bool {
+        let has_passed = |at: Option<Instant>, span| at.is_none_or(|at| now - at >= span);
+        has_passed(self.signed, SIGN_INTERVAL_MIN)
+            && (!has_alarm || has_passed(self.checked, RECHECK_INTERVAL))
+    }
+}
+
+/// Keeps the peer id and addresses in the published entry up to date, starting after the first
+/// reconciliation with a peer. Retries on failure.
+pub(super) async fn run(
+    node: Node,
+    net: NetworkHandle,
+    (reach, known): (AddressConfig, watch::Sender<LocalNode>),
+    stop: CancellationToken,
+) {
+    let mut schedule = Schedule::default();
+    let mut logged: Option<ErrorCode> = None;
+    loop {
+        let check = async {
+            tokio::time::sleep(POLL_INTERVAL).await;
+            let now = reach.this_node(&net.status().await.ok()?.listening);
+            let is_new = known.send_if_modified(|known| {
+                let is_new = *known != now;
+                *known = now;
+                is_new
+            });
+            if is_new {
+                schedule.checked = None;
+            }
+            if !net.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
+                return Some(Ok(None));
+            }
+            let corrected = node.update_node_entry().await;
+            if corrected.is_ok() {
+                schedule.checked = Some(Instant::now());
+            }
+            Some(corrected)
+        };
+        let result = tokio::select! {
+            () = stop.cancelled() => return,
+            result = check => result,
+        };
+        match result {
+            None => return,
+            Some(Ok(None)) => logged = None,
+            Some(Ok(Some(seq))) => {
+                let LocalNode {
+                    peer_id, addresses, ..
+                } = known.borrow().clone();
+                tracing::info!(
+                    event = "node_entry_signed",
+                    seq,
+                    peer_id,
+                    ?addresses,
+                    "published current addresses in the entry `node`"
+                );
+                (schedule.signed, logged) = (Some(Instant::now()), None);
+            }
+            // Already logged by the storage thread.
+            Some(Err(failure)) if failure.code() == ErrorCode::Moved => {}
+            Some(Err(failure)) => {
+                if logged.replace(failure.code()) != Some(failure.code()) {
+                    tracing::warn!(event = "node_entry_waits", %failure, "the entry `node` is out of date, and cannot be signed yet");
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    const UELZEN: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
+
+    fn addresses(texts: &[&str]) -> Vec<Multiaddr> {
+        texts.iter().map(|text| text.parse().unwrap()).collect()
+    }
+
+    fn reach(external: &[&str], ranges: &[&str]) -> AddressConfig {
+        let ranges: Vec<IpNet> = ranges.iter().map(|range| range.parse().unwrap()).collect();
+        AddressConfig {
+            peer_id: UELZEN.to_owned(),
+            proof: Signature::from_bytes([7; 64]),
+            external: addresses(external),
+            rules: DialRules::new(&ranges, &[]),
+            accepts_inbound: true,
+        }
+    }
+
+    #[test]
+    fn publishes_only_public_listen_addresses() {
+        let listening = addresses(&[
+            "/ip6/2003:e5::1/tcp/4480",
+            "/ip4/84.200.69.80/udp/4480/quic-v1",
+            "/ip4/127.0.0.1/tcp/4480",
+            "/ip4/192.168.178.2/tcp/4480",
+            "/ip6/fe80::1/tcp/4480",
+        ]);
+        let logged = reach(&[], &[]).this_node(&listening);
+        assert_eq!(
+            logged.addresses,
+            [
+                "/ip4/84.200.69.80/udp/4480/quic-v1",
+                "/ip6/2003:e5::1/tcp/4480"
+            ]
+        );
+        assert_eq!(
+            reach(&[], &["192.168.0.0/16"])
+                .this_node(&listening[3..])
+                .addresses,
+            [""; 0],
+            "private addresses must be configured explicitly"
+        );
+        let closed = AddressConfig {
+            accepts_inbound: false,
+            ..reach(&["/ip4/84.200.69.80/tcp/443"], &[])
+        };
+        assert_eq!(
+            closed.this_node(&listening),
+            LocalNode {
+                peer_id: UELZEN.to_owned(),
+                addresses: Vec::new(),
+                proof: Some(Signature::from_bytes([7; 64]))
+            }
+        );
+    }
+
+    #[test]
+    fn alarm_suspends_corrections() {
+        let start = Instant::now();
+        assert!(Schedule::default().is_due(start, true));
+        let schedule = Schedule {
+            checked: Some(start),
+            signed: Some(start),
+        };
+        assert!(!schedule.is_due(start + POLL_INTERVAL, false));
+        assert!(schedule.is_due(start + SIGN_INTERVAL_MIN, false));
+        assert!(!schedule.is_due(start + SIGN_INTERVAL_MIN, true));
+        assert!(schedule.is_due(start + RECHECK_INTERVAL, true));
+    }
+
+    #[test]
+    fn web_address_supplements_listen_addresses() {
+        let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
+        let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
+        let logged = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);
+        assert_eq!(logged.addresses, ["/ip4/84.200.69.80/tcp/4480", web]);
+    }
+
+    #[test]
+    fn external_ips_override_listen_addresses() {
+        let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
+        let external = [
+            &format!("/ip4/84.200.69.81/tcp/443/p2p/{UELZEN}"),
+            "/ip4/10.1.2.3/tcp/4480",
+            "/dns4/uelzen.example/tcp/443",
+        ];
+        assert_eq!(
+            reach(&external, &[]).this_node(&listening).addresses,
+            ["/ip4/84.200.69.81/tcp/443"]
+        );
+        let private = reach(&external, &["10.0.0.0/8"]).this_node(&listening);
+        assert_eq!(
+            private.addresses,
+            ["/ip4/84.200.69.81/tcp/443", "/ip4/10.1.2.3/tcp/4480"]
+        );
+    }
+}

@@ -1,0 +1,254 @@
+//! Transfers 200 MB to a county while the publisher is offline. Of five holders, one sends corrupt
+//! data and one stops responding. The receiving node is killed midway.
+
+use std::fs;
+use std::io::{self, Write};
+use std::path::Path;
+use std::process::Command;
+use std::time::Instant;
+
+use rustix::process::Signal;
+use serde_json::Value;
+
+use super::{AUTHOR, READER};
+use crate::content;
+use crate::failure::Failure;
+use crate::home::HomeError;
+use crate::network;
+use crate::node::{CallError, Node};
+use crate::step::{StepError, Story, unexpected};
+use crate::wait::{STALL_MAX, retry};
+
+const SLUG: &str = "kuubu-schulung";
+const REFERENCE: &str = "uelzen/kuubu-schulung";
+/// Directory of the draft, relative to the content directory.
+const FOLDER: &str = "carry/uelzen";
+/// Directory of the asset's files, as named in the draft.
+const MATERIAL: &str = "material";
+const FILES: usize = 300;
+const BYTES: usize = 200_000_000;
+/// The counties that adopt the asset first and then serve its files.
+const HOLDERS: [&str; 5] = [
+    "coesfeld",
+    "loerrach",
+    "bernkastel-wittlich",
+    CORRUPT_HOLDER,
+    STALLED_HOLDER,
+];
+/// The holder that sends corrupt data. This requires a build with debug assertions.
+const CORRUPT_HOLDER: &str = "potsdam-mittelmark";
+const CORRUPT_ENV: (&str, &str) = ("KREISNETZ_TEST_FILES", "corrupt");
+/// The holder that freezes mid-transfer without closing its connections.
+const STALLED_HOLDER: &str = "vorpommern-greifswald";
+/// Settings that disable prefetching and limit the upload rate, so that the transfer can be
+/// interrupted. They are passed as environment variables, so a restart clears them.
+const THROTTLE_ENV: [(&str, &str); 2] = [
+    ("KREISNETZ_ASSETS__STEWARD", "false"),
+    ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
+];
+const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
+
+/// Runs the step, then restarts the affected nodes with normal settings even if it failed.
+pub(super) fn run(story: &mut Story) -> Result<String, StepError> {
+    let target = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
+    let author = story.network.find(AUTHOR)?;
+    let throttled = indices(story, HOLDERS.iter().chain([&READER]))?;
+    let result = prepare(story, &throttled).and_then(|()| {
+        story.network.stop(&[author])?;
+        fetch_with_faults(story, &target.path().join(SLUG))
+    });
+    let restarted = [&[author], &throttled[..]].concat();
+    let restored = story
+        .network
+        .stop(&restarted)
+        .and_then(|()| story.network.start(&restarted));
+    let text = result?;
+    restored?;
+    Ok(text)
+}
+
+/// Fails if a node is still throttled or corrupting files.
+pub(super) fn check_faults_cleared(story: &Story) -> Result<(), StepError> {
+    for member in &story.network.testnet.nodes {
+        let variables = network::last_start_env(member)?;
+        if !variables.is_empty() {
+            return Err(unexpected(
+                "normal nodes",
+                format!("{} with {variables}", member.slug),
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn indices<'a>(
+    story: &Story,
+    counties: impl IntoIterator<Item = &'a &'a str>,
+) -> Result<Vec<usize>, Failure> {
+    counties
+        .into_iter()
+        .map(|county| story.network.find(county))
+        .collect()
+}
+
+/// Restarts the `throttled` nodes with throttling, and makes one of them send corrupt data. Then
+/// publishes the asset and lets the holders adopt it.
+fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
+    story.network.stop(throttled)?;
+    let corrupt = story.network.find(CORRUPT_HOLDER)?;
+    let honest: Vec<usize> = throttled
+        .iter()
+        .copied()
+        .filter(|index| *index != corrupt)
+        .collect();
+    story.network.start_with_env(&honest, &THROTTLE_ENV)?;
+    story
+        .network
+        .start_with_env(&[corrupt], &[&THROTTLE_ENV[..], &[CORRUPT_ENV]].concat())?;
+
+    let drafts = story.member(AUTHOR)?.home.join("drafts");
+    for draft in content::load_drafts(FOLDER).map_err(Failure::from)? {
+        draft.copy_to(&drafts).map_err(Failure::from)?;
+    }
+    let material = drafts.join(SLUG).join(MATERIAL);
+    write_material(&material).map_err(|source| {
+        Failure::from(HomeError::Io {
+            path: material,
+            source,
+        })
+    })?;
+    story.show(AUTHOR, &["publish", SLUG, "--yes"])?;
+    story
+        .network
+        .for_each(&indices(story, &HOLDERS)?, |_, node| {
+            node.poll_until(&["show", REFERENCE], STALL_MAX, |_| Ok(()))?;
+            Ok(adopt(node, &ADOPT, |_, _| ())?)
+        })?;
+    let expected = HOLDERS.len();
+    story
+        .node(READER)?
+        .poll_until(&["adopters", REFERENCE], STALL_MAX, |adopters| {
+            let known = adopters["items"].as_array().map_or(0, Vec::len);
+            if known == expected {
+                Ok(())
+            } else {
+                Err(format!("{known} of {expected} adopters are known"))
+            }
+        })?;
+    Ok(())
+}
+
+fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> {
+    let target = to.to_string_lossy();
+    let arguments = [&ADOPT[..], &["--to", &target]].concat();
+    let node = story.node(READER)?;
+    let started = Instant::now();
+    // Each `(n, county, signal)` fires once 1/n of the data has arrived.
+    let mut faults = [(8, STALLED_HOLDER, Signal::STOP), (3, READER, Signal::KILL)]
+        .into_iter()
+        .peekable();
+    let mut signalled = Vec::new();
+    let first = adopt(&node, &arguments, |done, total| {
+        while let Some((_, county, fault)) = faults.next_if(|(divisor, ..)| done * divisor > total)
+        {
+            signalled.push(signal(story, county, fault));
+        }
+    });
+    signalled.into_iter().collect::<Result<(), _>>()?;
+    match first {
+        Err(error) if faults.peek().is_some() => return Err(error.into()),
+        Err(_) if !to.join("SHA256SUMS").exists() => {}
+        _ => {
+            return Err(unexpected(
+                "a fetch that ends with its node",
+                "one that is done",
+            ));
+        }
+    }
+    let reader = story.network.find(READER)?;
+    story.network.start_with_env(&[reader], &THROTTLE_ENV)?;
+    story.show(READER, &["adopt", REFERENCE, "--dry-run"])?;
+    let plan = node.json_retrying(&["adopt", REFERENCE, "--dry-run"], STALL_MAX)?;
+    let [total, missing, resumed] = ["total_bytes", "fetched_bytes", "resumed_bytes"]
+        .map(|key| plan[key].as_u64().unwrap_or_default());
+    if missing + resumed != total || resumed < total / 8 {
+        return Err(unexpected(
+            "what came before the kill used",
+            format!("{resumed} of {total} bytes"),
+        ));
+    }
+    let adopted = adopt(&node, &arguments, |_, _| ())?;
+    let elapsed = started.elapsed().as_secs_f64();
+    verify_checksums(to)?;
+    let [missing, resumed] = [missing, resumed].map(|bytes| bytes / 1_000_000);
+    let [files, holders] =
+        ["files", "holders"].map(|key| adopted[key].as_array().map_or(0, Vec::len));
+    Ok(format!(
+        "{files} files: {resumed} MB before kill -9, {missing} MB after, {elapsed:.0} s, from {holders} counties, {AUTHOR} off; sha256sum -c agrees"
+    ))
+}
+
+/// Runs `adopt` while it makes progress, retrying if the node gives up on slow holders.
+fn adopt(
+    node: &Node,
+    arguments: &[&str],
+    mut on_progress: impl FnMut(u64, u64),
+) -> Result<Value, CallError> {
+    retry(STALL_MAX, CallError::is_transient, || {
+        node.json_with_progress(arguments, &mut on_progress)
+    })
+}
+
+fn signal(story: &Story, county: &str, signal: Signal) -> Result<(), StepError> {
+    let process = story
+        .member(county)?
+        .running()
+        .ok_or_else(|| Failure::NotRunning(county.to_owned()))?;
+    if signal == Signal::KILL {
+        process.kill()
+    } else {
+        process.signal(signal).map(drop)
+    }
+    .map_err(Failure::from)?;
+    Ok(())
+}
+
+/// Verifies the files independently with `sha256sum`.
+fn verify_checksums(folder: &Path) -> Result<(), StepError> {
+    let output = Command::new("sha256sum")
+        .args(["--strict", "--quiet", "-c", "SHA256SUMS"])
+        .current_dir(folder)
+        .output();
+    let output = output.map_err(|source| {
+        Failure::from(HomeError::Io {
+            path: folder.to_owned(),
+            source,
+        })
+    })?;
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(unexpected("sha256sum to agree", stderr.trim()))
+    }
+}
+
+/// Writes pseudorandom files with no duplicate blocks. The first file contains half of the bytes.
+fn write_material(folder: &Path) -> io::Result<()> {
+    fs::create_dir_all(folder)?;
+    let each = BYTES / 2 / (FILES - 1);
+    for index in 0..FILES {
+        let bytes = if index == 0 { BYTES / 2 } else { each };
+        let mut file =
+            io::BufWriter::new(fs::File::create(folder.join(format!("{index:03}.bin")))?);
+        for word in 0..bytes as u64 / 8 {
+            // SplitMix64 finalizer (Steele, Lea, Flood 2014) applied to a counter.
+            let mut mixed = (index as u64) << 32 | word;
+            mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+            mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+            file.write_all(&(mixed ^ (mixed >> 31)).to_be_bytes())?;
+        }
+        file.flush()?;
+    }
+    Ok(())
+}

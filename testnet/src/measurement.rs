@@ -1,0 +1,132 @@
+//! Measurements with pass/fail criteria.
+
+use std::fmt;
+use std::time::Duration;
+
+/// A measured value and its limit.
+#[derive(Clone, Debug)]
+pub(crate) struct Measurement {
+    label: &'static str,
+    outcome: Outcome,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Outcome {
+    /// Usage and limit, in MiB.
+    Memory(u64, u64),
+    /// Duration and limit. `None` means that the operation never completed.
+    Time(Option<Duration>, Duration),
+    /// Successes and attempts. All attempts must succeed.
+    Succeeded(usize, usize),
+    /// Count and limit.
+    AtMost(u64, u64),
+    /// Count of attacker actions. Must be nonzero to show that the attack took place.
+    NonZero(u64),
+}
+
+impl Measurement {
+    /// A memory or disk usage, measured in KiB, with `limit` in MiB.
+    pub(crate) const fn memory(label: &'static str, kibibytes: u64, limit: u64) -> Self {
+        Self {
+            label,
+            outcome: Outcome::Memory(kibibytes.div_ceil(1024), limit),
+        }
+    }
+
+    /// A duration with a limit. `None` means that the operation never completed.
+    pub(crate) const fn time(
+        label: &'static str,
+        elapsed: Option<Duration>,
+        limit: Duration,
+    ) -> Self {
+        Self {
+            label,
+            outcome: Outcome::Time(elapsed, limit),
+        }
+    }
+
+    /// A success count that must equal `total`.
+    pub(crate) const fn succeeded(label: &'static str, count: usize, total: usize) -> Self {
+        Self {
+            label,
+            outcome: Outcome::Succeeded(count, total),
+        }
+    }
+
+    /// A count that must not exceed `limit`.
+    pub(crate) const fn at_most(label: &'static str, count: u64, limit: u64) -> Self {
+        Self {
+            label,
+            outcome: Outcome::AtMost(count, limit),
+        }
+    }
+
+    /// A count that must be nonzero.
+    pub(crate) const fn non_zero(label: &'static str, count: u64) -> Self {
+        Self {
+            label,
+            outcome: Outcome::NonZero(count),
+        }
+    }
+
+    pub(crate) fn label(&self) -> &'static str {
+        self.label
+    }
+
+    /// Returns whether the measurement passes. Time limits are multiplied by `slack` to allow for a
+    /// busy machine.
+    pub(crate) fn passes(&self, slack: u32) -> bool {
+        match self.outcome {
+            Outcome::Memory(value, limit) | Outcome::AtMost(value, limit) => value <= limit,
+            Outcome::Time(elapsed, limit) => {
+                elapsed.is_some_and(|elapsed| elapsed <= limit * slack)
+            }
+            Outcome::Succeeded(count, total) => count == total,
+            Outcome::NonZero(count) => count > 0,
+        }
+    }
+}
+
+impl fmt::Display for Measurement {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{:<28} ", self.label)?;
+        match self.outcome {
+            Outcome::Memory(value, limit) => write!(formatter, "{value} MiB, at most {limit}"),
+            Outcome::Time(Some(elapsed), limit) => write!(
+                formatter,
+                "{:.2} s, at most {}",
+                elapsed.as_secs_f64(),
+                limit.as_secs()
+            ),
+            Outcome::Time(None, limit) => {
+                write!(formatter, "timed out, at most {} s", limit.as_secs())
+            }
+            Outcome::Succeeded(count, total) => write!(formatter, "{count} of {total}"),
+            Outcome::AtMost(value, limit) => write!(formatter, "{value}, at most {limit}"),
+            Outcome::NonZero(count) => write!(formatter, "{count}"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn slack_applies_only_to_times() {
+        let second = Duration::from_secs(1);
+        assert!(
+            Measurement::time("head", Some(3 * second), second).passes(4)
+                && !Measurement::time("head", Some(3 * second), second).passes(1)
+        );
+        assert!(!Measurement::memory("memory", 129 * 1024, 128).passes(100));
+        assert!(
+            !Measurement::time("head", None, second).passes(100),
+            "a timeout must fail regardless of slack"
+        );
+        assert!(
+            !Measurement::succeeded("newcomers", 19, 20).passes(100)
+                && !Measurement::non_zero("heads sent", 0).passes(100)
+        );
+    }
+}
