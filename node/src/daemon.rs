@@ -1,9 +1,9 @@
 //! Startup, wiring and shutdown of the running node.
 //!
 //! Storage starts first. The network follows, so that a busy port aborts startup before anything is
-//! served, and the control API comes last. Shutdown is in reverse order: stop accepting requests,
+//! served. The control API comes last. Shutdown is in reverse order: stop accepting requests,
 //! disconnect, drain the storage queue. A task that fails is either restarted or terminates the
-//! process; see `parts`.
+//! process; see `supervisor`.
 
 mod admission;
 mod advertise;
@@ -91,7 +91,8 @@ const TOKEN_BYTES_MAX: u64 = 4 * 1024;
 pub const WORKER_THREADS: usize = 1;
 /// Capacity of the storage job queue: the identities and catalogs of two full batches.
 pub const STORE_JOBS_MAX: usize = 4 * kreisnetz_protocol::limits::BATCH_CATALOGS_MAX;
-/// How long shutdown waits for blocking threads whose results are no longer awaited.
+/// How long shutdown waits for blocking threads that are still running, although nothing needs
+/// their results.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Runs the node until shutdown is requested.
@@ -145,8 +146,8 @@ async fn serve(
     starting: StartupGuard,
 ) -> Result<(), Failure> {
     let (stop, reload) = (CancellationToken::new(), Arc::new(Notify::new()));
-    // These two tasks are not supervised by `Supervisor`: signals must also be handled during startup
-    // and shutdown.
+    // These two tasks are not supervised by `Supervisor`: signals must also be handled during
+    // startup and shutdown.
     drop(tokio::spawn(
         Signals::install()?.run(stop.clone(), Arc::clone(&reload)),
     ));

@@ -92,8 +92,8 @@ impl Target {
             })
     }
 
-    /// Returns the addresses from the bootstrap setting and the charter (if any), excluding this
-    /// node's own.
+    /// Returns the addresses from the bootstrap setting and from the charter, if there is one. This
+    /// node's own addresses are excluded.
     ///
     /// # Errors
     ///

@@ -26,7 +26,8 @@ use tokio::sync::Semaphore;
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::sync::CancellationToken;
 
-/// Timeout for receiving the request headers, counted from the connect or the previous response.
+/// Timeout for receiving the request headers. It starts when the client connects, and again after
+/// each response.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of the request line and headers. Kerberos tickets can take 48 KB.
 const HEADER_BYTES_MAX: usize = 64 * 1024;

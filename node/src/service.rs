@@ -65,7 +65,8 @@ pub(crate) trait Handler: Endpoint {
     /// Maximum size of the JSON body.
     const BODY_BYTES_MAX: usize = BODY_BYTES_MAX;
 
-    /// Cancelled if the client disconnects. Spawn a task for steps that must not be separated.
+    /// The future is cancelled if the client disconnects. If several steps must all complete, run
+    /// them in a spawned task.
     fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
 }
 

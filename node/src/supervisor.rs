@@ -125,7 +125,8 @@ impl Supervisor {
         });
     }
 
-    /// Like [`Self::spawn_critical`], for an endless task that can be dropped when the node stops.
+    /// Like [`Self::spawn_critical`], but for a task that never ends on its own. The task is
+    /// dropped when the node stops.
     pub(crate) fn spawn_critical_until_stop(
         &self,
         name: &'static str,
@@ -234,7 +235,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn required_task_failure_is_fatal() {
+    async fn failure_of_a_critical_task_is_fatal() {
         let supervisor = Supervisor::new(CancellationToken::new());
         supervisor.spawn_critical("network", async { panic!("on purpose") });
         assert!(supervisor.join().await.is_some());

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn survives_restart_until_reset() {
+    fn backoff_survives_restart_until_it_is_reset() {
         let mut backoff = Backoff::new(9);
         failed(&mut backoff, "coesfeld", 0);
         assert_eq!(backoff.until(&"coesfeld"), 5_000);
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn end_waits_keeps_failure_count() {
+    fn ending_waits_keeps_failure_count() {
         let mut backoff = Backoff::new(9);
         for _ in 0..4 {
             failed(&mut backoff, "uelzen", 0);
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_earliest_expiry() {
+    fn evicts_entry_that_expires_first() {
         let mut backoff = Backoff::new(2);
         for (now, peer) in [(2, "coesfeld"), (1, "uelzen"), (3, "aurich")] {
             failed(&mut backoff, peer, now);

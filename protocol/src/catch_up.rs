@@ -17,7 +17,7 @@ pub(crate) struct CatchUp {
     pause: u64,
     /// End of the current burst of new catalogs. Each arrival extends it.
     burst_end: Option<u64>,
-    /// Publisher of the latest head in the burst that was not relayed.
+    /// If heads of the burst were withheld from relaying, the publisher of the latest such head.
     withheld: Option<PublisherId>,
 }
 
@@ -31,8 +31,8 @@ impl CatchUp {
         self.burst_end.is_some()
     }
 
-    /// Records that a publisher's first catalog was stored, which starts catch-up or resets its
-    /// interval. Returns whether to relay the head now.
+    /// Records that a publisher's first catalog was stored. This starts catch-up, or resets the
+    /// interval if catch-up is already running. Returns whether to relay the head now.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));

@@ -9,7 +9,8 @@ use crate::{Moment, NodeOwners};
 /// Offset of the local clock from the clocks of other members.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct ClockDifference {
-    /// Seconds the local clock is ahead of the members' median. Negative if it is behind.
+    /// Number of seconds by which the local clock is ahead of the members' median. Negative if the
+    /// local clock is behind.
     pub seconds: i64,
     /// Number of distinct members with a clock sample.
     pub members: usize,
@@ -19,8 +20,9 @@ pub struct ClockDifference {
 #[derive(Debug)]
 pub(crate) struct Clocks<P> {
     due: BTreeSet<P>,
-    /// Each queried peer's wall time at the origin of the engine's monotonic clock, in Unix
-    /// seconds. `None` until the peer responds. Unaffected by changes to the local wall clock.
+    /// For each queried peer, the wall time that the peer had at the origin of the engine's
+    /// monotonic clock, in Unix seconds. `None` until the peer responds. Changes to the local wall
+    /// clock do not affect this value.
     origins: BTreeMap<P, Option<i64>>,
 }
 

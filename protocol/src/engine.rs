@@ -71,9 +71,9 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// Newest gossiped heads whose catalogs are not stored yet.
+    /// The newest heads received by gossip. Only includes heads whose catalogs are not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// Publishers whose heads were ignored because they were not members yet.
+    /// Publishers that were not members yet when their heads arrived. Those heads were ignored.
     announced_too_early: BTreeSet<PublisherId>,
     head_verdicts: VerdictCache,
     relays: Relays<P>,
@@ -82,8 +82,8 @@ pub struct Engine<P> {
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
     fetches: Fetches<P>,
-    /// For each outstanding catalog, the time at which to stop waiting for its source and ask
-    /// members.
+    /// For each outstanding catalog, the time at which we stop waiting for its source and ask
+    /// members instead.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
     next_fallback_comparison: u64,
     inquiries: InquiryQueue<P>,
@@ -443,7 +443,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the highest gossiped head while its catalog is being fetched.
+    /// If a publisher's catalog is being fetched, returns the highest head that arrived by gossip.
     fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
         let target = self.fetches.target(publisher)?;
         self.announced

@@ -64,7 +64,8 @@ enum Phase<P> {
         bytes: u64,
         /// Total size of the received entries.
         entry_bytes: u64,
-        /// Whether the delta arrived by gossip or in a batch, rather than by its own pull.
+        /// Whether the delta arrived by gossip or in a batch. `false` if it was pulled
+        /// individually.
         is_small: bool,
     },
 }
@@ -148,8 +149,8 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Interrupts a pull and gives `members` priority as sources. `is_guess` means that they have
-    /// not announced the catalog. Returns the request to cancel.
+    /// Interrupts a pull and gives `members` priority as sources. `is_guess` means that these
+    /// members have not announced the catalog. Returns the request to cancel.
     pub(crate) fn reassign(
         &mut self,
         publisher: PublisherId,
@@ -299,7 +300,7 @@ impl<P: Ord + Clone> Fetches<P> {
         })
     }
 
-    /// Adds connected peers as sources for catalogs that have none.
+    /// Adds connected peers as sources for the catalogs that have no source.
     fn adopt_orphans<'a>(&mut self, now: u64, peers: impl Iterator<Item = &'a P> + Clone)
     where
         P: 'a,
@@ -392,8 +393,8 @@ impl<P: Ord + Clone> Fetches<P> {
         true
     }
 
-    /// Records that a catalog was stored. Returns whether to announce the head (because it did not
-    /// arrive by gossip), and any request that is now redundant.
+    /// Records that a catalog was stored. Returns whether to announce the head, which is necessary
+    /// if it did not arrive by gossip. Also returns any request that is now redundant.
     pub(crate) fn stored(
         &mut self,
         publisher: &PublisherId,
@@ -414,8 +415,8 @@ impl<P: Ord + Clone> Fetches<P> {
         (announce, redundant)
     }
 
-    /// Stops wanting a catalog that was obtained by other means, unless a request for it is already
-    /// in flight.
+    /// Removes a catalog from the wanted set because it was obtained by other means. Does nothing
+    /// if a request for the catalog is already in flight.
     pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
             |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
@@ -505,7 +506,7 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.len()
     }
 
-    /// Ends a catalog's own request, if it has one, without requeueing the catalog.
+    /// Ends the individual request for a catalog, if there is one. The catalog is not requeued.
     fn end(&mut self, publisher: &PublisherId) -> Option<Sent<P>> {
         let want = self.wants.get_mut(publisher)?;
         let Phase::Requested(sent, reserved) = &want.phase else {

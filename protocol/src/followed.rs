@@ -11,7 +11,7 @@ use crate::limits::FOLLOWED_PER_ROUND_MAX;
 #[derive(Debug)]
 pub(crate) struct Followed<P> {
     nodes: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Round-robin cursor, for when there are more publishers than fit in one round.
+    /// Round-robin cursor. Needed if the publishers do not all fit in one round.
     last: Option<PublisherId>,
 }
 

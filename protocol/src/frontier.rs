@@ -139,7 +139,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns the summary of a publisher that is exchanged during reconciliation.
+    /// Returns a publisher's frontier item, as exchanged during reconciliation.
     #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)

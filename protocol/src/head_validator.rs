@@ -18,8 +18,8 @@ pub(crate) struct Rejection {
     pub(crate) reason: Reason,
     /// Unverified publisher and rank, or `None` if the head could not be parsed.
     pub(crate) claims: Option<(PublisherId, Rank)>,
-    /// The head itself, if it is valid and has the same epoch as the stored head but a lower rank.
-    /// Such a head may reveal a fork.
+    /// The head itself, if it may reveal a fork. This is the case if the head is valid, has the
+    /// same epoch as the stored head, and has a lower rank.
     pub(crate) lower: Option<Box<Verified<Head>>>,
 }
 
@@ -49,8 +49,8 @@ impl HeadValidator<'_> {
         }
     }
 
-    /// Whether a publisher is a member, or an unblocked former member whose catalog is still
-    /// stored.
+    /// Whether a publisher's heads are accepted. Members are accepted. A former member is accepted
+    /// if it is not blocked and its catalog is still stored.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
         match self.admission.membership(publisher) {
             Membership::Pending => self.knowledge.head(publisher).is_some(),

@@ -75,20 +75,21 @@ pub enum Input<P> {
         head: Box<Verified<Head>>,
         /// Conflict with a head in the stored history, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether the head uses our delegation but was neither signed nor merged by this machine.
+        /// Whether the head uses our delegation, although this machine did not sign it and has not
+        /// merged it.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored losing catalogs changed. The engine offers them to their publishers'
-    /// nodes.
+    /// The store has added or removed a losing catalog. The engine offers each losing catalog to
+    /// the nodes of its publisher.
     Losers {
         /// Heads of all losing catalogs.
         heads: Vec<Signed<Head>>,
     },
     /// A catalog was imported from a file and stored.
     Imported { head: Verified<Head> },
-    /// An identity that did not come from a peer was stored.
+    /// The store has saved an identity, and the identity did not come from a peer.
     IdentityAdded { identity: Arc<Identity> },
     /// The set of members changed.
     AdmissionChanged { admission: Arc<Admission> },
@@ -104,14 +105,15 @@ pub enum Input<P> {
         /// The complete new mapping.
         owners: NodeOwners<P>,
     },
-    /// Sets the publishers that members vouch for or that local users requested. Missing inceptions
-    /// are fetched from peers, and known ones are protected from eviction by newcomers.
+    /// Sets the publishers whose inceptions are wanted, because a member vouches for them or a
+    /// local user requested them. Missing inceptions are fetched from peers. Inceptions that are
+    /// already known can no longer be evicted by newcomers.
     IdentitiesWanted {
         /// Replaces the previous list. Each round requests a maximum of
         /// [`STRANGERS_WANTED_MAX`](crate::limits::STRANGERS_WANTED_MAX).
         publishers: Vec<PublisherId>,
     },
-    /// Requests other publishers' heads that witness this publisher's head.
+    /// Requests witnesses for this publisher's head. Each witness is a head of another publisher.
     WitnessesWanted { publisher: PublisherId },
     /// Sets the publishers whose entries are in use locally. Their nodes are contacted in every
     /// round, and their updates are pulled first.
@@ -121,8 +123,8 @@ pub enum Input<P> {
     },
     /// Triggers an immediate reconciliation with a peer.
     ReconcileNow { peer: P },
-    /// Data was stored that gossip could not announce. Prompts all connected peers to reconcile
-    /// with us.
+    /// New data was stored, but gossip could not announce it. Prompts all connected peers to
+    /// reconcile with us.
     Unannounced,
     /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
     Intake {

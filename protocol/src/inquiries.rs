@@ -9,7 +9,7 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// Offers the losing catalog of the head with this digest.
+    /// Offers the losing catalog whose head has this digest.
     Offer(Digest),
     Witness,
 }
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn deduplicates_and_skips_busy_peers() {
+    fn queue_ignores_duplicates_and_skips_busy_peers() {
         let conflict = |publisher| Inquiry {
             publisher: PublisherId::from_bytes([publisher; 32]),
             kind: InquiryKind::Conflict,

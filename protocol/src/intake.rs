@@ -1,5 +1,5 @@
-//! Per-publisher quotas on heads and bytes, so that a publisher that floods updates delays only
-//! itself.
+//! Per-publisher quotas on heads and bytes. If a publisher floods the network with updates, it
+//! delays only itself.
 //!
 //! A new epoch starts with fresh quotas, so that a key thief cannot exhaust the quotas of the
 //! rightful owner.
@@ -82,7 +82,8 @@ impl Intake {
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
-    /// Returns the earliest time at which a catalog may be requested for an unverified epoch.
+    /// Returns the earliest time at which a catalog may be requested if its epoch is still
+    /// unverified.
     pub(crate) fn available_at_unverified(
         &self,
         publisher: &PublisherId,
@@ -133,7 +134,7 @@ mod tests {
     const QUIET: PublisherId = PublisherId::from_bytes([2; 32]);
 
     #[test]
-    fn exhausted_quota_lasts_a_day() {
+    fn exhausted_quota_resets_after_a_day() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         assert!(!intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 6), 6);

@@ -1,5 +1,5 @@
-//! Limits on everything that an untrusted peer can send, and on all state that it can make a node
-//! accumulate.
+//! Limits on everything that an untrusted peer can send. Also limits on all state that such a peer
+//! can cause a node to accumulate.
 //!
 //! Limits of signed objects are defined next to their types. They appear here only in assertions
 //! that relate one limit to another.
@@ -37,23 +37,24 @@ pub const BATCH_CATALOGS_MAX: usize = 64;
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
 /// Catalogs with more leaves than this are not served in batches.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Catch-up starts if a new catalog is stored while more than this many members' catalogs are
-/// missing.
+/// Catch-up starts if a new catalog is stored while the number of missing member catalogs exceeds
+/// this value.
 pub const CATCH_UP_AFTER: usize = 32;
 /// Interval between reconciliations during catch-up, while new catalogs keep arriving.
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
 /// Maximum interval between reconciliations during catch-up. Beyond it, catch-up ends and the
 /// regular rounds resume.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// A burst of new catalogs ends after this long without another one. During a burst, the pull of a
-/// new catalog announced by gossip is also delayed this long, so that it can join a batch.
+/// A burst of new catalogs ends if no further catalog arrives for this long. If gossip announces a
+/// new catalog during a burst, its pull is also delayed this long, so that the pull can join a
+/// batch.
 pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of frontier buckets, indexed by the first byte of the publisher ID.
 pub const BUCKETS: usize = 256;
-/// Largest frontier that is sent as a plain list after a mismatched greeting. Up to this size, the
-/// list is barely longer than the fingerprints.
+/// After a mismatched greeting, a frontier with up to this many items is sent as a plain list. Up
+/// to this size, the list is barely longer than the fingerprints.
 pub const PLAIN_LIST_MAX: usize = 500;
 /// Per-peer rate limit on checking heads against the stored history.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
@@ -62,25 +63,29 @@ pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
 /// Maximum size of a received witness. Larger than [`kreisnetz_catalog::WITNESS_BYTES_MAX`], so that
 /// a witness of a later protocol version is not an offence.
 pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
-/// Maximum number of small requests in flight per peer, shared by conflicts, offers, witnesses,
-/// clocks and non-member inceptions.
+/// Maximum number of small requests in flight per peer. Requests for conflicts, offers, witnesses,
+/// clocks and the inceptions of non-members all share this limit.
 pub const SMALL_REQUESTS_PER_PEER: usize = 2;
 /// Maximum number of queued inquiries. Dropped ones are picked up by the next reconciliation.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Maximum number of peers asked for a witness of one publisher.
+/// Maximum number of peers that we ask for a witness of one publisher.
 pub const WITNESS_PEERS_MAX: usize = 64;
-/// Maximum number of vouched-for non-members whose inceptions are sought in one round.
+/// Maximum number of inceptions that we look for in one round. Applies to non-members that have
+/// received a vouch.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
 /// Maximum number of concurrent requests for non-member inceptions.
 pub const STRANGERS_AT_ONCE: usize = 8;
-/// Maximum number of peers asked for one non-member's inception per reconciliation round.
+/// Maximum number of peers that we ask for the inception of one non-member in each reconciliation
+/// round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Maximum number of self-announced non-members queued for an inception request.
+/// Capacity of the queue of non-members that have announced themselves. We request the inception of
+/// each queued non-member.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
 /// Per-peer rate limit on announcements of unknown non-members.
 pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
-/// Maximum number of stored identities of self-announced non-members. Further ones evict an older
-/// one. Vouched-for and locally requested identities do not count.
+/// Maximum number of identities that are stored only because a non-member announced itself. At the
+/// limit, a new identity evicts an older one. An identity does not count if it has received a vouch
+/// or was requested locally.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member re-announces its head, so that peers fetch its identity.
 /// Doubles each time, and resets when a peer connects.
@@ -98,7 +103,7 @@ pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 pub const LEAVES_PER_FRAME: usize = 1_000;
 /// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
-/// Entry bytes after which a frame is flushed.
+/// A frame is flushed once it contains this many bytes of entries.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 /// Maximum number of delta requests in flight per peer.
 pub const DELTAS_PER_PEER: usize = 4;
@@ -108,13 +113,13 @@ pub const DELTAS_PER_PEER: usize = 4;
 /// Each uses its own stream. The transport must allow this many, since a refused stream loses its
 /// request.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
-/// Maximum entry bytes in flight from one peer before further pulls wait.
+/// Further pulls from a peer wait while this many bytes of entries are in flight from that peer.
 ///
 /// Large catalogs are thus pulled sequentially, and one is verified and stored while the next
 /// arrives. Four parallel pulls could time out on a slow link.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
-/// Initial window size: the number of catalog requests, across all peers, that may await their
-/// first frame.
+/// Initial size of the window. The window limits how many catalog requests may be waiting for their
+/// first frame, across all peers.
 pub const WINDOW_START: u32 = 16;
 /// Minimum window size.
 pub const WINDOW_MIN: u32 = 2;
@@ -130,16 +135,18 @@ pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 /// Maximum number of sources tracked per wanted catalog.
 pub const SOURCES_MAX: usize = 8;
-/// Time a guest has to deliver a catalog it announced, before the node falls back to members.
+/// If a guest announces a catalog and does not deliver it within this time, the node falls back to
+/// members.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Initial interval for re-requesting a higher epoch's catalog from members. Doubles each time.
+/// Initial interval at which we ask members again for the catalog of a higher epoch. Doubles each
+/// time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
 /// Maximum number of retries for a higher epoch's catalog. The retries span two minutes. After
 /// that, the catalog is left to regular reconciliation.
 pub const RECOVERY_FALLBACKS: u32 = 5;
 /// Number of members tried in sequence during a fallback.
 pub const FALLBACK_PEERS: usize = 3;
-/// Maximum total entry bytes in flight before new pulls wait.
+/// New pulls wait while this many bytes of entries are in flight in total.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
 /// Maximum number of cached gossip verdicts.
 pub const VERDICTS_MAX: usize = 8_192;
@@ -159,25 +166,25 @@ pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 /// Per-peer rate limit on delta requests. An initial sync sends one per publisher. Their cost is
 /// bounded by the limit on requests in flight.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
-/// Multiple of the quota beyond which a peer's excess requests count as an offence, rather than
-/// just getting BUSY.
+/// A peer that exceeds its quota normally just gets BUSY. If it exceeds the quota by this factor,
+/// its requests count as an offence.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 /// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
 /// Idle timeout of a request: the maximum time without a frame.
 pub const IDLE_MS_MAX: u64 = 15_000;
-/// Maximum wait for a newer version of our own catalog after the first reconciliation. Bounded
-/// because any peer can claim to have one.
+/// Maximum time that we wait for a newer version of our own catalog after the first reconciliation.
+/// The wait is bounded because any peer can claim to have such a version.
 pub const CAUGHT_UP_MS_MAX: u64 = 60_000;
-/// Maximum number of new epochs per publisher and day that get fresh quotas. Without this limit,
-/// the holder of the root keys could bypass all quotas.
+/// Maximum number of times per day that a publisher gets fresh quotas by starting a new epoch.
+/// Without this limit, the holder of the root keys could bypass all quotas.
 pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
 /// Initial interval for re-offering a losing catalog. Doubles each time, up to a day.
 pub const OFFER_MS_MIN: u64 = 5_000;
 /// Once a publisher has acknowledged this many offers of a losing catalog, we stop dialling it to
 /// repeat the offer. The second offer is a retry in case the first pull failed.
 pub const OFFER_DIALS_MAX: u32 = 2;
-/// Maximum number of our losing catalogs queued for pulling from one peer.
+/// Maximum number of our own losing catalogs that can wait to be pulled from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
@@ -186,12 +193,15 @@ pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
 pub const COMPARISONS_MAX: usize = 8;
 /// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;
-/// Maximum number of followed publishers contacted per round. The rest follow in later rounds. A
-/// county typically adopts a few dozen entries from fewer publishers than that.
+/// Maximum number of followed publishers that are contacted per round. The rest are contacted in
+/// later rounds. A county typically adopts only a few dozen entries, and some of them share a
+/// publisher.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval between frontier requests triggered by a peer's over-quota greetings.
+/// When a peer's greeting exceeds its quota, we request the peer's frontier. This is the minimum
+/// interval between such requests.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
-/// Maximum number of inbound requests parked while their catalog is still being pulled.
+/// Maximum number of parked requests. An inbound request is parked while we are still pulling the
+/// catalog that it asks for.
 pub const PARKED_MAX: usize = 512;
 /// Maximum time a request stays parked before it gets an `Absent` response.
 pub const PARKED_MS_MAX: u64 = 1_500;
@@ -217,7 +227,7 @@ pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
 pub const GROUPS_PER_REQUEST: u64 = 64;
 /// Maximum number of group requests in flight per holder.
 pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Maximum number of outstanding groups per holder before further requests wait. Limits how much
+/// Further requests to a holder wait while this many groups are outstanding there. Limits how much
 /// work a slow holder can block.
 pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
 /// Maximum number of holders per download, not counting dropped or empty ones.
@@ -299,8 +309,9 @@ const _: () = assert!(
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
-/// Pause in charter requests to members' nodes after one of them sent useless versions.
+/// After a member's node has sent useless versions, we send no charter request to any member's node
+/// for this long.
 pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
-/// Pause in charter requests to guests after one of them sent useless versions. Verifying a full
-/// frame can take a few hundred milliseconds.
+/// After a guest has sent useless versions, we send no charter request to any guest for this long.
+/// Verifying a full frame can take a few hundred milliseconds.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;

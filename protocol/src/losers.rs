@@ -1,5 +1,5 @@
-//! Catalogs that lost a fork. Schedules offers to their publishers' nodes, and pulls the catalogs
-//! offered to this node.
+//! Catalogs that lost a fork. This module schedules offers of such catalogs to their publishers'
+//! nodes. It also pulls the catalogs that peers offer to this node.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,8 +9,8 @@ use kreisnetz_identity::{Digest, PublisherId, Signed, Verified};
 use crate::backoff::exponential;
 use crate::limits::{DAY_MS, LOSERS_QUEUED_PER_PEER, OFFER_DIALS_MAX, OFFER_MS_MIN};
 
-/// Offer schedule for the stored losing catalogs. Each catalog is offered until it is deleted,
-/// because the publisher's node may merge it and then be restored from a backup again.
+/// The schedule for offering the losing catalogs in the store. Each catalog is offered until it is
+/// deleted, because the publisher's node may merge it and then be restored from a backup again.
 #[derive(Debug, Default)]
 pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 
@@ -18,7 +18,7 @@ pub(crate) struct Offers(BTreeMap<(PublisherId, Digest), Offer>);
 struct Offer {
     head: Vec<u8>,
     tries: u32,
-    /// Number of times a node of the publisher has acknowledged the offer.
+    /// Number of times that the publisher's nodes have acknowledged the offer.
     acknowledgements: u32,
     due: u64,
 }

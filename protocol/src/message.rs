@@ -32,7 +32,7 @@ use crate::limits::{
 use crate::session::RateClass;
 use crate::small_delta::SmallDelta;
 
-/// The peers that a request is served to. Others get [`Response::Absent`].
+/// Which peers may make a request. All other peers get [`Response::Absent`].
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Access {
     /// Members' nodes and guests.
@@ -67,22 +67,22 @@ messages! {
         /// Requests the frontier items in the given buckets.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Notifies a publisher's node that the sender has one of its losing catalogs. Carries the
-        /// signed head of that catalog.
+        /// Notifies a publisher's node that the sender has a losing catalog of that publisher.
+        /// Carries the signed head of that catalog.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the conflict recorded for a publisher.
         12 => Conflict { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests one of the responder's own heads that witnesses this publisher's head, with the
-        /// proof path.
+        /// Requests a witness for this publisher's head. The witness is one of the responder's own
+        /// heads, together with the proof path.
         13 => Witness { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests an offered losing catalog. Served only to the publisher's nodes, because it may
-        /// contain entries that were withdrawn later.
+        /// Requests a losing catalog after it was offered. Only the publisher's nodes may request
+        /// it, because the catalog may contain entries that were withdrawn later.
         15 => Loser {
             publisher: PublisherId,
             /// Digest of the losing head.
@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn requests_round_trip() {
+    fn requests_survive_round_trip() {
         let publisher = PublisherId::from_bytes([7; 32]);
         let since = Some(Rank::from((u64::MAX, u64::MAX, Digest::of(b""))));
         let requests = [
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn responses_round_trip() {
+    fn responses_survive_round_trip() {
         let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
         let frames = [
             Response::Hello(hello()),
@@ -458,7 +458,7 @@ mod tests {
     }
 
     #[test]
-    fn distinguishes_unknown_from_malformed() {
+    fn distinguishes_unknown_messages_from_malformed_ones() {
         assert_eq!(
             Request::decode(&kreisnetz_canonical::encode(&(99, [0; 0]))),
             Err(MessageError::UnknownType(99))

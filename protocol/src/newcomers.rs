@@ -10,8 +10,8 @@ use crate::limits::STRANGERS_KNOWN_MAX;
 #[derive(Debug, Default)]
 pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
-    /// Publishers that are vouched for or locally requested, whether or not their identity is
-    /// known.
+    /// Publishers that have received a vouch or were requested locally. Their identities need not
+    /// be known.
     pinned: BTreeSet<PublisherId>,
     arrivals: u64,
 }
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_oldest_of_fullest_block() {
+    fn evicts_oldest_newcomer_of_fullest_block() {
         let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {

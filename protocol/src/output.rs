@@ -24,7 +24,7 @@ pub enum StoreRead {
         /// Digest of the losing head.
         head: Digest,
     },
-    /// Our newest head that witnesses a head of this publisher, as
+    /// Our newest witness for this publisher, encoded by
     /// [`ResponseFrames::witness`](crate::ResponseFrames::witness).
     Witness { publisher: PublisherId },
 }
@@ -55,8 +55,8 @@ pub enum Output<P> {
         /// The encoded [`Announcement`](crate::Announcement).
         bytes: Vec<u8>,
     },
-    /// Dial a peer regardless of existing connections. Used for the nodes of followed publishers,
-    /// and to offer a losing catalog.
+    /// Dial a peer regardless of existing connections. Used to reach the nodes of followed
+    /// publishers, and to offer a losing catalog.
     Connect { peer: P },
     /// Open a stream to a connected peer and send a request.
     Request {
@@ -85,7 +85,7 @@ pub enum Output<P> {
     StoreIdentity { identity: Arc<Identity> },
     /// Delete the identity of an evicted newcomer.
     ForgetIdentity { publisher: PublisherId },
-    /// Add the versions of this chain and its rival to the stored charter, then report
+    /// Add this chain's versions and its rival to the stored charter. Then report
     /// [`Input::CharterChanged`](crate::Input::CharterChanged).
     StoreCharter {
         /// The engine's chain, extended by versions from a peer.

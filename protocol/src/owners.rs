@@ -1,4 +1,4 @@
-//! Maps peers to the publishers that list them as their nodes.
+//! Maps each peer to its owners. A publisher owns a peer if it lists that peer as its node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn one_vote_per_publisher() {
+    fn each_publisher_gets_one_vote() {
         let owners: NodeOwners<&str> = [
             ("first", county(1)),
             ("second", county(1)),

@@ -1,4 +1,5 @@
-//! Parks inbound requests for a catalog that is still being pulled, until it is stored.
+//! Parks inbound requests for a catalog that is still being pulled. The requests are served once
+//! the catalog is stored.
 //!
 //! A head travels faster than its catalog. A node requests the catalog from the announcing peer,
 //! which has usually only just started its own pull. Responding with `Absent` would add a delay and
@@ -83,7 +84,7 @@ mod tests {
     const UELZEN: PublisherId = PublisherId::from_bytes([3; 32]);
 
     #[test]
-    fn parks_until_taken_or_expired() {
+    fn request_stays_parked_until_taken_or_expired() {
         let mut parked = ParkedRequests::default();
         assert!(parked.park(UELZEN, StreamToken(1), None, 100));
         assert_eq!(

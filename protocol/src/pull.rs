@@ -84,7 +84,8 @@ impl Pull {
         }
     }
 
-    /// Whether adding `entries` stays within the head's declared size and the number of leaves.
+    /// Whether `entries` can be added. The total size must not exceed the size declared in the
+    /// head, and there must not be more entries than leaves.
     fn has_capacity(&self, entries: &[Vec<u8>]) -> bool {
         let more: u64 = entries.iter().map(|entry| entry.len() as u64).sum();
         self.bytes + more <= self.head.bytes

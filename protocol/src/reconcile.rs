@@ -70,8 +70,9 @@ impl<P: Ord + Clone> Reconciles<P> {
         self.due.remove(peer);
     }
 
-    /// Takes the reconciliations that can start now: one per peer, and up to [`COMPARISONS_MAX`]
-    /// including the `active` ones. Priority peers bypass that limit.
+    /// Takes the reconciliations that can start now. Each peer gets at most one. The total is
+    /// limited to [`COMPARISONS_MAX`], including the `active` ones. Priority peers bypass that
+    /// limit.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,

@@ -24,7 +24,8 @@ pub(crate) struct Sent<P> {
 }
 
 impl<P> Sent<P> {
-    /// Time after which the first frame counts as a congestion signal.
+    /// Returns the time after which the first frame is late. A late frame counts as a congestion
+    /// signal.
     pub(crate) const fn late_at(&self) -> u64 {
         self.at + LATE_MS
     }
@@ -33,7 +34,8 @@ impl<P> Sent<P> {
         self.at + IDLE_MS_MAX
     }
 
-    /// Deadline for the next frame of a catalog whose last progress was at `progress`.
+    /// Returns the deadline for the next frame of a catalog. `progress` is the time of the last
+    /// progress.
     pub(crate) fn next_frame_deadline(&self, progress: u64) -> u64 {
         (progress + IDLE_MS_MAX).min(self.at + REQUEST_MS_MAX)
     }
@@ -67,8 +69,8 @@ pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
     /// `None` until the head arrives.
     pub(crate) pull: Option<Box<Pull>>,
-    /// Time until which the bytes received so far satisfy the minimum transfer rate. Set by the
-    /// first frame.
+    /// The bytes received so far satisfy the minimum transfer rate until this time. Set when the
+    /// first frame arrives.
     pub(crate) credit_until: Option<u64>,
 }
 
@@ -245,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn small_requests_share_slots_per_peer() {
+    fn small_requests_to_one_peer_share_their_slots() {
         let inquiry = || {
             Purpose::Inquiry(Inquiry {
                 publisher: COUNTY,
@@ -266,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_peer_keeps_other_peers() {
+    fn removing_a_peer_keeps_requests_to_other_peers() {
         let mut requests = Requests::new();
         requests.start("uelzen", Purpose::UnknownIdentity(COUNTY), 0);
         requests.start("uelzen", Purpose::Charter(0), 0);

@@ -57,8 +57,8 @@ struct Session {
     examinations: Bucket,
     /// Limits the peer's announcements of unknown non-members.
     self_announcements: Bucket,
-    /// Limits how often we request the peer's frontier after it sends a greeting that exceeds its
-    /// quota.
+    /// Limits how often we request the peer's frontier. We do so when a greeting from the peer
+    /// exceeds the peer's quota.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn tenfold_excess_is_abuse() {
+    fn exceeding_quota_tenfold_is_abuse() {
         let mut sessions = Sessions::new();
         let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_MINUTE)
             .map(|_| sessions.allow(&"coesfeld", RateClass::Hello, 0))

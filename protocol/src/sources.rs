@@ -11,7 +11,8 @@ use crate::limits::{DELTAS_PER_PEER, PULL_BYTES_PER_PEER, RETRY_MS_MAX, SOURCES_
 #[derive(Debug)]
 pub(crate) struct Sources<P> {
     peers: BTreeMap<P, Peer>,
-    /// Sources of each publisher, with the earliest time each may be tried.
+    /// The sources of each publisher's catalog. Each source has the earliest time at which it may
+    /// be tried.
     publishers: BTreeMap<PublisherId, BTreeMap<P, u64>>,
 }
 
@@ -40,7 +41,8 @@ struct Peer {
 }
 
 impl Peer {
-    /// Assumes large catalogs, so that the first is pulled alone until its size is known.
+    /// Assumes that catalogs are large. The first catalog is therefore pulled alone until its size
+    /// is known.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -77,8 +79,8 @@ impl<P: Ord + Clone> Sources<P> {
         match known.get(peer) {
             Some(since) if *since <= not_before => {}
             None if known.len() >= SOURCES_MAX => {
-                // Sources that are waiting for a quota to reset must not keep out a source that
-                // offers a new epoch.
+                // A source that offers a new epoch must get a slot, even if all slots are taken by
+                // sources that are waiting for a quota to reset.
                 let latest = known.iter().max_by_key(|(_, since)| **since);
                 let latest = latest.filter(|(_, since)| **since > not_before + 2 * RETRY_MS_MAX);
                 if let Some((latest, since)) = latest.map(|(peer, since)| (peer.clone(), *since)) {

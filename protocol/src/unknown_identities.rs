@@ -1,5 +1,5 @@
-//! Fetches the inceptions of non-members that are vouched for or that announce a head. Only a few
-//! are requested at a time, and nothing else is fetched for these publishers.
+//! Fetches the inception of a non-member if it has received a vouch or has announced a head. Only a
+//! few inceptions are requested at a time, and nothing else is fetched for these publishers.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -12,9 +12,11 @@ use crate::limits::{
 /// Wanted non-member inceptions.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
-    /// Vouched-for publishers, with the peers already tried in this round.
+    /// Publishers that have received a vouch. Each maps to the peers that we have already asked in
+    /// this round.
     vouched: BTreeMap<PublisherId, BTreeSet<P>>,
-    /// Queue of vouched-for publishers that exceed the limit of [`STRANGERS_WANTED_MAX`] per round.
+    /// Publishers that have received a vouch but must wait for a later round, because a round is
+    /// limited to [`STRANGERS_WANTED_MAX`].
     backlog: VecDeque<PublisherId>,
     /// Self-announced publishers, with the peer to query.
     self_announced: BTreeMap<PublisherId, P>,
@@ -49,7 +51,8 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         }
     }
 
-    /// Queues a non-member whose head a peer announced. Returns `false` if the queue is full.
+    /// Queues a non-member after a peer has announced its head. Returns `false` if the queue is
+    /// full.
     pub(crate) fn add_self_announced(&mut self, publisher: PublisherId, peer: &P) -> bool {
         let has_capacity = self.self_announced.len() < SELF_ANNOUNCED_MAX
             || self.self_announced.contains_key(&publisher);
@@ -199,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_self_announced_and_queries_sender() {
+    fn self_announcements_are_limited_and_their_sender_is_queried() {
         let mut strangers = UnknownIdentities::new();
         let accepted = (0..=u8::MAX)
             .filter(|number| strangers.add_self_announced(stranger(*number), &"luechow-dannenberg"))

@@ -22,7 +22,8 @@ pub(crate) struct Window {
     size: u32,
     /// Whether the window is in slow start, i.e. no response has been late yet.
     is_starting: bool,
-    /// Requests awaiting their first frame, ordered by the time they become late.
+    /// Requests that are waiting for their first frame. Ordered by the time at which they become
+    /// late.
     waiting: BTreeSet<(u64, RequestId)>,
 }
 
@@ -148,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn ended_request_keeps_size() {
+    fn ending_a_request_keeps_window_size() {
         let mut window = Window::new();
         let before = window.size;
         let late = window.sent(RequestId(1), 0);

@@ -165,7 +165,8 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
 /// Shows build progress from cargo's JSON messages and returns the path of the binary.
 fn track_progress(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
     let (sender, total) = mpsc::channel();
-    // Count the build units on another thread, so that a no-op build does not wait for the result.
+    // Count the build units on another thread, so that a build with nothing to do does not wait for
+    // the count.
     thread::spawn(move || sender.send(count_units()));
     let mut progress = Progress::start(terminal, "Building", 0);
     let mut binary = None;
@@ -268,8 +269,8 @@ fn applies_to_host(condition: &Value) -> bool {
     condition.contains("not(") || !foreign.iter().any(|system| condition.contains(system))
 }
 
-/// Returns a cargo command without the package variables inherited from `cargo run` or `cargo
-/// test`.
+/// Returns a cargo command. The package variables that this process inherited from `cargo run` or
+/// `cargo test` are removed.
 ///
 /// Some build scripts, such as ring's, rerun when these variables change. That would rebuild libp2p
 /// and the node, both now and in the next build from a shell.
@@ -310,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_dev_and_foreign_dependencies() {
+    fn skips_dev_dependencies_and_other_platforms() {
         let dependency = |id: &str, kind: Value, target: Value| json!({"pkg": id, "dep_kinds": [{"kind": kind, "target": target}]});
         let resolve = json!({"nodes": [
             {"id": "path+file:///w/node#kreisnetz@0.1.0", "deps": [
@@ -326,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn error_names_missing_binary() {
+    fn error_includes_name_of_missing_binary() {
         let error = check_prebuilt("no/such/kreisnetz".into()).unwrap_err();
         assert!(error.to_string().contains("no/such/kreisnetz"), "{error}");
     }

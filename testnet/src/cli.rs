@@ -24,7 +24,8 @@ pub(crate) enum Command {
     /// Start nodes on loopback, each with its own home, and publish the content of
     /// `testnet/content`.
     Up(Up),
-    /// Start 8 nodes and show a service being published, found, adopted and surviving an outage.
+    /// Start 8 nodes and show how a service is published, found and adopted, and how it survives an
+    /// outage.
     Demo(Demo),
     /// Show the status of each node.
     Status,
@@ -43,8 +44,8 @@ pub(crate) enum Command {
     Attack(attack::Arguments),
     /// Run seven counties behind realistic data centre firewalls and proxies. Requires root.
     Firewalls(firewalls::Arguments),
-    /// Measure convergence time, propagation latency, memory and traffic per node of a running
-    /// network.
+    /// Measure a running network: convergence time, propagation latency, and each node's memory and
+    /// traffic.
     Measure(Measure),
 }
 
@@ -118,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn valid_commands_parse() {
+    fn valid_commands_are_parsed() {
         for line in [
             "up",
             "up --nodes 400 --seed 7",

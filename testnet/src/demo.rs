@@ -155,8 +155,8 @@ fn content(story: &mut Story) -> Result<String, StepError> {
     ))
 }
 
-/// Returns whether this is Uelzen's `kuubu` draft or one of Uelzen's drafts that refer to it. These
-/// are published in a separate step.
+/// Returns whether this is Uelzen's `kuubu` draft, or another draft by Uelzen that refers to
+/// `kuubu`. These drafts are published in a separate step.
 fn is_held_back(draft: &Draft) -> bool {
     draft.county() == AUTHOR && (draft.slug() == SLUG || draft.refers_to(SLUG))
 }
@@ -166,8 +166,9 @@ fn is_evaluation(draft: &Draft) -> bool {
     draft.county() == EVALUATOR && draft.slug() == EVALUATION_SLUG
 }
 
-/// Returns whether the draft is published after `kuubu`. Each county except Uelzen delays one
-/// draft: the last one that neither refers to another county nor is referenced by its own county.
+/// Returns whether the draft is published after `kuubu`. Each county except Uelzen delays its last
+/// independent draft. A draft is independent if it does not refer to another county, and no draft
+/// of its own county refers to it.
 fn is_deferred(draft: &Draft) -> bool {
     let last = |drafts: Vec<Draft>| {
         let is_referenced = |draft: &Draft| {
@@ -557,7 +558,7 @@ mod tests {
     use crate::content;
 
     #[test]
-    fn holds_back_kuubu_and_dependents() {
+    fn kuubu_and_drafts_that_refer_to_it_are_held_back() {
         let held: Vec<String> = content::load_drafts(AUTHOR)
             .unwrap()
             .iter()

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn hint_lists_missing_packages() {
+    fn missing_packages_are_listed_in_hint() {
         let missing = Failure::MissingPrograms {
             files: vec!["/usr/sbin/nft", "/usr/sbin/nginx"],
             packages: vec!["nftables", "nginx"],
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn hint_lists_known_nodes() {
+    fn known_nodes_are_listed_in_hint() {
         let unknown = Failure::UnknownNode {
             name: "ulzen".into(),
             known: vec!["uelzen".into(), "coesfeld".into()],

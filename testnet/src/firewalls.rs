@@ -1,5 +1,6 @@
-//! The `firewalls` command: runs seven real nodes in networks that range from fully open to
-//! reachable only through a TLS-intercepting proxy.
+//! The `firewalls` command: runs seven real nodes in different networks. The most open network
+//! allows all traffic. The most restrictive one allows traffic only through a TLS-intercepting
+//! proxy.
 //!
 //! Each county is a network namespace with firewall rules. The web server and proxy are the
 //! distribution's packages. Nodes use default settings wherever a firewalled county would.
@@ -30,9 +31,11 @@ use scenario::Scenario;
 const CATALOG_SYNC_MAX: Duration = Duration::from_secs(30);
 /// Time limit for a new head to reach the county behind the proxy.
 const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
-/// Number of heads published to measure the latency that `HEAD_LATENCY_MAX` limits.
+/// Number of heads that are published to measure latency. The latency must not exceed
+/// `HEAD_LATENCY_MAX`.
 const HEAD_SAMPLES: usize = 5;
-/// Time for the nodes to confirm the copies of the new files before idle requests are counted.
+/// Time that the nodes get to confirm the copies of the new files. Idle requests are counted
+/// afterwards.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
 /// Length of the period in which idle requests are counted. Equals the duration of a long poll that
 /// returns no data.

@@ -19,8 +19,8 @@ pub(crate) fn unfounded(seed: u64) -> Chain {
     Chain::unfounded(network_id(seed), NAME)
 }
 
-/// Returns the first charter. `others` and any founders beyond [`TRUSTEES_MAX`] are listed as
-/// former trustees, which makes them members without an address.
+/// Returns the first charter. It lists `others` as former trustees, which makes them members
+/// without an address. Founders beyond [`TRUSTEES_MAX`] are listed in the same way.
 ///
 /// # Errors
 ///

@@ -19,14 +19,15 @@ use crate::{parallel, ports};
 
 /// Timeout for one publication.
 pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
-/// Extra time allowed per node in the network for publishing and convergence.
+/// Extra time for publishing and convergence, added once for each node in the network.
 const TIMEOUT_PER_NODE: Duration = Duration::from_secs(2);
 /// Extra time that lets a command report its own timeout before the launcher kills it.
 pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
-/// Marker written to a node's log at each start, followed by the extra environment variables.
+/// Marker that is written to a node's log at each start. The extra environment variables follow the
+/// marker.
 const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.

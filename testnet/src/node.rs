@@ -298,8 +298,8 @@ impl Node {
     }
 }
 
-/// Returns the arguments that disable the CLI's timeout in favour of the launcher's, unless
-/// `arguments` already set one.
+/// Returns the arguments that disable the CLI's timeout, so that the launcher's timeout applies.
+/// Returns no arguments if `arguments` already set a timeout.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]

@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn runs_until_killed() {
+    fn process_runs_until_it_is_killed() {
         let folder = tempfile::tempdir().unwrap();
         let process = sleeper(folder.path());
         assert!(process.is_running());
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn error_names_missing_program() {
+    fn error_includes_name_of_missing_program() {
         let folder = tempfile::tempdir().unwrap();
         let error = ProcessId::spawn(Command::new("no-such-program"), &folder.path().join("log"))
             .unwrap_err();

@@ -1,6 +1,7 @@
 //! The testnet directory and its `state.json`, which records nodes, ports and processes.
 //!
-//! The file also marks the directory as ours. Nothing is deleted from a directory that lacks it.
+//! The file also marks the directory as ours. Nothing is deleted from a directory that lacks this
+//! file.
 
 use std::fs::{self, DirBuilder, OpenOptions};
 use std::io::{self, Write};
@@ -332,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn state_roundtrip() {
+    fn saved_state_can_be_loaded_again() {
         let dir = tempfile::tempdir().unwrap();
         let folder = Folder(dir.path().join("net"));
         let testnet = network(&folder);
@@ -368,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_deletes_homes_and_folder() {
+    fn removing_deletes_homes_and_folder() {
         let dir = tempfile::tempdir().unwrap();
         let folder = Folder(dir.path().join("net"));
         let testnet = network(&folder);

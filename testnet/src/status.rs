@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stopped_node_has_row() {
+    fn stopped_node_appears_in_table() {
         let member = Member {
             slug: "uelzen".into(),
             ags: "03360".into(),

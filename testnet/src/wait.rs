@@ -1,5 +1,5 @@
-//! Deadlines that are extended by progress, so that a busy machine slows a run down instead of
-//! failing it.
+//! Deadlines that are extended whenever there is progress. A busy machine then slows a run down but
+//! does not make it fail.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn stall_returns_last_error() {
+    fn last_error_is_returned_after_a_stall() {
         let stalled = retry(
             Duration::from_millis(120),
             |_| true,
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn endless_change_is_bounded() {
+    fn wait_ends_even_if_state_keeps_changing() {
         assert_eq!(fails_after(|second| second), Some(100));
     }
 }

@@ -32,7 +32,8 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
     if chain.predecessors().is_empty() {
         return refuse(ErrorCode::Usage, "charter_first");
     }
-    // The signature would also apply to a missing predecessor, whose diff the trustee has not seen.
+    // The signature would also approve a missing predecessor, but the trustee has not seen that
+    // predecessor's changes.
     if chain.approvals().len() < chain.predecessors().len() {
         return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
     }

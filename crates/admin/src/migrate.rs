@@ -56,7 +56,8 @@ pub fn undo(home: &Home, dry_run: bool) -> Result<MigrateData, Failure> {
     };
     let format_after = layout(if has_copy { copy.path() } else { &store })?;
     if !dry_run {
-        // Equal layouts mean that the migration never ran, so the store may be newer than the copy.
+        // If the layouts are equal, the migration never ran. In that case the store may be newer
+        // than the copy.
         if format_before != Some(format_after) {
             Failpoint::Migration.during(|| restore_copy(home, copy.path()))?;
         }

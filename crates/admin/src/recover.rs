@@ -80,7 +80,7 @@ pub trait Operator {
 /// A catalog with the bytes of its entries.
 #[derive(Debug)]
 struct Catalog {
-    /// If this is the trusted catalog during an alarm, `head` is the stored head and does not match
+    /// During an alarm, the trusted catalog uses the stored head here, so `head` does not match
     /// `leaves`.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
@@ -352,8 +352,8 @@ fn choose_base<'a>(
         ));
     }
     match (&local_state.catalog, newer) {
-        // The newer head was signed with this machine's key, but on another machine. Distrust it,
-        // as we would during an alarm.
+        // The newer head was signed with this machine's key, but on another machine. Distrust that
+        // head, as we would during an alarm.
         (Some(ours), Some(_)) if local_state.has_key && !has_new_epoch => {
             Ok((CatalogSource::Home, Some(ours)))
         }

@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn every_form_round_trips() {
+    fn every_sheet_format_can_be_parsed_back() {
         for language in Language::ALL {
             with_sheet(language, |sheet| {
                 for file in ["sheet.txt", "sheet.html"] {

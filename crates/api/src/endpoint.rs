@@ -20,8 +20,8 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
     /// One of the markers in [`kind`].
     type Kind;
 
-    /// Returns the arguments of the command that shows whether this request took effect, for use
-    /// when its response is lost. `None` if the request can simply be repeated.
+    /// Returns the arguments of a command that shows whether this request took effect. The command
+    /// is needed if the response is lost. Returns `None` if the request can simply be repeated.
     fn check_command(&self) -> Option<Vec<String>> {
         None
     }
@@ -67,11 +67,11 @@ pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {
             })
     }
 
-    /// Overrides the field that has the given name in JSON.
+    /// Overrides the field whose JSON name is `name`.
     ///
     /// # Errors
     ///
-    /// `usage` if there is no such field or it has another type.
+    /// `usage` if there is no such field, or if the field has a different type.
     fn with_field(self, name: &str, value: impl Serialize) -> Result<Self, Failure> {
         let mut fields = uri::fields(&self);
         let value = serde_json::to_value(value).map_err(uri::invalid_body)?;
@@ -95,7 +95,8 @@ pub mod kind {
     pub enum Stream {}
 }
 
-/// An operation on endpoints, applied to all of them by [`visit_endpoints`](crate::visit_endpoints).
+/// An operation on endpoints, applied to all of them by
+/// [`visit_endpoints`](crate::visit_endpoints).
 pub trait Visit<E: Endpoint> {
     fn visit(&mut self);
 }
@@ -130,7 +131,8 @@ pub struct Route {
     pub idempotent: bool,
     /// Whether `If-Match` is supported. It overrides the field `expect`.
     pub conditional: bool,
-    /// Whether the client controls the duration. Such requests get only half of a socket's slots.
+    /// Whether the client controls how long the request takes. Such requests may occupy only half
+    /// of a socket's slots.
     pub long: bool,
 }
 
@@ -229,7 +231,8 @@ macro_rules! endpoints {
             })?
         })+)+
 
-        /// Calls `visitor` once for each endpoint. Does not compile if the visitor lacks one.
+        /// Calls `visitor` once for each endpoint. Fails to compile unless the visitor supports
+        /// every endpoint.
         pub fn visit_endpoints<V>(visitor: &mut V)
         where
             $($(V: $crate::endpoint::Visit<$request>,)+)+

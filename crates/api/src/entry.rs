@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Text inserted between a disputed member's slug and the first digits of its id.
+/// Separator between a disputed member's slug and the first digits of its id.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A publisher: an identity with a catalog.
@@ -156,13 +156,14 @@ pub struct Entry {
     /// Kind-specific state or stage, if the kind has one.
     pub state: Option<String>,
     pub freshness: Freshness,
-    /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
+    /// Date of the publisher's last head, if that head is older than 30 days. Otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Whether the publisher recalled the entry, meaning that it should no longer be used.
     #[serde(default)]
     pub recalled: bool,
-    /// Origin of a mirrored entry, which is not signed by its maker; otherwise `null`.
+    /// Origin of the entry if it is mirrored, otherwise `null`. A mirrored entry is not signed by
+    /// its maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
     /// Time of the last signed change.
@@ -213,7 +214,8 @@ pub struct Mirror {
     pub as_of: Option<Day>,
     /// Whether the directory no longer lists the software. Searches then leave the entry out.
     pub delisted: bool,
-    /// Reference of a member's entry for the same repository, which replaces this one in searches.
+    /// Reference of a member's entry for the same repository. Searches show the member's entry
+    /// instead of the mirrored one.
     pub superseded_by: Option<String>,
 }
 

@@ -51,7 +51,8 @@ use Values::{Codes, Families, Kinds, Laender, Open, Terms};
 /// The value of the facet `kind` for all kinds that this version does not know.
 pub const OTHER_KINDS: &str = "other";
 
-/// All facets: those that the index derives for any kind, then those that the schemas declare.
+/// All facets. The facets that the index derives for every kind come first, followed by those
+/// declared in the schemas.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
         ("kind", Kinds),
@@ -80,7 +81,8 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     facets
 });
 
-/// Adds a facet. If kinds share a facet but not its vocabulary, the facet accepts all their terms.
+/// Adds a facet. If several kinds use the same facet with different vocabularies, the facet accepts
+/// the terms of all of them.
 fn add(facets: &mut Vec<Facet>, name: &'static str, values: FacetValues) {
     if let Some(known) = facets.iter_mut().find(|facet| facet.name == name) {
         if let (Terms(vocabularies), FacetValues::Terms(terms)) = (&mut known.values, values)

@@ -81,10 +81,11 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the same AGS, which is either the local publisher's or that of a publisher
-    /// it vouches for.
+    /// Two members claim the same AGS. Reported if it is the AGS of the local publisher, or of a
+    /// publisher that the local publisher vouches for.
     Disputed "disputed" Warning;
-    /// Statements or entries of members are ignored because they require a newer version.
+    /// Some statements or entries from members are ignored because they require a newer version of
+    /// the program.
     UpgradeNeeded "upgrade_needed" Warning;
     /// Trustees have signed two competing versions of the charter.
     CharterRival "charter_rival" Warning;
@@ -92,13 +93,14 @@ checks! {
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that their publisher has not republished since its key recovery.
+    /// This county uses files whose publisher has recovered its key and has not republished them
+    /// since.
     FilesUnconfirmed "files_unconfirmed" Warning;
     /// Files of local or adopted assets have fewer than three confirmed copies.
     FewCopies "few_copies" Warning;
     /// An adopted entry is losing support, and the notice is unread.
     SupportEnding "support_ending" Warning;
-    /// Local entries have been neither changed nor confirmed for a year.
+    /// Some local entries have gone a year without a change or confirmation.
     EntriesOld "entries_old" Warning;
 }
 

@@ -83,7 +83,8 @@ fn document(methods: &[Method]) -> Value {
 struct Builder<'a> {
     methods: &'a [Method],
     paths: BTreeMap<String, Map<String, Value>>,
-    /// Separate from `responses`, because a field with a default is optional only when it is read.
+    /// Requests need their own generator, because a field with a default is optional only during
+    /// deserialisation.
     requests: SchemaGenerator,
     responses: SchemaGenerator,
 }
@@ -184,7 +185,7 @@ fn query_parameters(request: &Value) -> impl Iterator<Item = Value> {
         let mut required = request["required"].as_array().into_iter().flatten();
         let required = required.any(|field| field == name);
         let mut schema = schema.clone();
-        // A query string has no null: the parameter is absent instead.
+        // A query string cannot express null. The parameter is omitted instead.
         if let Some([only, _null]) = schema["type"].as_array().map(Vec::as_slice) {
             schema["type"] = only.clone();
         }
@@ -288,7 +289,8 @@ fn limit_integer(schema: &mut Schema) {
     }
 }
 
-/// Removes rustdoc's link syntax, and empty defaults, which only mean that a field is absent.
+/// Removes rustdoc's link syntax. Also removes empty defaults, since they only mean that a field is
+/// absent.
 fn tidy(schema: &mut Schema) {
     if let Some(Value::String(text)) = schema.get_mut("description") {
         *text = text.replace("[`", "`").replace("`]", "`");

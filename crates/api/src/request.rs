@@ -38,8 +38,8 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml: the imported original if it is still current, or else
-        /// one generated from the entry.
+        /// Returns an asset's publiccode.yml. This is the imported original if that is still
+        /// current. Otherwise the file is generated from the entry.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
@@ -99,7 +99,7 @@ endpoints! {
         /// Vouches for a publisher.
         VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
-        /// Clears the alarm about own heads that were signed on another machine.
+        /// Clears the alarm that is raised when another machine signs a head for this county.
         AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),
             check: |request| unless_dry_run(request.dry_run, &["status"]);
         /// Sets the local policy for a publisher.
@@ -485,8 +485,8 @@ pub struct PublishRequest {
     pub expect: Option<ExpectedHead>,
     /// Waits until this many peers have the new head.
     ///
-    /// With 0, waits briefly for one peer, provided that any is connected. If absent, the
-    /// response's `held_by` is empty.
+    /// If 0 and any peer is connected, waits briefly for one peer. If absent, the response's
+    /// `held_by` is empty.
     pub wait: Option<u64>,
     /// Digest of the changes that the operator confirmed. If the actual changes differ, nothing is
     /// signed.
@@ -505,15 +505,15 @@ pub struct DraftText {
     pub slug: String,
     /// Content of the file, in TOML.
     pub text: String,
-    /// Whether the draft is unmodified since it was last published. Unless it is listed in `slugs`,
-    /// such a draft does not undo a later `adopt` or `withdraw`.
+    /// Whether the draft is unmodified since it was last published. Such a draft overrides a later
+    /// `adopt` or `withdraw` only if it is listed in `slugs`.
     #[serde(default)]
     pub published: bool,
     /// Digest of the entry that was last published from this draft, if known.
     ///
-    /// If the entry has since been changed from elsewhere, a modified draft overwrites it only when
-    /// listed in `slugs`. An empty string means that the draft was never published, in which case
-    /// it replaces no entry.
+    /// If the entry has since been changed from elsewhere, a modified draft overwrites the entry
+    /// only if the draft is listed in `slugs`. An empty string means that the draft was never
+    /// published. Such a draft replaces no entry.
     #[serde(default)]
     pub entry: Option<String>,
 }
@@ -713,8 +713,8 @@ pub struct DraftImportRequest {
     pub name: String,
     /// Content of the file.
     pub bytes: Vec<u8>,
-    /// Whether to also import the logo and screenshots that the file refers to, relative to its
-    /// location.
+    /// Whether to also import the logo and screenshots that the file refers to. Their paths are
+    /// relative to the file.
     pub with_images: bool,
     pub dry_run: bool,
 }

@@ -34,7 +34,8 @@ pub fn is_blank(text: &str) -> bool {
     !text.contains(|character: char| is_safe(character) && !character.is_whitespace())
 }
 
-/// Escapes the characters that [`block`] would remove as `\uXXXX`, without changing the JSON value.
+/// Writes a `\uXXXX` escape for each character that [`block`] would remove. The JSON value stays
+/// the same.
 ///
 /// JSON is pure ASCII outside of strings, so only string contents are affected.
 #[must_use]
@@ -91,8 +92,8 @@ fn is_safe(character: char) -> bool {
     is_space || matches!(character, '"' | '\'' | '\\') || is_printable(character)
 }
 
-/// Relies on `escape_debug` escaping exactly the characters without a glyph: control, format,
-/// separator, private-use and unassigned characters.
+/// Relies on the fact that `escape_debug` escapes exactly the characters that have no glyph:
+/// control, format, separator, private-use and unassigned characters.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }
@@ -152,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn only_block_keeps_line_breaks() {
+    fn block_keeps_line_breaks_but_line_does_not() {
         assert_eq!(line("eins\nzwei"), "eins zwei");
         assert_eq!(block("eins\nzwei\r\n"), "eins\nzwei\n");
     }

@@ -79,8 +79,8 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
     }
 }
 
-/// Appends the fields that differ from `defaults`. A node of an earlier version therefore accepts
-/// the request unless it uses a newer field.
+/// Appends the fields that differ from `defaults`. Since defaults are omitted, an older node
+/// accepts any request that does not set a newer field.
 pub(crate) fn with_query(mut uri: String, fields: Fields, defaults: &Fields) -> String {
     let mut separator = '?';
     for (name, value) in fields {
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn own_county_is_self() {
+    fn own_county_is_written_as_self() {
         let path = parameters(&[("county", "self"), ("slug", "kuubu")]);
         let request = ShowRequest::from_uri(&path, "ref=other").unwrap();
         assert_eq!(request.reference, "kuubu");
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn path_overrides_body() {
+    fn path_parameters_override_the_body() {
         let request = ReadRequest::from_json(&parameters(&[("id", "7")]), br#"{"id":"all"}"#);
         assert_eq!(request.unwrap().id, "7");
     }
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn field_type_decides_parsing() {
+    fn value_is_parsed_according_to_field_type() {
         let request = CatalogueRequest::from_uri(&[], "after=rufbus").unwrap();
         assert_eq!(request.after.as_deref(), Some("rufbus"));
     }

@@ -1,4 +1,4 @@
-//! `acknowledge`: clears the alarm raised by heads signed with our key on another machine.
+//! `acknowledge`: clears the alarm that is raised when another machine signs a head with our key.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResponse, Source};

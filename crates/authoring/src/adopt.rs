@@ -336,8 +336,9 @@ fn select_version(
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
             let recalled = reason == RECALL;
-            // An existing adoption can still be ended or confirmed. Newly adopting a recalled entry
-            // requires `despite_recall` and uses the newest version that other adopters signed.
+            // An existing adoption can still be ended or confirmed. A new adoption of a recalled
+            // entry requires `despite_recall`. It uses the newest version that other adopters
+            // signed.
             let others = || {
                 (recalled && options.despite_recall)
                     .then(|| {
@@ -460,8 +461,8 @@ fn select_version(
 ///
 /// # Errors
 ///
-/// Returns the pin's text if it cannot be a version name. That is the case if the entry has no
-/// version, or if the pin is a number outside `seqs` while `offered` is not numeric.
+/// Returns the pin's text if the pin cannot be a version name. This happens in two cases: the entry
+/// has no version, or `offered` is not numeric and the pin is a number outside `seqs`.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,

@@ -94,7 +94,7 @@ impl AdoptOptions {
 }
 
 /// Rejects a note that contains a personal name or a phone number. In a draft, such data only
-/// causes a warning, but a note is signed without review.
+/// causes a warning. Notes are checked more strictly because they are signed without review.
 fn reject_personal_data(note: &str) -> Result<(), Failure> {
     let number = || {
         let first = person::find_phone_numbers(note).into_iter().next()?;
@@ -223,7 +223,8 @@ fn set_stage(
     {
         dates.remove(later);
     }
-    // Clamp future dates, so that a clock that once ran fast does not block later changes.
+    // Clamp future dates. Otherwise a date written while the clock was ahead would block later
+    // changes.
     for reached in STAGE.values() {
         if dates.text(reached) > Some(today.to_string().as_str()) {
             dates.insert(reached, Tree::from(today.to_string()));
@@ -242,8 +243,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage of `before`, but only if setting `after` back to that stage would restore
-/// `before` exactly, including dates and costs.
+/// Returns the stage of `before` if the change can be undone just by going back to that stage.
+/// Going back must restore `before` exactly, including dates and costs.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();

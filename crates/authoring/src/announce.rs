@@ -20,8 +20,8 @@ pub trait Announce: Clone + Send + Sync + 'static {
     /// Returns the publishers whose connected nodes are known to have this head or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
 
-    /// Returns the number of other publishers that have the files of one of our assets, identified
-    /// by its manifest digest.
+    /// Returns how many other publishers have the files of one of our assets. The asset is
+    /// identified by its manifest digest.
     fn files_held_by(&self, manifest: &Digest) -> u64;
 
     /// Whether any peer is connected.

@@ -110,8 +110,8 @@ impl DraftContext {
     }
 
     /// Looks for `pin` among the older versions that our published entries already refer to. This
-    /// way, the draft of an adoption or evaluation can be republished after the entry it is about
-    /// has changed.
+    /// allows an adoption or evaluation to be republished from its draft after its subject has
+    /// changed.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,
@@ -246,8 +246,8 @@ impl Context for DraftContext {
     }
 }
 
-/// Whether `pin` matches the entry's version name, or the sequence number of a head that contains
-/// this revision.
+/// Whether `pin` selects this revision of the entry. It must be either the entry's version name or
+/// the sequence number of a head that contains the revision.
 fn matches_pin(entry: &Entry, rev: u64, newest: u64, pin: &Pin) -> bool {
     entry.content_version() == Some(pin.version())
         || pin.seq().is_some_and(|seq| (rev..=newest).contains(&seq))

@@ -91,7 +91,8 @@ fn plan(
         outcome: Outcome::default(),
     };
     let mut pending = copier.select(named)?;
-    // Copy in dependency order, because a reference pins the digest of its target's new copy.
+    // Copy in dependency order. A reference pins the digest of its target, so the target must be
+    // copied first.
     while !pending.is_empty() {
         let is_ready = |(_, entry): &(EntryRef, Entry)| {
             let mut targets = references(entry.root()).into_iter();
@@ -194,7 +195,7 @@ struct Copier<'a> {
     today: String,
     /// Sequence number of the head that will be signed.
     seq: u64,
-    /// Maps each old slug to references to the old entry and to our copy.
+    /// Maps each old slug to two references: the old entry and our copy.
     copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
     change_set: ChangeSet,
     outcome: Outcome,
@@ -302,9 +303,9 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Chooses the slug for a copy: the old slug or, if that is taken, `OLDCOUNTY-SLUG`. Returns
-    /// `None` if the slug has a tombstone, because it may belong to a withdrawn copy that must not
-    /// be revived.
+    /// Chooses the slug for a copy. This is the old slug, or `OLDCOUNTY-SLUG` if the old slug is
+    /// taken. Returns `None` if the slug has a tombstone. The tombstone may belong to a withdrawn
+    /// copy, which must not be revived.
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {

@@ -149,7 +149,8 @@ impl<N: Announce> Authoring<N> {
             .any(|change| matches!(change, Change::Withdraw { reason, .. } if reason == RECALL));
         let slugs = order.changes.iter().map(Change::slug).cloned().collect();
         let (storage, network) = (self.storage.clone(), self.network.clone());
-        // A client that disconnects cancels this future; a stored head must still be announced.
+        // This future is cancelled if the client disconnects. Use a separate task, because a stored
+        // head must still be announced.
         let signing = tokio::spawn(async move {
             let signed = storage.publish(order).await?;
             network.announce(&signed);

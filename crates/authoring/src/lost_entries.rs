@@ -1,4 +1,5 @@
-//! Saves entries that lost a merge as drafts in `conflicts/`, which `publish` ignores.
+//! Saves entries that lost a merge. They are written as drafts to `conflicts/`, a folder that
+//! `publish` ignores.
 
 use std::path::Path;
 use std::sync::Arc;

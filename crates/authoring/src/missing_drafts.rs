@@ -1,4 +1,4 @@
-//! Writes drafts for entries that `recover` or `publish --from` published without one.
+//! Writes the missing drafts for entries that were published by `recover` or `publish --from`.
 
 use std::path::Path;
 
@@ -15,7 +15,7 @@ use super::drafts::schema_files;
 use super::lost_entries::to_draft;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, replace};
 
-/// Writes a draft for each entry that lacks one, if its kind is written as a draft.
+/// Writes a draft for each entry that has none. Entry kinds that do not use drafts are skipped.
 ///
 /// The drafts are recorded as unedited, so `publish` skips them even if their files are missing.
 pub fn write_missing_drafts(

@@ -65,8 +65,8 @@ fn node_entry_changes(sources: &PlanSources, view: &View) -> Result<ChangeSet, F
                 .reader
                 .leaf(&view.own(), &slug)
                 .map_err(read_failure)?;
-            // Tombstones below the purge floor are gone, so after a purge assume that the entry was
-            // withdrawn.
+            // A purge removes the tombstones below the purge floor. If a purge has happened, assume
+            // that the entry was withdrawn.
             let was_withdrawn = leaf
                 .as_ref()
                 .is_some_and(|leaf| Leaf::entry(leaf).is_none())

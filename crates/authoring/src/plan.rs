@@ -1,5 +1,5 @@
-//! Computes the changes that publishing drafts would make. All drafts are validated before anything
-//! is signed.
+//! Computes how publishing the drafts would change the catalog. All drafts are validated before
+//! anything is signed.
 
 use std::collections::BTreeMap;
 

@@ -23,7 +23,8 @@ pub const WITHDRAWN: &str = "draft_withdrawn";
 pub const OVERTAKEN: &str = "draft_overtaken";
 /// Problem code for an edited draft that is based on an outdated version of its entry.
 pub const BEHIND: &str = "draft_behind";
-/// Warning code for an explicitly named draft that replaces a version published from elsewhere.
+/// Warning code for an explicitly named draft that overwrites a version that was published from
+/// elsewhere.
 pub const REPLACES: &str = "draft_replaces";
 /// Warning code for an explicitly named draft whose entry was withdrawn for `recall`, `legal` or
 /// `personal-data`.

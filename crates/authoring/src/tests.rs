@@ -465,7 +465,7 @@ fn problem_codes(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn publish_all_does_not_undo_adopt() {
+async fn publishing_all_drafts_does_not_undo_an_adoption() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -679,7 +679,7 @@ async fn hashes_and_lists_asset_files() {
 }
 
 #[tokio::test]
-async fn restored_files_do_not_revert_entry() {
+async fn restoring_files_does_not_revert_the_entry() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
     let draft = fs::read_to_string(content.join("kuubu.toml")).unwrap();
@@ -793,7 +793,7 @@ async fn signs_only_confirmed_plan() {
 }
 
 #[tokio::test]
-async fn count_follows_adoption_lifecycle() {
+async fn adopter_count_follows_the_adoption_stages() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -975,7 +975,7 @@ async fn shutdown_flushes_index() {
 }
 
 #[tokio::test]
-async fn own_entry_indexed_despite_backlog() {
+async fn own_entry_is_indexed_even_when_index_has_a_backlog() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1011,7 +1011,7 @@ async fn stores_concurrent_catalogs_independently() {
 }
 
 #[tokio::test]
-async fn rejects_catalog_not_matching_head() {
+async fn rejects_catalog_that_does_not_match_its_head() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let view = uelzen.authoring.sources.view();
@@ -1343,7 +1343,7 @@ async fn repeated_adopt_changes_only_given_fields() {
 }
 
 #[tokio::test]
-async fn adopted_version_pinned_until_update() {
+async fn adopted_version_stays_pinned_until_updated() {
     let [uelzen, luechow] = with_bus().await;
     let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     uelzen.write(
@@ -1467,7 +1467,7 @@ async fn single_amount_cannot_replace_itemised_costs() {
 }
 
 #[tokio::test]
-async fn recall_blocks_adoption_unless_overridden() {
+async fn recall_prevents_adoption_unless_overridden() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     recall(&uelzen, "buergerbus").await;
@@ -1517,7 +1517,7 @@ async fn recall_blocks_adoption_unless_overridden() {
 }
 
 #[tokio::test]
-async fn republishes_draft_about_superseded_version() {
+async fn draft_can_be_republished_after_its_subject_changes() {
     let [uelzen, luechow] = with_bus().await;
     let opinion = |text: &str| {
         format!(
@@ -1566,7 +1566,7 @@ async fn republishes_draft_about_superseded_version() {
 }
 
 #[tokio::test]
-async fn rural_type_change_reindexes_entries() {
+async fn entries_are_reindexed_when_rural_type_changes() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();

@@ -151,8 +151,8 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
     }
 }
 
-/// Resolves the identity to vouch for. Unlike other commands, this does not prefer a member over a
-/// new identity with the same AGS.
+/// Resolves the identity to vouch for. If a member and a new identity have the same AGS, other
+/// commands prefer the member, but `vouch` does not.
 fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
     let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
         let failure = naming_failure(county, error);
@@ -264,7 +264,7 @@ fn build_entry(
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Rejects a vouch that exceeds the limit or pushes another vouch over it.
+/// Rejects a vouch that exceeds the limit, or that would push another vouch over the limit.
 fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);

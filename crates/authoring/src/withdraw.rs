@@ -30,9 +30,9 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// `not_found`; `withdrawn` if the entry is already withdrawn, unless the new reason is a
-    /// different, permanent one; `usage` for an unknown reason; and the errors of
-    /// [`publish`](Self::publish).
+    /// `not_found`, `usage` for an unknown reason, and the errors of [`publish`](Self::publish). An
+    /// entry that is already withdrawn gives `withdrawn`, unless the request changes the reason to
+    /// a permanent one.
     pub async fn withdraw(
         &self,
         request: WithdrawRequest,
@@ -90,8 +90,8 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
-    /// Warns about live entries that the erasure does not affect: the predecessor's original, and
-    /// entries with the same slug published by other members with our AGS.
+    /// Warns about live entries that the erasure does not affect. These are the predecessor's
+    /// original, and any entry with the same slug from another member that has our AGS.
     fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
         let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
             return Ok(None);

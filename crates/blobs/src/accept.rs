@@ -32,8 +32,8 @@ pub enum InvalidManifest {
     /// The number of files differs from the signed entry.
     #[error("manifest lists {listed} files, but the entry declares {signed}")]
     Files { listed: u64, signed: u64 },
-    /// A size is inconsistent with its hash: one hash is listed with two sizes, or the size is zero
-    /// for non-empty content.
+    /// A size is inconsistent with its hash. Either the same hash is listed with two sizes, or
+    /// non-empty content is listed with size zero.
     #[error("{path}: size is inconsistent with the hash")]
     Size {
         /// Path of the file in the manifest.

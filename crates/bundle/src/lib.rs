@@ -1,4 +1,5 @@
-//! Bundles: snapshots of signed catalogs in one file, for a county's initial sync while offline.
+//! Bundles: snapshots of signed catalogs in one file. A county can use a bundle to do its initial
+//! sync offline.
 //!
 //! [`Writer`] stores the signed bytes unchanged, and [`Reader`] reads them one catalog at a time.
 //! Each catalog is verified through its publisher's identity, its head and its Merkle root, so the

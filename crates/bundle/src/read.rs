@@ -285,8 +285,8 @@ impl<R: Read> Reader<R> {
         self.state = State::BetweenCatalogs;
     }
 
-    /// Returns the next record, or `None` at the trailer, a record of type `stop` or the end of the
-    /// file.
+    /// Returns the next record. Returns `None` if that record is the trailer or has the type
+    /// `stop`, or if the file has ended.
     fn next_record_until(&mut self, stop: u64) -> Result<Option<Vec<u8>>, ReadError> {
         match self.next_record()? {
             Some(record)

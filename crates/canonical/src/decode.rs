@@ -26,8 +26,12 @@ pub enum DecodeError {
 
 /// Decodes a value from its unique deterministic encoding.
 ///
-/// Checks run cheapest first: the size against `limit`, the deterministic form and [`DEPTH_MAX`]
-/// (without allocating), the type, and finally that re-encoding gives the same bytes.
+/// The cheapest checks run first:
+///
+/// 1. The size does not exceed `limit`.
+/// 2. The form is deterministic and within [`DEPTH_MAX`]. This check does not allocate.
+/// 3. The input has the expected type.
+/// 4. Re-encoding gives the same bytes.
 ///
 /// # Errors
 ///
@@ -54,7 +58,8 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     }
 }
 
-/// A writer that compares its input with the remaining expected bytes. `None` after a mismatch.
+/// A writer that compares its input with the remaining expected bytes. The field becomes `None`
+/// after a mismatch.
 struct ComparingWriter<'a>(Option<&'a [u8]>);
 
 impl io::Write for ComparingWriter<'_> {
@@ -149,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_extracts_values_and_checks_form() {
+    fn fields_function_extracts_values_and_checks_form() {
         let map: BTreeMap<&str, &str> = BTreeMap::from([
             ("kind", "service"),
             ("slug", "kuubu"),

@@ -1,4 +1,5 @@
-//! Decodes formats that later versions may extend with map keys and trailing array elements.
+//! Decodes extensible formats. Later versions may add map keys and trailing array elements to such
+//! a format.
 
 use ciborium::Value;
 use ciborium_ll::{Header, simple};

@@ -311,7 +311,7 @@ mod tests {
         }
 
         #[test]
-        fn encoded_maps_round_trip(value in proptest::collection::btree_map(0_u64.., "[a-z]{0,30}", 0..20)) {
+        fn encoded_maps_survive_round_trip(value in proptest::collection::btree_map(0_u64.., "[a-z]{0,30}", 0..20)) {
             let bytes = crate::encode(&value);
             prop_assert_eq!(crate::decode::<std::collections::BTreeMap<u64, String>>(&bytes, 65_536), Ok(value));
         }

@@ -1,8 +1,9 @@
 //! Membership as a pure function of the charter, the local policy, inceptions and vouches.
 //!
-//! The members are the smallest set that contains the starting points and every publisher with
-//! enough vouches from members, excluding blocked publishers (docs/protocol.md, "Members"). The
-//! result depends on neither time nor earlier results, so nodes with the same input agree.
+//! The starting points are members, and so is every publisher that has enough vouches from members.
+//! A blocked publisher is never a member. The membership is the smallest set that satisfies these
+//! rules (docs/protocol.md, "Members"). The result does not depend on time or on earlier results,
+//! so nodes with the same input agree.
 //!
 //! A [`Register`] stores the input, which the caller must have verified. [`Register::admit`]
 //! computes the [`Admission`] from scratch.

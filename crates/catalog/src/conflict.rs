@@ -11,7 +11,7 @@ use serde_bytes::{ByteBuf, Bytes};
 
 use crate::{HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, parse_head, verify_head};
 
-/// Maximum size of an encoded conflict, including one of a later version.
+/// Maximum size of an encoded conflict. The limit also applies to later format versions.
 pub const CONFLICT_BYTES_MAX: usize = 2 * STATEMENT_BYTES_MAX + 1024;
 
 /// Two signed heads with the same position and different payloads. Encoded as CBOR `[head, head]`,

@@ -59,8 +59,8 @@ pub enum CatalogError {
     /// The delta contains an entry that none of its leaves references.
     #[error("received an entry that the catalog does not list")]
     UnlistedEntry,
-    /// A listed entry was neither sent nor is it stored. This is not misbehaviour, since the
-    /// sender's charter may block the entry.
+    /// A leaf references an entry that is not in the delta and not in the store. This is not
+    /// misbehaviour, since the sender's charter may block the entry.
     #[error("content of entry {0} is missing")]
     MissingEntry(Slug),
     /// An entry is malformed, or its slug or kind differs from its leaf.
@@ -268,8 +268,8 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
     }
 }
 
-/// Checks the entries of all unblocked leaves in `listed`, and returns the received ones by digest.
-/// Each is hashed once and not copied.
+/// Checks the entries of all unblocked leaves in `listed`. Returns the received entries, keyed by
+/// digest. Each entry is hashed once and is not copied.
 fn check_entries(
     listed: &[Leaf],
     received: Vec<Vec<u8>>,
@@ -336,7 +336,8 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
 }
 
 /// Checks the root first, and only then the catalog's size limits. After a fork, applying an honest
-/// delta to our catalog can give an arbitrary result, for which the sender must not be blamed.
+/// delta to our catalog can give an arbitrary result. If that result exceeds a limit, the sender
+/// must not be blamed.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
 
-/// Payload of a head. Commits to the catalog and to the other publishers' heads seen at signing
-/// time.
+/// Payload of a head. It commits to the catalog. It also commits to the heads of other publishers
+/// that the signer had seen when it signed.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Head {
     v: u64,
@@ -40,7 +40,7 @@ pub struct Head {
     /// The delegation to this head's signing key. Embedded so that any head can be verified with
     /// just the inception.
     pub delegation: Signed<Delegation>,
-    /// Tombstones up to this `rev` are purged, unless they are permanent.
+    /// Tombstones with a `rev` up to this value are purged, unless they are permanent.
     pub purge_floor: u64,
 }
 

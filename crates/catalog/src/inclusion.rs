@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn no_path_for_missing_leaf() {
+    fn missing_leaf_has_no_path() {
         assert_eq!(InclusionPath::for_leaf(&vectors(), 8), None);
         assert_eq!(InclusionPath::for_leaf::<Vec<u8>>(&[], 0), None);
     }

@@ -23,18 +23,19 @@ const UNKNOWN_ELEMENTS_MAX: usize = 4;
 /// Maximum length of a kind or reason, in bytes.
 const NAME_BYTES_MAX: usize = 32;
 
-/// Withdrawal reasons whose tombstones are never purged and win every merge.
+/// Withdrawal reasons that make a tombstone permanent. Such a tombstone is never purged and wins
+/// every merge.
 const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
 /// Withdrawal reasons that erase every version of the entry.
 const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
 
-/// Withdrawal reason of the tombstone that replaces a blocked entry when the catalog is read.
+/// When a catalog is read, each blocked entry is replaced by a tombstone with this reason.
 pub const BLOCKED_REASON: &str = "blocked";
 
-/// A catalog leaf, encoded as CBOR `[slug, kind, rev, digest, length]`, or `[slug, kind, rev,
-/// reason]` for a tombstone. Later versions may append elements, which are preserved because the
-/// root covers them.
+/// A catalog leaf. A live entry is encoded as CBOR `[slug, kind, rev, digest, length]`, and a
+/// tombstone as `[slug, kind, rev, reason]`. Later versions may append elements, which are
+/// preserved because the root covers them.
 ///
 /// Clones share the data and its cached hash, so an update only hashes the leaves that changed.
 #[derive(Clone)]

@@ -113,7 +113,7 @@ impl LeafTree {
     }
 
     /// Applies the sorted `changed` leaves and purges tombstones up to `purge_floor`. Adding or
-    /// removing a leaf shifts all later ones, so their blocks are rebuilt.
+    /// removing a leaf shifts all later leaves, so the blocks after it are rebuilt.
     pub(crate) fn merge<'a>(
         &self,
         changed: impl Iterator<Item = &'a Leaf>,

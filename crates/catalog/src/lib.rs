@@ -57,7 +57,8 @@ pub use witness::{HeadRelation, VerifiedWitness, WITNESS_BYTES_MAX, Witness, Wit
 
 /// Maximum number of live entries in a catalog.
 pub const ENTRIES_MAX: usize = 10_000;
-/// Maximum total size of a catalog's entries: 1,000 of maximum size, or 10,000 of typical size.
+/// Maximum total size of a catalog's entries. Enough for 1,000 entries of maximum size, or 10,000
+/// entries of typical size.
 pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
 /// Maximum number of leaves in a catalog, including tombstones.
 pub const LEAVES_MAX: usize = 20_000;

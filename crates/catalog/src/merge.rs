@@ -55,13 +55,13 @@ fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
     (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
-/// Whether the higher-ranked catalog `winner` may have forked from `loser` and therefore lacks one
-/// of the changes in `loser`. Leaves must be sorted by slug.
+/// Whether the higher-ranked catalog `winner` may have forked from `loser`. In that case `winner`
+/// lacks one of the changes in `loser`. Leaves must be sorted by slug.
 ///
-/// The intermediate heads are not needed: a descendant contains each leaf of its ancestor, either
-/// unchanged or in a later revision. However, a fork can change a leaf too, so a changed leaf
-/// counts as inherited only if the remaining leaves also suggest that `winner` descends from
-/// `loser`.
+/// The intermediate heads are not needed, because a descendant contains each leaf of its ancestor,
+/// either unchanged or in a later revision. However, a fork can change a leaf too. A changed leaf
+/// therefore counts as inherited only if the remaining leaves also suggest that `winner` descends
+/// from `loser`.
 ///
 /// Returns `true` if in doubt. After such a false positive, the publisher's node recognises `loser`
 /// as one of its own heads.

@@ -1,9 +1,11 @@
 //! Proof files: one catalog entry with everything needed to verify it offline.
 //!
-//! A proof shows that the catalog of a signed head does or does not contain a slug, and which other
-//! counties have seen that head. It does not show that the head is the newest, that its signing key
-//! was never replaced or stolen, or that the publisher is the county it claims to be. Users verify
-//! that last claim by comparing check digits.
+//! A proof shows whether the catalog of a signed head contains a slug. It also shows which other
+//! counties have seen that head.
+//!
+//! A proof has three limitations. A newer head may exist. The signing key may have been replaced or
+//! stolen. The publisher may not be the county that it claims to be. Users rule out the last case
+//! by comparing check digits.
 
 mod file;
 mod report;
@@ -32,7 +34,8 @@ pub struct ProofInput<'a> {
     pub slug: &'a Slug,
     /// The encoded entry, if it is live.
     pub entry: Option<&'a [u8]>,
-    /// Witnesses with their identities. Those unrelated to the head are ignored.
+    /// Witnesses, each with its author's identity. Witnesses that are unrelated to the head are
+    /// ignored.
     pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }
 
@@ -98,8 +101,8 @@ pub enum ProofError {
 }
 
 impl Proof {
-    /// Builds a proof file. If there are too many witnesses, contradicting ones are preferred, then
-    /// the earliest.
+    /// Builds a proof file. If there are too many witnesses, those that contradict the head are
+    /// selected first. The earliest witnesses fill the remaining slots.
     ///
     /// # Errors
     ///

@@ -126,8 +126,8 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Creates the successor of `winner`, the higher of two merged heads, with the merged leaves.
-    /// `entries` are the entries received with the other catalog.
+    /// Creates a revision that contains the merged leaves. It follows `winner`, which is the higher
+    /// of the two merged heads. `entries` are the entries that arrived with the other catalog.
     ///
     /// # Errors
     ///
@@ -180,7 +180,7 @@ impl Revision {
         })
     }
 
-    /// Sets the blocked slugs, whose entries are neither required nor kept.
+    /// Sets the blocked slugs. Their entries are not required, and are discarded if present.
     #[must_use]
     pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }

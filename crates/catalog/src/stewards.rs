@@ -44,8 +44,9 @@ pub struct Candidate {
 /// Domain separator for the rendezvous hash.
 const DOMAIN: &[u8] = b"kreisnetz/steward/1";
 
-/// Returns up to [`STEWARDS`] stewards for an asset, one per AGS and excluding its publisher. If
-/// none of them serves HTTPS, adds the best-ranked county that does.
+/// Returns up to [`STEWARDS`] stewards for an asset. Each has a different AGS, and the asset's
+/// publisher is excluded. If no steward serves HTTPS, the best-ranked county that serves HTTPS is
+/// added.
 ///
 /// `manifest` is the digest of the asset's manifest.
 pub fn stewards(
@@ -224,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn departure_moves_only_own_share() {
+    fn leaving_member_reassigns_only_its_own_share() {
         for number in 0..100 {
             let before = stewards(&asset(number), &member(0), equal_members(60));
             let after = stewards(
@@ -253,7 +254,8 @@ mod tests {
             let all = numbers(&stewards(&asset(number), &member(399), equal_members(400)));
             let chosen = numbers(&stewards(&asset(number), &member(399), candidates(20)));
             assert!(chosen.len() == STEWARDS && chosen.iter().all(|steward| *steward < 20));
-            // Reachable stewards chosen without this preference must still be chosen with it.
+            // If a reachable steward is chosen without this preference, it must also be chosen with
+            // the preference.
             let mut before = all.iter().filter(|steward| **steward < 20);
             assert!(before.all(|steward| chosen.contains(steward)));
             let few = numbers(&stewards(&asset(number), &member(0), candidates(3)));

@@ -23,7 +23,7 @@ pub struct Witness {
     path: InclusionPath,
 }
 
-/// A witness with a validly signed head and an item that is included in that head's frontier.
+/// A verified witness: the head's signature is valid, and the head's frontier includes the item.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct VerifiedWitness {
     head: Verified<Head>,
@@ -51,7 +51,7 @@ pub enum WitnessError {
     Path,
 }
 
-/// How the head that a witness saw relates to a given head.
+/// The relation between a witnessed head and a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
     /// The same head.
@@ -136,8 +136,9 @@ impl Witness {
 }
 
 impl VerifiedWitness {
-    /// Builds the witness for `subject` from a head and its frontier, sorted by publisher. Returns
-    /// `None` if the frontier does not match the head's `seen_root` or lacks `subject`.
+    /// Builds the witness for `subject` from a head and its frontier. The frontier must be sorted
+    /// by publisher. Returns `None` if the frontier does not match the head's `seen_root` or lacks
+    /// `subject`.
     #[must_use]
     pub fn from_frontier(
         head: Verified<Head>,

@@ -122,7 +122,7 @@ impl Client {
     }
 }
 
-/// A response type of the endpoint table that is read into memory.
+/// A response type from the endpoint table. The entire response is read into memory.
 pub trait FromBody: Sized {
     /// # Errors
     ///
@@ -190,8 +190,8 @@ async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
     }
 }
 
-/// Returns `outcome_unknown` if a write request got no response. `check_command` is the command that shows
-/// whether the write took effect.
+/// Returns `outcome_unknown` if a write request got no response. `check_command` is the command
+/// that shows whether the write took effect.
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,

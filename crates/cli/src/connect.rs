@@ -108,7 +108,7 @@ pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> 
     StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
 }
 
-/// Marks the signatures of a proof whose key the node knows to be replaced.
+/// Marks each signature in a proof as superseded if the node knows that its key has been replaced.
 pub(super) async fn mark_superseded(
     shown: &mut ProofContents,
     backend: &Backend,

@@ -23,8 +23,8 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
     lines.join("\n")
 }
 
-/// Returns the number of terminal rows that `text` occupies. Lines that [`lines`] does not wrap
-/// count as several rows if the terminal has to wrap them.
+/// Returns the number of terminal rows that `text` occupies. If [`lines`] leaves a line too long,
+/// the terminal wraps that line, so it counts as several rows.
 pub(crate) fn rows(text: &str, width: usize) -> usize {
     lines(text, width)
         .lines()

@@ -71,8 +71,8 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// Records whether the alternate screen shows a secret. If so, Ctrl-C clears and leaves that
-/// screen.
+/// Records whether the alternate screen shows a secret. If it does, Ctrl-C clears the alternate
+/// screen and switches back to the normal one.
 pub(crate) fn set_secret_visible(visible: bool) {
     SECRET_VISIBLE.store(visible, Ordering::SeqCst);
 }

@@ -53,7 +53,7 @@ impl Invocation<'_, '_> {
         home.become_owner(&[])
     }
 
-    /// Loads the settings with `load`, and the home's county list.
+    /// Loads the settings using `load`. Also loads the home's county list.
     pub(crate) fn load_with(
         &self,
         load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
@@ -124,7 +124,7 @@ pub(crate) fn try_drop_root(process: &Process<'_>) {
     let _ = Home::new(sources.location.home).become_owner(&[]);
 }
 
-/// Replaces the embedded county list with the one in the home, if any, so that a change of county
+/// Replaces the embedded county list if the home has its own list. This way, a change of county
 /// boundaries does not require a new release.
 fn load_counties(home: &Home) -> Result<(), Failure> {
     if home.is_used_by_root() {

@@ -57,7 +57,8 @@ pub(super) struct Output<'a> {
 }
 
 impl<'a> Output<'a> {
-    /// Creates an output for use before the flags and settings are parsed, or if they are invalid.
+    /// Creates a fallback output. It is used until the flags and settings have been parsed, and if
+    /// they are invalid.
     pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
         let accessible = process
             .env_var("ACCESSIBLE")

@@ -88,8 +88,8 @@ impl Progress {
     ///
     /// # Errors
     ///
-    /// The error from `work`, `timeout` if `counter` stalls for longer than `stall_timeout`, or an
-    /// output error.
+    /// Returns any error from `work` or from writing the output. Returns `timeout` if `counter`
+    /// stalls for longer than `stall_timeout`.
     pub(super) async fn track<T>(
         mut self,
         work: impl Future<Output = Result<T, Failure>>,

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// Lifetime of remembered rows, in seconds.
 const TTL_SECS: i64 = 600;
-/// Read limit for the rows file, which has up to `ROWS_MAX` rows.
+/// Maximum size of the file of remembered rows. The file has up to `ROWS_MAX` rows.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of rows in a list.
 const ROWS_MAX: usize = 1000;

@@ -1,6 +1,6 @@
 //! Shows and reads recovery keys on the alternate screen of `/dev/tty`.
 //!
-//! This keeps them out of the standard streams, which may be logged, and out of the scrollback.
+//! This keeps the keys out of the scrollback, and out of the standard streams, which may be logged.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
@@ -19,8 +19,8 @@ use crate::interrupt;
 use crate::prompts::ATTEMPTS_MAX;
 use crate::session::Session;
 
-/// Time after showing the sheet during which input is discarded, so that pressing Enter twice does
-/// not dismiss it.
+/// How long input is discarded after the sheet appears. Prevents a double press of Enter from
+/// dismissing the sheet.
 const INPUT_DISCARD_DELAY: Duration = Duration::from_millis(500);
 
 pub(crate) struct SecretScreen {

@@ -61,8 +61,8 @@ pub fn escape_non_latin(name: &str) -> String {
 
 /// Returns the lowercase skeleton of `name`, keeping only letters and digits.
 fn folded_skeleton(name: &str) -> String {
-    // Two passes, because the skeleton of a lowercase letter can be an uppercase letter, whose
-    // lowercase form has a different skeleton.
+    // Two passes are needed. The skeleton of a lowercase letter can be an uppercase letter, and
+    // lowercasing that letter can change the skeleton again.
     let once: String = skeleton(&name.to_lowercase()).collect();
     let twice: String = skeleton(&once.to_lowercase()).collect();
     twice.nfd().filter(|c| c.is_alphanumeric()).collect()

@@ -595,7 +595,7 @@ mod tests {
     }
 
     #[test]
-    fn typo_suggestions_and_prefix_lookup() {
+    fn suggests_corrections_and_finds_by_prefix() {
         assert_eq!(
             find("uelsen"),
             Err(CountyError::NotFound {

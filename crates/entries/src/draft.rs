@@ -179,8 +179,9 @@ impl Draft {
 
     /// Converts the draft into an entry.
     ///
-    /// Sets `modified` to today. If nothing else changed, returns the previous version instead. An
-    /// unpinned reference whose target has a newer version does not count as a change.
+    /// Sets `modified` to today. If nothing else changed, returns the previous version instead. The
+    /// entry does not count as changed just because the target of an unpinned reference has a newer
+    /// version.
     ///
     /// # Errors
     ///
@@ -363,7 +364,7 @@ fn set_envelope(
     today: Date,
 ) {
     let first = previous.and_then(Entry::issued);
-    // Clamp to today, so that a date written by a fast clock cannot block later changes.
+    // Clamp to today. Otherwise a date written while the clock was ahead would block later changes.
     let issued = first.map_or(today, |first| first.min(today));
     root.insert("v", Tree::Uint(schema::VERSION));
     root.insert("kind", Tree::from(kind.name()));

@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn roundtrip() {
+    fn reference_survives_encoding_and_parsing() {
         let reference = EntryRef::new(
             PublisherId::from_bytes([1; 32]),
             "kuubu".parse().unwrap(),

@@ -1,8 +1,8 @@
-//! Generates a JSON Schema (draft 7) for the drafts of each kind, for completion and checks in
-//! editors.
+//! Generates a JSON Schema (draft 7) for the drafts of each kind. Editors use it for completion and
+//! checks.
 //!
-//! The schema accepts every draft that `draft lint` accepts, but not the other way round: it does
-//! not cover references, files, personal data or most cross-field rules. Where JSON Schema cannot
+//! The schema accepts every draft that `draft lint` accepts, and some that it rejects. The schema
+//! does not cover references, files, personal data or most cross-field rules. If JSON Schema cannot
 //! express a rule exactly, the schema is more lenient.
 
 use std::collections::BTreeSet;
@@ -72,7 +72,7 @@ pub fn document(kind: Kind) -> Value {
 struct Rules {
     /// The draft is a mirror, which may use more languages.
     mirrored: bool,
-    /// The value may be incomplete: nothing in it is required or has a minimum length.
+    /// The value may be incomplete. Required fields and minimum lengths are not enforced inside it.
     partial: bool,
 }
 
@@ -192,7 +192,7 @@ impl Rules {
             "type": "string",
             "minLength": if self.partial { 0 } else { min },
             // `maxLength` counts code points, but our limits count the grapheme clusters of the
-            // trimmed text. Apply it only if both counts are equal.
+            // trimmed text. Apply `maxLength` only to text for which both counts are equal.
             "if": { "pattern": "^\\s|\\s$|\r|[^\t-\u{2ff}\u{2010}-\u{20bf}]" },
             "else": { "maxLength": max },
         })
@@ -273,7 +273,8 @@ fn term_pattern(shape: &Shape) -> String {
 
 /// Returns a regular expression for the strings that have the same slug as one of `words`.
 ///
-/// It also matches every string that is not ASCII, to avoid spelling out the transliterations.
+/// The expression also matches every non-ASCII string. This avoids having to spell out the
+/// transliterations.
 fn pattern<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     const SEPARATOR: &str = "[^A-Za-z0-9]";
     let slugs: BTreeSet<String> = words.into_iter().map(slugify).collect();

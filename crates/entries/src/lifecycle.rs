@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn service_transitions() {
+    fn service_allows_only_expected_transitions() {
         assert_exactly(
             &SERVICE,
             &[
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn asset_transitions() {
+    fn asset_allows_only_expected_transitions() {
         assert_exactly(
             &ASSET,
             &[
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn pilot_and_evaluation_transitions() {
+    fn pilot_and_evaluation_allow_only_expected_transitions() {
         assert_exactly(
             &PILOT,
             &[
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn strategy_training_and_actor_transitions() {
+    fn strategy_training_and_actor_allow_only_expected_transitions() {
         assert_exactly(
             &STRATEGY,
             &[
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn participation_and_programme_transitions() {
+    fn participation_and_programme_allow_only_expected_transitions() {
         assert_exactly(
             &PARTICIPATION,
             &[
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn support_transitions() {
+    fn support_kinds_allow_only_expected_transitions() {
         assert_exactly(
             &SUPPORT_OFFER,
             &[
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn adoption_transitions() {
+    fn adoption_allows_only_expected_transitions() {
         assert_exactly(
             &ADOPTION,
             &[

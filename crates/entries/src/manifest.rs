@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn roundtrip_sorts_by_path() {
+    fn manifest_is_sorted_by_path_and_round_trips() {
         let manifest = Manifest::new(vec![file("b", 2), file("a/x", 1), file("b", 2)]).unwrap();
         assert_eq!(
             manifest

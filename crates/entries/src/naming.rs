@@ -1,8 +1,8 @@
 //! Names and slugs of publishers.
 //!
-//! A county's name follows from its AGS. Municipalities and partners choose their own names, so
-//! these are shown in quotes after the publisher's class. Their slugs begin with the class and end
-//! with the AGS or the publisher id.
+//! A county's name follows from its AGS. Municipalities and partners choose their own names. Such a
+//! name is shown in quotes after the publisher's class. The slug of such a publisher begins with
+//! the class and ends with the AGS or the publisher id.
 //!
 //! Names and slugs do not depend on which other publishers a node knows.
 

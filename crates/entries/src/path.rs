@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ordinary_paths_pass() {
+    fn accepts_ordinary_paths() {
         for path in [
             "kuubu-2.1.0.tar.gz",
             "docs/Anleitung für Ämter.pdf",
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn lenient_parsing_normalises() {
+    fn lenient_parsing_normalises_the_path() {
         let parse = |path: &str| SafePath::parse_lenient(path).map(|path| path.as_str().to_owned());
         assert_eq!(
             parse("./bildschirm/menu\u{308}.png").as_deref(),

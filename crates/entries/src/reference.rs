@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn roundtrip() {
+    fn reference_survives_parsing_and_formatting() {
         for text in [
             "kuubu",
             "uelzen/kuubu",

@@ -169,7 +169,8 @@ pub struct Schema {
     pub adoptable: bool,
     /// Whether the entry is shown and compared by its adopters, costs and findings.
     pub solution: bool,
-    /// Whether the entry describes something that its publisher only lists and does not offer.
+    /// Whether the entry describes something that belongs to a third party. The publisher lists it
+    /// but does not offer it.
     pub third_party: bool,
     /// Whether the publisher is reminded of an entry that has not been confirmed for a year.
     pub can_go_stale: bool,
@@ -179,9 +180,11 @@ pub struct Schema {
     pub facets: &'static [Facet],
     /// Body fields in the short view of an entry, in display order.
     pub overview: &'static [&'static str],
-    /// Body fields that the list of all fields omits, because they have their own presentation.
+    /// Body fields that are omitted from the generic field list, because they have their own
+    /// presentation.
     pub shown_elsewhere: &'static [&'static str],
-    /// Body field that refers to files of an asset, which are exported along with the entry.
+    /// The body field that refers to files of an asset. Those files are exported along with the
+    /// entry.
     pub documents: Option<&'static str>,
 }
 
@@ -266,7 +269,7 @@ pub enum Origin {
     Draft,
     /// A command such as `adopt` creates the entry without a draft.
     Command,
-    /// The running node keeps the entry up to date and fills in what the draft omits.
+    /// The running node keeps the entry up to date, and fills in any fields missing from the draft.
     Node,
 }
 
@@ -316,7 +319,8 @@ impl<'a> ValidationContext<'a> {
         }
     }
 
-    /// Sets the five-digit AGS of all former counties that county entries declare as predecessors.
+    /// Sets the five-digit AGS of every former county that is declared as a predecessor in a county
+    /// entry.
     #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {

@@ -22,8 +22,8 @@ pub struct Profile {
     rural: Option<(String, String)>,
 }
 
-/// The components of the distance between two counties. Each is 0 if they are equal in that
-/// attribute.
+/// The components of the distance between two counties. A component is 0 if the counties are equal
+/// in that attribute.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Distance {
     /// `|ln(p₁/p₂)|`.
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn rural_type_needs_same_scheme() {
+    fn rural_types_are_compared_only_within_one_scheme() {
         let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()

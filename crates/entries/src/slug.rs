@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn from_name_truncates_cleanly() {
+    fn slug_from_long_name_is_truncated_cleanly() {
         let slug = |name: &str| Slug::from_name(name).map(|slug| slug.to_string());
         assert_eq!(slug("aitema|Rats RIS").as_deref(), Some("aitema-rats-ris"));
         assert_eq!(

@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn values_replace_placeholders() {
+    fn placeholders_are_replaced_by_given_values() {
         let text = Template::new(Kind::County)
             .with("ags", "\"03360\"")
             .with_text("title", "Kreis \"A\"")

@@ -386,7 +386,7 @@ mod tests {
     }
 
     #[test]
-    fn shortens_only_above_limit() {
+    fn shortens_only_text_that_exceeds_the_limit() {
         for unit in ["ä", "a\u{308}", "é"] {
             assert_eq!(shorten(&unit.repeat(10), 10), unit.repeat(10));
             assert_eq!(grapheme_count(&shorten(&unit.repeat(11), 10)), 10);

@@ -40,8 +40,8 @@ impl Tree {
         kreisnetz_canonical::decode(bytes, limit)
     }
 
-    /// Decodes a tree and drops the values that it cannot represent, which a later version may use.
-    /// Returns `None` if nothing is left.
+    /// Decodes a tree, dropping any values that a `Tree` cannot represent. A later version of the
+    /// format may use such values. Returns `None` if nothing is left.
     pub(crate) fn decode_lossy(bytes: &[u8], limit: usize) -> Result<Option<Self>, DecodeError> {
         kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
     }
@@ -451,7 +451,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn roundtrip(tree in trees()) {
+        fn tree_survives_encoding_and_decoding(tree in trees()) {
             let bytes = tree.encode();
             prop_assert_eq!(Tree::decode(&bytes, bytes.len()).unwrap(), tree);
             prop_assert!(Tree::decode(&bytes, bytes.len() - 1).is_err(), "limit is one byte too small");

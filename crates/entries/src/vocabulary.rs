@@ -59,8 +59,9 @@ impl Vocabulary {
 
     /// Looks up a term from user input.
     ///
-    /// Accepts the value, the German or English label, a synonym, or a comma-separated part that
-    /// occurs in only one label. Ignores case and treats `ae` as `ä`.
+    /// Accepts the value, the German or English label, or a synonym. If a label has comma-separated
+    /// parts, one part is enough, provided that no other label contains it. Ignores case and treats
+    /// `ae` as `ä`.
     #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);

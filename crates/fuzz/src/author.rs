@@ -1,4 +1,5 @@
-//! A stub context for resolving drafts, in which every reference resolves and every file exists.
+//! A stub context for resolving drafts. In this context, every reference resolves and every file
+//! exists.
 
 use std::collections::BTreeSet;
 

@@ -18,8 +18,8 @@ pub struct AtomicFile {
 }
 
 impl AtomicFile {
-    /// Creates an empty temporary file next to `target`, replacing any leftover from an interrupted
-    /// run.
+    /// Creates an empty temporary file next to `target`. Any file left over from an interrupted run
+    /// is replaced.
     ///
     /// An existing file is never reused, since it could be a symlink that redirects the write.
     pub fn create(target: &Path, mode: u32) -> Result<Self, Failure> {

@@ -84,7 +84,8 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
 pub enum Update {
     /// Appends versions approved by a majority of trustees. They may come from an untrusted source.
     Extend(Arc<Chain>),
-    /// Replaces the version with digest `held` with a charter chosen by the administrator.
+    /// Replaces the current charter with one that the administrator chose. `expected` is the digest
+    /// of the version to replace.
     Replace { expected: Digest, chain: Arc<Chain> },
 }
 

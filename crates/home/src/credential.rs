@@ -1,6 +1,7 @@
 //! Loads the signing key from a systemd credential (systemd.exec(5)) instead of `keys/signing.key`.
 //!
-//! Only the service can see the credential, so a marker file records its use for other commands.
+//! Only the service can see the credential. Other commands learn from a marker file that a
+//! credential is in use.
 
 use std::collections::BTreeMap;
 use std::fs;

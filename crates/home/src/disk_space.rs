@@ -1,8 +1,8 @@
 //! Reserves disk space for the county's own publications.
 //!
-//! The reserve is a preallocated file in the home. When the disk is full, it is released in small
-//! steps, so that whatever filled the disk cannot consume all of it at once. Other counties'
-//! catalogs are rejected well before that point.
+//! The reserve is a preallocated file in the home. When the disk is full, the reserve is released
+//! in small steps. This prevents the process that filled the disk from consuming the entire reserve
+//! at once. Other counties' catalogs are rejected well before the disk is full.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
@@ -16,11 +16,12 @@ use crate::{Home, SECRET_MODE};
 
 /// Percentage of the disk that must be free to accept other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Upper bound on the free space required by `OTHERS_FREE_PERCENT`. Asset files may fill the disk
-/// up to their own limit, and must not lock out the much smaller catalogs.
+/// Upper bound on the free space that `OTHERS_FREE_PERCENT` requires. Asset files may fill the disk
+/// up to their own limit. Without this bound, they could prevent the much smaller catalogs from
+/// being stored.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Free space required for a publication, and the step by which the reserve shrinks. A transaction
-/// and its index update each write a few hundred kilobytes.
+/// Free space required for a publication. The reserve also shrinks in steps of this size. A
+/// transaction and its index update each write a few hundred kilobytes.
 const RESERVE_STEP: u64 = 8 << 20;
 /// Minimum free space for starting a write. If the disk fills up during a transaction, the store
 /// must be reopened.
@@ -89,8 +90,8 @@ impl DiskSpace {
         true
     }
 
-    /// Resizes the reserve to `bytes`. It grows only if enough space remains for other counties'
-    /// catalogs.
+    /// Resizes the reserve to `bytes`. The reserve grows only if that leaves enough space for other
+    /// counties' catalogs.
     ///
     /// # Errors
     ///

@@ -1,9 +1,9 @@
 //! Failpoints that let crash-recovery tests kill the process during a write.
 //!
-//! Only builds with debug assertions read `KREISNETZ_TEST_KILL`, the path of a file containing a
-//! failpoint name and an action. `publication 250` sends SIGKILL 250 µs into the write,
-//! `publication wait` delays the write until the file changes, and `publication hang` blocks the
-//! thread forever.
+//! `KREISNETZ_TEST_KILL` is the path of a control file, which contains a failpoint name and an
+//! action. Only builds with debug assertions read this variable. `publication 250` sends SIGKILL
+//! 250 µs into the write, `publication wait` delays the write until the file changes, and
+//! `publication hang` blocks the thread forever.
 
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};

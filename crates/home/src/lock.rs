@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn second_writer_fails_until_release() {
+    fn second_writer_fails_until_lock_is_released() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let first = HomeLock::acquire(&home).unwrap();

@@ -1,4 +1,5 @@
-//! Keeps all files in a home owned by one user, so that the node can always read and replace them.
+//! Ensures that one user owns all files in a home, so that the node can always read and replace
+//! them.
 
 use std::ffi::OsString;
 use std::fs;
@@ -60,10 +61,11 @@ impl Home {
         }
     }
 
-    /// Assigns the system-wide home to the service user if it is missing or a freshly mounted disk.
+    /// Makes the service user the owner of the system-wide home, if that home does not exist yet or
+    /// is a freshly mounted disk.
     ///
-    /// Root would otherwise fill it with files that the service cannot read. Does nothing for other
-    /// homes or non-root callers.
+    /// Root would otherwise fill the home with files that the service cannot read. Does nothing for
+    /// other homes or non-root callers.
     ///
     /// # Errors
     ///
@@ -92,7 +94,8 @@ impl Home {
             return Ok(());
         };
         let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
-        // Ancestors must be traversable but writable only by root, so nobody can swap in a symlink.
+        // Parent directories must be traversable, and only root may be able to write to them.
+        // Otherwise another user could swap in a symlink.
         let is_root_only = |path: &Path| {
             fs::metadata(path)
                 .is_ok_and(|metadata| metadata.uid() == 0 && metadata.mode() & 0o023 == 0o001)
@@ -188,7 +191,7 @@ impl Home {
         };
         let mut program = Command::new(SELF_EXE);
         program.args(arguments).arg0("kreisnetz");
-        // `chown USER` leaves the home's group as root. Drop that group's privileges too.
+        // After `chown USER`, the home's group is still root. Drop that group's privileges too.
         let group = match uzers::get_user_by_uid(owner.user) {
             Some(user) if owner.group == 0 => user.primary_group_id(),
             _ => owner.group,

@@ -1,4 +1,5 @@
-//! Tracks temporary files and directories for cleanup on Ctrl-C, which does not run destructors.
+//! Tracks temporary files and directories, so that they can be removed on Ctrl-C. Destructors do
+//! not run in that case.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +7,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 static PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
-/// Marks a temporary file or folder for [`Scratch::remove_all`] until this is dropped.
+/// A guard that registers a temporary file or folder for [`Scratch::remove_all`]. Dropping the
+/// guard unregisters the path.
 #[must_use]
 pub struct Scratch(PathBuf);
 

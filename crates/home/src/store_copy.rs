@@ -100,7 +100,7 @@ impl StoreCopy {
 
 /// Deletes all copies of the store, since they may contain data that must be erased.
 ///
-/// This covers the pre-migration copy and damaged stores that `recover` set aside.
+/// This covers the pre-migration copy, and any damaged stores that were moved aside by `recover`.
 pub fn discard_all(home: &Home) -> Result<(), Failure> {
     let copy = StoreCopy::new(home);
     let failed = |error| io_failure(home.root(), &error);
@@ -114,7 +114,7 @@ pub fn discard_all(home: &Home) -> Result<(), Failure> {
         }
     }
     copy.discard()?;
-    // Leftovers of an interrupted rewrite occupy space that the next one needs.
+    // An interrupted rewrite may have left a file behind. The next rewrite needs that space.
     remove(&copy.store.with_added_extension("unfinished"))
 }
 

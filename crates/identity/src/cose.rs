@@ -60,8 +60,8 @@ pub enum CoseError {
     Payload(kreisnetz_canonical::DecodeError),
 }
 
-/// Maximum size of a statement from a later format version. Larger input is not recognised as such
-/// a statement.
+/// Maximum size of a statement from a later format version. Larger input is never treated as a
+/// later version.
 pub const STATEMENT_BYTES_MAX: usize = 64 * 1024;
 
 /// Reason why a statement from a later format version cannot be parsed. This is not the sender's
@@ -82,8 +82,9 @@ pub enum Unsupported {
     Size(usize),
 }
 
-/// Checks a statement's `v` field and signature algorithm before the statement is parsed. Malformed
-/// input, or input above `limit` bytes, is not an error here; the parser rejects it later.
+/// Checks a statement's `v` field and signature algorithm before the statement is parsed. Input
+/// that is malformed or larger than `limit` bytes passes this check, and the parser rejects it
+/// later.
 ///
 /// # Errors
 ///
@@ -262,8 +263,8 @@ pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     }
 }
 
-/// Verifies all Ed25519 signatures of a `COSE_Sign`. Calls `is_authorised` with the sorted keys
-/// first, to avoid spending time on superfluous signatures.
+/// Verifies all Ed25519 signatures of a `COSE_Sign`. First calls `is_authorised` with the sorted
+/// keys, so that no time is spent on superfluous signatures.
 pub(crate) fn verify_sign<T: Payload>(
     signed: &Signed<T>,
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,

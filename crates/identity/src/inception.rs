@@ -15,7 +15,8 @@ pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
 const VERSION: u64 = 1;
 
-/// Kind of publisher, claimed in its inception and confirmed by its vouchers.
+/// The kind of a publisher. The publisher claims its class in the inception, and its vouchers
+/// confirm the claim.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
@@ -96,13 +97,17 @@ pub enum IdentityError {
 pub struct Identity(Verified<Inception>);
 
 impl Identity {
-    /// Signs a new inception. `threshold` of the `root_keys` will be needed for a delegation.
+    /// Signs a new inception. A delegation will need signatures from `threshold` of the
+    /// `root_keys`.
     ///
     /// # Errors
     ///
-    /// [`IdentityError::InvalidField`] unless the AGS fits the class, the name has 1 to 200 bytes and no
-    /// control characters, there are 1 to [`ROOT_KEYS_MAX`] distinct keys, and the threshold is a
-    /// majority of them.
+    /// Returns [`IdentityError::InvalidField`] if one of these conditions is not met:
+    ///
+    /// - The AGS fits the class.
+    /// - The name has 1 to 200 bytes and no control characters.
+    /// - There are 1 to [`ROOT_KEYS_MAX`] distinct keys.
+    /// - The threshold is a majority of the keys.
     pub fn create(
         network: NetworkId,
         class: Class,

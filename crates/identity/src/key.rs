@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn debug_shows_no_secret() {
+    fn debug_output_omits_the_secret() {
         let key = SecretKey::from_seed(&[0xab; 32]);
         assert!(!format!("{key:?}").contains("abab"));
     }

@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn round_trips() {
+    fn key_file_survives_round_trip() {
         assert_eq!(decode(KeyRole::Signing, str::to_owned), Ok([9; 32]));
     }
 

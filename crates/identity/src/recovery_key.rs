@@ -79,7 +79,7 @@ impl RecoveryKey {
 impl FromStr for RecoveryKey {
     type Err = RecoveryKeyError;
 
-    /// Ignores case, white space and hyphens, and reads `O` as 0 and `I` and `L` as 1.
+    /// Ignores case, white space and hyphens. Reads `O` as 0, and reads both `I` and `L` as 1.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);

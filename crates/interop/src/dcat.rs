@@ -70,7 +70,7 @@ pub struct Item<'a> {
     pub entry: &'a Entry,
     /// The manifest, if the entry is an asset and its manifest is available.
     pub manifest: Option<Manifest>,
-    /// Asset files referenced by a strategy, evaluation or training.
+    /// The asset files that a strategy, evaluation or training references.
     pub documents: &'a [Document],
 }
 
@@ -171,7 +171,7 @@ pub fn export(
     Ok(write::write(graph.triples(), format)?)
 }
 
-/// Counts the files omitted from the export because their publisher has no public export URL.
+/// Counts the files that the export omits because their publisher has no public export URL.
 #[must_use]
 pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize {
     if profile == Profile::Cpsv {

@@ -1,7 +1,7 @@
 //! Rate-limits inbound connections per IP block. No I/O.
 //!
-//! TCP and QUIC have separate budgets. The source address of an initial QUIC datagram can be
-//! spoofed, and must not let an attacker exhaust a county's TCP budget.
+//! TCP and QUIC have separate budgets, because the source address of an initial QUIC datagram can
+//! be spoofed. With a shared budget, an attacker could exhaust a county's TCP budget that way.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn member_block_gets_larger_burst() {
+    fn block_with_a_member_gets_larger_burst() {
         let mut arrivals = AcceptRate::default();
         arrivals.member_seen(at(0), STRANGER);
         assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 120);

@@ -1,7 +1,8 @@
 //! The known addresses of one peer, grouped by source. No I/O.
 //!
-//! Each source replaces only its own addresses, and a dial uses the addresses of all sources. This
-//! is because a source can be empty, like the `node` entry that `init` drafts.
+//! Each source replaces only its own addresses, and a dial uses the addresses of all sources. An
+//! empty source therefore cannot hide the addresses of the others. For example, the `node` entry
+//! that `init` drafts has no addresses.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +26,7 @@ pub enum AddressSource {
     Entry,
     /// The charter.
     Charter,
-    /// This peer responded at an address that we dialled to reach a different peer.
+    /// We dialled the address to reach a different peer, but this peer responded.
     Answered,
 }
 
@@ -36,8 +37,8 @@ pub(super) struct PeerAddresses {
     /// Addresses at which a different peer responded. They are skipped because a dial ends at the
     /// first response.
     wrong_peer: Vec<Multiaddr>,
-    /// Failed dials since the last connection. Used to rotate through the addresses if they do not
-    /// all fit in one dial.
+    /// Number of failed dials since the last connection. If the addresses do not all fit in one
+    /// dial, this count is used to rotate through them.
     failed_dials: usize,
 }
 
@@ -145,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn source_replaces_only_own_addresses() {
+    fn source_replaces_only_its_own_addresses() {
         let mut addresses = PeerAddresses::default();
         assert!(addresses.learn(AddressSource::Charter, &[address(1)]));
         assert!(addresses.learn(AddressSource::Entry, &[address(2), address(1)]));
@@ -202,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_address_of_wrong_peer() {
+    fn skips_address_where_wrong_peer_responded() {
         let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
         addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
         assert!(addresses.wrong_peer_at(address(1), &rules));

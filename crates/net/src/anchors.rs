@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn private_ranges_skip_block_limit() {
+    fn private_ranges_are_exempt_from_block_limit() {
         let candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, "127.0.0.1", 60))
             .collect();

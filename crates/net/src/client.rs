@@ -1,8 +1,8 @@
-//! A client that sends requests to one node under a throwaway identity. Used by `recover`, and by a
-//! node whose own identity may be banned.
+//! A client that sends requests to one node under a throwaway identity. It is used by `recover`,
+//! and by a node whose own identity may be banned.
 //!
-//! It does not check the remote peer ID, because the known one may be outdated. Callers verify the
-//! signatures of the data they receive.
+//! The client does not check the remote peer ID, because the ID that we know may be outdated.
+//! Callers verify the signatures of the data they receive.
 
 use std::io;
 use std::time::Duration;

@@ -50,8 +50,8 @@ impl<S, U: OutboundConnectionUpgrade<Coalescing<S>>> OutboundConnectionUpgrade<S
     }
 }
 
-/// A buffered stream. After a write, flushing first yields to the executor once, in case more data
-/// follows. Unlike a `BufWriter`, the stream holds no memory while idle.
+/// A buffered stream. A flush that follows a write yields to the executor once before it sends, in
+/// case more data follows. Unlike a `BufWriter`, the stream holds no memory while idle.
 #[derive(Debug)]
 pub(crate) struct Coalescing<S> {
     inner: S,
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn close_drains_to_slow_reader() {
+    async fn closing_sends_remaining_data_to_slow_reader() {
         let (near, far) = tokio::io::duplex(1_000);
         let sent: Vec<u8> = (0..=250).cycle().take(3 * BUFFER_BYTES_MAX + 7).collect();
         let (mut near, mut far, mut received) =

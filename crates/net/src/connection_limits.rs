@@ -1,10 +1,10 @@
-//! Connection admission. Addresses are checked before the handshake, peer keys after it.
+//! Connection admission. Addresses are checked before the handshake, and peer keys after it.
 //!
-//! A guest is a peer whose key is not listed by any admitted publisher. Counties need to search and
-//! adopt before they are admitted, so a few slots are reserved for guests. When these are full, a
+//! A peer is a guest if no admitted publisher lists its key. Counties need to search and adopt
+//! before they are admitted, so a few slots are reserved for guests. When these slots are full, a
 //! new guest evicts a guest from the IP block that has the most guests. If the blocks are balanced,
-//! it evicts a guest that has been idle for a long time. See [`super::eviction`] for the eviction of
-//! members.
+//! a guest that has been idle for a long time is evicted instead. See [`super::eviction`] for the
+//! eviction of members.
 //!
 //! Bans are enforced here for both inbound and outbound connections, so they cover all protocols.
 
@@ -61,7 +61,8 @@ pub(super) struct Connection {
     block: IpBlock,
     is_inbound: bool,
     since: Duration,
-    /// Time of the peer's last request, or of establishment if there was none.
+    /// Time of the peer's last request. Before the first request, the time at which the connection
+    /// was established.
     active: Duration,
 }
 
@@ -77,7 +78,7 @@ pub struct ConnectionLimits {
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
-    /// Handshakes in progress and their origin. `None` for outbound dials.
+    /// The handshakes in progress, each with its origin. The origin is `None` for outbound dials.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
     clock: Clock,
@@ -312,7 +313,7 @@ impl ConnectionLimits {
                     now.saturating_sub(guest.active) >= GUEST_IDLE
                 }
             })
-            // Evict the oldest guest rather than the one idle the longest. Otherwise attackers
+            // Evict the oldest guest, regardless of idle time. If idle time decided, attackers
             // could keep their connections active, and new guests would always be evicted first.
             .min_by_key(|(_, guest)| if is_fair { guest.since } else { guest.active })
             .map(|(id, _)| Some(*id))

@@ -44,7 +44,7 @@ pub enum DialFailure {
     NoIpv6,
     /// This node has reached its connection or memory limit.
     OwnLimit,
-    /// The address is neither public nor in a configured private range.
+    /// The address is not public, and no configured private range contains it.
     NotAllowed,
     /// No address is known for the peer.
     NoAddress,

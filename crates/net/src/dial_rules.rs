@@ -22,7 +22,7 @@ pub const PORT_MIN: u16 = 1024;
 /// The reason an address may not be dialled.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// The address neither starts with an IP nor is a web address.
+    /// The address is not a web address and does not start with an IP.
     #[error("neither an IP nor a web address such as /dns/…/tcp/443/https")]
     NotAnIp,
     /// Relay circuits are not supported.
@@ -32,7 +32,7 @@ pub enum Refusal {
     Transport,
     #[error("port {0} is neither 443 nor 1024 and above")]
     Port(u16),
-    /// The IP is neither public nor in a configured private range.
+    /// The IP is not public, and no configured private range contains it.
     #[error("{0} is not public and in no private range")]
     NotPublic(IpAddr),
     #[error("the address is our own")]
@@ -47,8 +47,9 @@ pub enum Refusal {
 pub(super) enum Destination {
     /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
     Socket(SocketAddr),
-    /// `/ip4/…/tcp/…/http`: a socket dialled through the proxy or, as a listen address, the socket
-    /// that the web server forwards to. Never advertised.
+    /// `/ip4/…/tcp/…/http`. As a dial address, this is a socket that is reached through the proxy.
+    /// As a listen address, it is the socket that the web server forwards to. It is never
+    /// advertised.
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),

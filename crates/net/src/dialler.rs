@@ -108,7 +108,7 @@ struct Known {
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Addresses of this peer at which a different peer responded.
+    /// Maps addresses of this peer to the different peer that responded there.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -509,8 +509,8 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns the addresses to dial. Skips any address at which we have reached a peer that is
-    /// still connected, because a second handshake would make that peer treat its first connection
+    /// Returns the addresses to dial. An address is skipped if we reached a peer there and that
+    /// peer is still connected. A second handshake would make the peer treat its first connection
     /// as dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
@@ -659,7 +659,7 @@ mod tests {
     }
 
     #[test]
-    fn dials_configured_first_and_silent_last() {
+    fn dials_configured_peers_first_and_silent_peers_last() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         dialler.learn(AddressSource::Entry, (1..=40).map(contact), || 0);
         dialler.learn(AddressSource::Entry, [contact(41)], || 1);
@@ -708,7 +708,7 @@ mod tests {
     }
 
     #[test]
-    fn bursts_then_dials_once_per_second() {
+    fn dials_a_burst_and_then_once_per_second() {
         let mut dialler = dialler(100);
         let begun = std::iter::from_fn(|| dialler.next(at(0), anyone)).count();
         assert_eq!(begun, 8);
@@ -722,7 +722,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_self_banned_and_connected_peers() {
+    fn skips_itself_and_banned_or_connected_peers() {
         let mut dialler = dialler(4);
         let own = Contact::of(&peer(UELZEN).to_string(), ["/ip4/84.10.0.9/tcp/4480"]).unwrap();
         dialler.learn(AddressSource::Charter, [own], || 0);
@@ -760,7 +760,7 @@ mod tests {
     }
 
     #[test]
-    fn deprioritises_crowded_block() {
+    fn peers_in_crowded_block_are_dialled_later() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
@@ -867,7 +867,7 @@ mod tests {
     }
 
     #[test]
-    fn only_new_address_resets_backoff() {
+    fn only_a_new_address_resets_backoff() {
         let mut dialler = dialler(20);
         dialler.connected(at(0), numbered(19), None);
         failed_dials(&mut dialler, 0..600);
@@ -924,7 +924,7 @@ mod tests {
     }
 
     #[test]
-    fn skips_old_key_while_new_is_connected() {
+    fn old_key_is_not_dialled_while_new_key_is_connected() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {
@@ -951,8 +951,8 @@ mod tests {
         let dial = dialler.next(at(0), anyone).unwrap();
         assert_eq!((dial.peer, dial.addresses), (numbered(7), vec![address(0)]));
 
-        // Addresses from entries are untrusted, so an unexpected peer at one is not added as a
-        // contact.
+        // Addresses from entries are untrusted. If an unexpected peer responds at such an address,
+        // it is not added as a contact.
         let mut unreached = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         unreached.learn(AddressSource::Entry, [contact(0)], || 0);
         unreached.next(at(0), anyone).unwrap();

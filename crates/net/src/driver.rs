@@ -141,7 +141,8 @@ pub struct Driver {
     events: broadcast::Sender<NetworkEvent>,
     is_caught_up: watch::Sender<bool>,
     store: mpsc::Sender<StoreJob>,
-    /// Jobs waiting for capacity in the store's queue. Bounded by the engine's in-flight limits.
+    /// Jobs that are waiting for capacity in the store's queue. Their number is bounded by the
+    /// engine's in-flight limits.
     to_store: VecDeque<StoreJob>,
     storing: FuturesUnordered<BoxFuture<'static, Input<PeerId>>>,
     source: Arc<dyn Source>,
@@ -152,7 +153,7 @@ pub struct Driver {
     task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
-    /// Callers waiting for a catalog stream, for requests that bypass the engine.
+    /// Callers that are waiting for a catalog stream. Their requests bypass the engine.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,
@@ -202,8 +203,8 @@ impl Clocks {
         Timestamp::from_seconds(self.signed.now().as_secs())
     }
 
-    /// Converts an engine deadline to an `Instant` at least 1 ms from now, so that a bug cannot
-    /// cause a busy loop.
+    /// Converts an engine deadline to an `Instant`. The result is at least 1 ms from now, so that a
+    /// bug cannot cause a busy loop.
     fn instant(&self, millis: u64) -> Instant {
         let now = Instant::now();
         let due = self
@@ -468,7 +469,7 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Updates the set of anchors exempt from the connection limits.
+    /// Updates the set of anchors, which are exempt from the connection limits.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);

@@ -14,8 +14,8 @@ use libp2p::PeerId;
 /// one dial over two transports arrives twice.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// After a member has been admitted by evicting another, it can neither be evicted nor evict again
-/// for this long.
+/// How long a member is protected after it has evicted another member. During this time it cannot
+/// be evicted, and it cannot evict again.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 /// An inbound connection from a member.
@@ -39,7 +39,8 @@ enum Outcome {
 
 impl Eviction {
     /// Handles a member that connects while all slots are taken. `taken` lists the members'
-    /// connections. Returns the connection to evict, or `None` to refuse the new one.
+    /// connections. Returns the connection to evict, or `None` if the new connection should be
+    /// refused.
     pub fn evict_for<C>(
         &mut self,
         now: Duration,
@@ -50,7 +51,7 @@ impl Eviction {
         let evicted = match self.0.get(&peer) {
             Some(Outcome::Rejected(at)) if RETRY_WINDOW.contains(&now.saturating_sub(*at)) => taken
                 .filter(|inbound| !matches!(self.0.get(&inbound.peer), Some(Outcome::Admitted(_))))
-                // Prefer the peer's own old connection, which it must have lost.
+                // Prefer to evict the peer's own old connection, since the peer must have lost it.
                 .min_by_key(|inbound| (inbound.peer != peer, inbound.since)),
             Some(_) => return None,
             None => None,
@@ -99,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn admitted_member_is_protected_ten_minutes() {
+    fn admitted_member_is_protected_for_ten_minutes() {
         let (uelzen, coesfeld) = (peer(UELZEN), peer(COESFELD));
         let others = [numbered(1), numbered(2)];
         let mut eviction = Eviction::default();
@@ -125,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn reconnect_evicts_own_stale_connection() {
+    fn reconnecting_peer_evicts_its_own_stale_connection() {
         let mut eviction = Eviction::default();
         let taken = [numbered(1), peer(UELZEN)];
         assert_eq!(connects(&mut eviction, 100, peer(UELZEN), &taken), None);

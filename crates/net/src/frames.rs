@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn frames_round_trip() {
+    async fn frames_survive_round_trip() {
         let mut wire = Cursor::new(Vec::new());
         let large = vec![7; 50_000];
         write(&mut wire, b"hello", 100, soon()).await.unwrap();
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn partial_frame_times_out_with_small_buffer() {
+    async fn partial_frame_times_out_without_large_allocation() {
         let mut bytes = 200_000_u32.to_be_bytes().to_vec();
         bytes.extend([0; 100]);
         let mut silent = HalfSent {

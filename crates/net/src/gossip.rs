@@ -47,13 +47,14 @@ const MESSAGES_PER_RPC_MAX: usize = 32;
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
 /// Number of heartbeats for which a message awaits validation. The default of 5 is too short for
-/// the head of an unknown county, which is forwarded only after its identity and catalog have been
-/// fetched. Validated messages are released immediately, so only deferred verdicts use memory.
+/// the head of an unknown county. Such a head is forwarded only after the county's identity and
+/// catalog have been fetched. Validated messages are released immediately, so only deferred
+/// verdicts use memory.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long a disconnected peer's score is kept. This is no longer than the penalty for invalid
-/// messages (P4) takes to decay, because our own reputation table covers the long term. The default
-/// of one hour would let an attacker fill memory with new keys.
+/// How long a disconnected peer's score is kept. The score only needs to last until the penalty for
+/// invalid messages (P4) has decayed, because our own reputation table covers the long term. The
+/// default of one hour would let an attacker fill memory with new keys.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.
@@ -129,7 +130,8 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
     builder.build()
 }
 
-/// Two invalid messages graylist even a peer with the maximum score: 25 − 30·2² < −80.
+/// Two invalid messages are enough to graylist a peer, even if it has the maximum score: 25 − 30·2²
+/// < −80.
 fn topic_score() -> TopicScoreParams {
     TopicScoreParams {
         topic_weight: 1.0,
@@ -160,8 +162,8 @@ fn score_params(topic: &Topic) -> PeerScoreParams {
         // P6 is disabled because counties share data centres and testnet nodes share one address.
         // The per-IP connection limit serves the same purpose.
         ip_colocation_factor_weight: 0.0,
-        // P7: GRAFT messages sent during back-off, and advertised messages that were never
-        // delivered.
+        // P7 penalises a peer that sends GRAFT during back-off, or that advertises a message and
+        // never delivers it.
         behaviour_penalty_weight: -10.0,
         behaviour_penalty_threshold: 6.0,
         behaviour_penalty_decay: 0.9,

@@ -159,13 +159,14 @@ pub struct NetworkStatus {
 pub struct Connectivity {
     connected: usize,
     running: Duration,
-    /// Maps each count to the time since the number of connected nodes last dropped to that count.
+    /// For each number `n`, the time that has passed since the number of connected nodes last
+    /// dropped to `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
 impl Connectivity {
-    /// `running` is the time since start-up. `dropped_to` maps each count to the time since the number
-    /// of connected nodes last dropped to it.
+    /// `running` is the time since start-up. For each number `n`, `dropped_to` gives the time that
+    /// has passed since the number of connected nodes last dropped to `n`.
     pub const fn new(
         connected: usize,
         running: Duration,
@@ -292,7 +293,8 @@ impl NetworkHandle {
         self.feed([Input::Published { head, change }]).await
     }
 
-    /// Replaces the list of losing heads that are offered to their publishers' nodes.
+    /// Replaces the list of losing heads. Each of these heads is offered to the nodes of its
+    /// publisher.
     pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
         self.feed([Input::Losers { heads }]).await
     }
@@ -317,8 +319,8 @@ impl NetworkHandle {
             .await
     }
 
-    /// Reports catalogs that were imported from a file and stored, along with the identities they
-    /// depend on.
+    /// Reports that catalogs from a file have been imported and stored. Also reports the identities
+    /// that these catalogs depend on.
     pub async fn imported(
         &self,
         heads: Vec<Verified<Head>>,
@@ -353,8 +355,8 @@ impl NetworkHandle {
         .await
     }
 
-    /// Sets the publishers that have been vouched for but whose identities are missing, so that
-    /// they are requested from peers. Replaces the previous list.
+    /// Sets the publishers whose identities should be requested from peers. These publishers have
+    /// received a vouch, but their identities are missing. Replaces the previous list.
     pub async fn want_identities(
         &self,
         publishers: Vec<PublisherId>,
@@ -381,8 +383,8 @@ impl NetworkHandle {
         self.call(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Sets the publishers whose work is used here, with their nodes. These nodes are always
-    /// queried for updates.
+    /// Sets the publishers whose work is used locally, and the nodes that they run. These nodes are
+    /// always queried for updates.
     pub async fn follow(
         &self,
         nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
@@ -562,7 +564,8 @@ mod tests {
             (alone.fewer_than(1), alone.fewer_than(0)),
             (Some(at(900)), None)
         );
-        // Three peers connected and two left 500 s ago. One of those returned briefly.
+        // Three peers were connected, and two of them left 500 s ago. One of the two returned
+        // briefly.
         let connectivity =
             Connectivity::new(1, at(900), BTreeMap::from([(2, at(500)), (1, at(40))]));
         assert_eq!(

@@ -33,8 +33,8 @@ pub const SERVICE_STREAMS_MAX: usize = 6;
 /// Maximum number of inbound sync streams served concurrently per connection.
 pub const SERVED_STREAMS_MAX: usize = 10;
 
-/// Maximum number of concurrent large responses, such as catalogs, across all guests. Each ties up
-/// a thread and up to 1 MiB while the guest is not reading.
+/// Maximum number of concurrent large responses, such as catalogs, across all guests. If a guest
+/// stops reading, its response ties up a thread and up to 1 MiB of memory.
 pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 
 /// Size above which a response that is built in memory counts as large.
@@ -47,8 +47,8 @@ pub const BUSY_STREAMS_MAX: usize = 3;
 /// Maximum number of outbound sync streams per connection.
 pub const OPENED_STREAMS_MAX: usize = 8;
 
-/// Maximum number of inbound file streams served per connection: one, plus a replacement if it
-/// breaks.
+/// Maximum number of inbound file streams served per connection. A peer needs one stream, plus a
+/// replacement if that stream breaks.
 pub const SERVED_FILE_STREAMS_MAX: usize = 2;
 
 /// Maximum number of excess file streams per connection that can be answered with BUSY at the same
@@ -118,7 +118,8 @@ pub const PENDING_IN_MAX: usize = 256;
 /// handshake at a time.
 pub const PENDING_CROWDED: usize = 64;
 
-/// With this many handshakes pending, only addresses of members are accepted.
+/// Once this many handshakes are pending, new handshakes are accepted only from the addresses of
+/// members.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
 /// Maximum number of concurrent dials.
@@ -173,7 +174,8 @@ impl Rate {
     }
 }
 
-/// Gossip rate limits, in messages of up to 3,584 bytes. A packet without messages counts as one.
+/// Gossip rate limits, in messages of up to 3,584 bytes. A packet without messages counts as one
+/// message.
 ///
 /// For scale, a network of 10,000 publishers produces a head every few seconds.
 pub struct GossipRate;
@@ -202,9 +204,9 @@ impl GossipRate {
     };
 }
 
-/// Number of dropped messages after which the guests of an IP block are banned. The count resets
-/// when the block's bucket is full again. No honest node sends that many, whatever its view of the
-/// membership.
+/// The guests of an IP block are banned once this many of their messages have been dropped. The
+/// count resets when the block's bucket is full again. No honest node sends that many, whatever its
+/// view of the membership.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
 /// How long the guests of an IP block stay banned for flooding gossip.
@@ -222,7 +224,7 @@ pub const EVENT_BUFFER: usize = 7;
 /// Ping interval on outbound connections.
 pub const PING_EVERY: Duration = Duration::from_secs(25);
 
-/// Ping interval on inbound connections, which the peer's pings already keep alive.
+/// Ping interval on inbound connections. The peer's own pings already keep these connections alive.
 pub const PING_BACK_EVERY: Duration = Duration::from_secs(600);
 
 /// Ping timeout. Generous, because a ping may be queued behind file data.

@@ -1,7 +1,9 @@
-//! Opens the listening sockets, all or none, and reopens any that close.
+//! Opens the listening sockets, and reopens any socket that closes. Either all sockets are opened
+//! or none.
 //!
-//! libp2p sets `SO_REUSEPORT`, which lets several processes share a TCP port, and buries OS errors
-//! in wrappers. Each address is therefore test-bound with a plain socket first.
+//! libp2p sets `SO_REUSEPORT`, which lets several processes share a TCP port. It also buries OS
+//! errors in wrappers. To get a clear error, we therefore bind each address with a plain socket
+//! first.
 
 use std::io::{self, ErrorKind};
 use std::net::{SocketAddr, TcpListener, UdpSocket};

@@ -1,5 +1,5 @@
-//! Network state persisted across restarts as a small JSON document: reputation, anchors, and
-//! addresses that have no other source.
+//! The network state that is persisted across restarts, as a small JSON document. It contains
+//! reputation, anchors, and addresses that have no other source.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

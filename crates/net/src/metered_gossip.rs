@@ -1,9 +1,9 @@
 //! Rate limits for gossip, applied before gossipsub caches a message or its ID.
 //!
-//! Each member has its own budget. Guests share a budget per IP block and a global one, so an
-//! attacker gains little from having many addresses. Excess messages are dropped without penalty,
-//! since reconciliation recovers them. Guests are disconnected only if they send more than any
-//! honest node could.
+//! Each member has its own budget. The guests of an IP block share a budget, and all guests
+//! together share a global budget. An attacker therefore gains little from having many addresses.
+//! Excess messages are dropped without penalty, since reconciliation recovers them. Guests are
+//! disconnected only if they send more than any honest node could.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -34,7 +34,7 @@ use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 const FREE_PACKETS: u32 = 4;
 
 /// Maximum size of the control messages in a guest's packet: about 16 message ids. gossipsub copies
-/// the ids of an IHAVE into its send queue, where they stay if the guest never reads.
+/// the ids of an IHAVE into its send queue. If the guest never reads, the ids stay in that queue.
 const GUEST_CONTROL_BYTES_MAX: usize = 512;
 
 /// gossipsub does not export this type by name.
@@ -74,13 +74,14 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// Packets that each connected peer may still send without being charged.
+    /// The number of packets that each connected peer may still send without being charged.
     free: BTreeMap<PeerId, u32>,
     /// Bounded by the number of connected members.
     of_members: BTreeMap<PeerId, Bucket>,
     /// Bounded by the number of connected guests.
     of_private_guests: BTreeMap<PeerId, Bucket>,
-    /// Blocks with a partly used budget or an active ban. All were active in the last few minutes.
+    /// Blocks that have used part of their budget or are banned. Each of these blocks was active in
+    /// the last few minutes.
     of_blocks: BTreeMap<IpBlock, Guests>,
     of_all_guests: Bucket,
     closing: VecDeque<PeerId>,
@@ -263,8 +264,8 @@ impl NetworkBehaviour for MeteredGossip {
                 let block = IpBlock::of(established.endpoint.get_remote_address());
                 self.blocks.insert(established.peer_id, block);
                 self.free.insert(established.peer_id, FREE_PACKETS);
-                // Hide the address. gossipsub keeps an entry for every IP it has ever seen, for a
-                // score that we disable.
+                // Hide the address from gossipsub, which keeps an entry for every IP that it has
+                // ever seen. It needs these entries only for a score that we disable.
                 let mut endpoint = established.endpoint.clone();
                 endpoint.set_remote_address(Multiaddr::empty());
                 return self.gossip.on_swarm_event(FromSwarm::ConnectionEstablished(
@@ -373,7 +374,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn guests_share_budgets_members_do_not() {
+    async fn guests_share_budgets_but_members_have_their_own() {
         let seconds = Arc::new(AtomicU64::new(1));
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));

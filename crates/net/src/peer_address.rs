@@ -54,11 +54,11 @@ impl Contact {
         }
     }
 
-    /// Parses a published peer ID and its addresses, which may optionally end in that ID.
+    /// Parses a published peer ID and its addresses. An address may end in that ID.
     ///
-    /// Invalid addresses are skipped, so that one typo does not make a county unreachable. Web
-    /// addresses are skipped if they could name a host on our intranet, and only the first two are
-    /// kept.
+    /// Invalid addresses are skipped, so that one typo does not make a county unreachable. A web
+    /// address is skipped if it could name a host on our intranet. Only the first two web addresses
+    /// are kept.
     ///
     /// # Errors
     ///
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_two_public_names() {
+    fn keeps_at_most_two_public_host_names() {
         let web = |name: &str| format!("/dns/{name}/tcp/443/https");
         let texts = ["nas.intern", "a.uelzen.de", "b.uelzen.de", "c.uelzen.de"].map(web);
         let contact = Contact::of(
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn merge_keeps_eight_addresses() {
+    fn merging_keeps_at_most_eight_addresses() {
         let contacts = (0..20).map(|last| {
             let id = peer(UELZEN).to_string();
             Contact::of(

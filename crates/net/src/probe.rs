@@ -114,8 +114,8 @@ impl Probe {
 }
 
 /// Whether `address` is an IPv6 socket to which this machine has no route. QUIC would report a
-/// timeout in that case, which looks like a firewall. The check connects a UDP socket, which looks
-/// up the route without sending anything.
+/// timeout in that case, and a timeout looks like a firewall. This function connects a UDP socket
+/// instead, which looks up the route without sending anything.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
     let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
     matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())

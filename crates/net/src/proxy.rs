@@ -1,5 +1,5 @@
-//! HTTP proxy support: selects the destinations to proxy and tunnels to them with `CONNECT` (RFC
-//! 9110 §9.3.6).
+//! HTTP proxy support. Decides which destinations go through the proxy, and opens tunnels to them
+//! with `CONNECT` (RFC 9110 §9.3.6).
 
 use std::io;
 use std::sync::Arc;
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn accepts_only_http_or_no_scheme() {
+    fn proxy_url_must_have_http_scheme_or_none() {
         assert!(Proxy::new("proxy.intern:3128", "", None).is_ok());
         for wrong in [
             "",
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn password_allows_any_character() {
+    fn password_may_contain_any_character() {
         let proxy = Proxy::new("http://other:one@proxy:80", "", Some("uelzen:a@b:c/d é")).unwrap();
         let header = proxy.before("kreisnetz.de", 443).unwrap();
         // printf 'uelzen:a@b:c/d é' | base64

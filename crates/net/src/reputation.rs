@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn ban_doubles_up_to_one_week() {
+    fn ban_duration_doubles_until_it_reaches_one_week() {
         let mut standing = Reputation::default();
         let peer = peer(COESFELD);
         let mut now = 0;
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn only_frequent_small_penalties_ban() {
+    fn small_penalties_cause_a_ban_only_when_frequent() {
         let mut standing = Reputation::default();
         let (fast, slow) = (peer(UELZEN), peer(COESFELD));
         for second in 0..12 {
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn restore_keeps_bans_and_sanitises_records() {
+    fn restoring_keeps_bans_and_sanitises_records() {
         let mut before = Reputation::default();
         before.penalise(at(0), peer(COESFELD), 50);
         before.penalise(at(0), peer(UELZEN), 20);
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn key_flood_does_not_evict_ban() {
+    fn flood_of_new_keys_does_not_evict_a_ban() {
         let mut standing = Reputation::default();
         standing.penalise(at(0), peer(COESFELD), 50);
         let crowd: Vec<PeerId> = (0..u64::try_from(PEERS_MAX).unwrap() + 50)

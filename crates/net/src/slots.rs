@@ -6,7 +6,8 @@ use tokio::sync::Notify;
 
 use crate::ip_block::IpBlock;
 
-/// Slots that a block gets even from a full pool: one for each direction of an HTTPS connection.
+/// Each block can get this many slots even if the pool is full. An HTTPS connection needs one slot
+/// for each direction.
 const GUARANTEED: usize = 2;
 
 /// The holders of slots, oldest first.
@@ -94,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn block_is_limited_until_it_releases() {
+    fn block_at_its_limit_must_release_a_slot_first() {
         let slots = Slots::new(8, 2);
         let held = [(); 2].map(|()| slots.acquire(block(1)).unwrap());
         assert!(slots.acquire(block(1)).is_none());
@@ -108,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn full_pool_evicts_oldest_of_largest_block() {
+    fn full_pool_evicts_oldest_slot_of_largest_block() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 2, 2].map(|last| slots.acquire(block(last)).unwrap());
         assert!(slots.acquire(block(2)).is_none());
@@ -117,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn new_block_gets_two_slots_from_full_pool() {
+    fn new_block_gets_two_slots_even_if_pool_is_full() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 3, 4, 5, 5, 1].map(|last| slots.acquire(block(last)).unwrap());
         assert!(!is_evicted(&held[4]) && !is_evicted(&held[5]));

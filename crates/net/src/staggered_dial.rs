@@ -29,7 +29,7 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// Extra delay for all other routes if the last successful dial used a tunnel or HTTPS.
+/// If the last successful dial used a tunnel or HTTPS, all other routes get this extra delay.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
 /// Capacity of the arrivals channel. A dial that lags further behind runs to completion.

@@ -27,7 +27,7 @@ pub enum StoreJob {
     /// Extend the stored charter with these versions and any competing version, then call
     /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
     Charter {
-        /// The chain that was last set, extended by versions from a peer.
+        /// The most recently set chain, extended by versions from a peer.
         chain: Arc<Chain>,
     },
     /// Store a pair of conflicting heads.
@@ -42,8 +42,8 @@ pub enum StoreJob {
     /// one.
     Catalog {
         delta: Box<Delta>,
-        /// Receives the outcome once the data is durable or the job has failed. Dropping it counts
-        /// as [`StoreOutcome::Failed`].
+        /// Receives the outcome once the data is durable or the job has failed. Dropping the sender
+        /// counts as [`StoreOutcome::Failed`].
         reply: oneshot::Sender<StoreOutcome>,
     },
 }
@@ -53,8 +53,8 @@ pub enum StoreJob {
 pub struct Examined {
     /// The conflict between the head and a stored one.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the head belongs to the local publisher but was neither signed nor merged by this
-    /// node.
+    /// Whether the head belongs to the local publisher, although this node did not sign it and has
+    /// not merged it.
     pub is_unmerged: bool,
 }
 

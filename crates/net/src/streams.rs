@@ -51,8 +51,8 @@ pub struct ProtocolEvent {
     pub event: StreamEvent,
 }
 
-/// How much of a refused request is drained, so that the peer receives the response instead of a
-/// reset.
+/// Maximum number of bytes that are drained from a refused request. Draining ensures that the peer
+/// receives the response instead of a reset.
 const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
 /// Maximum size of a write, and thus of a yamux frame. The receiver allocates zeroed memory for

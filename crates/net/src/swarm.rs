@@ -89,7 +89,7 @@ pub enum DialRefused {
     Swarm(#[from] libp2p::swarm::DialError),
 }
 
-/// Formats a denied dial by its cause, since libp2p prints only "Dial error".
+/// Formats the error of a denied dial with its cause, since libp2p prints only "Dial error".
 fn with_cause(error: &libp2p::swarm::DialError) -> String {
     match error {
         libp2p::swarm::DialError::Denied { cause } => cause.to_string(),

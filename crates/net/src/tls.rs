@@ -120,8 +120,8 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgra
     }
 }
 
-/// Verifies the listener's certificate and signature with `libp2p-tls`, mirroring its private
-/// verifier.
+/// Verifies the listener's certificate and signature with `libp2p-tls`. This mirrors the verifier
+/// of that crate, which is private.
 #[derive(Debug)]
 struct PeerVerifier {
     schemes: Vec<SignatureScheme>,
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn rejects_certificate_without_its_key() {
+    async fn rejects_certificate_if_listener_lacks_its_key() {
         let ((coesfeld, its_key), (_, other_key)) = (new_certificate(), new_certificate());
         assert!(is_accepted(&[&coesfeld], &its_key).await);
         assert!(!is_accepted(&[&coesfeld], &other_key).await);

@@ -50,7 +50,7 @@ pub fn failure(error: &FrameError) -> Failure {
     }
 }
 
-/// Converts an error opening a stream into a request failure.
+/// Converts an error from opening a stream into a request failure.
 ///
 /// A local limit or a version mismatch is not blamed on the peer.
 pub fn open_failure(error: &OpenError) -> Failure {
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn distinguishes_timeout_oversize_and_broken() {
+    fn distinguishes_timeout_from_oversized_frame_and_broken_stream() {
         let too_large = FrameError::TooLarge {
             bytes: 1 << 20,
             limit: 5,

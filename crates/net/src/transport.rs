@@ -39,7 +39,8 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Preserves an error through libp2p's upgrades, which expose only an error's source.
+/// Wraps an error so that it survives libp2p's upgrades. The upgrades expose only the source of an
+/// error.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);

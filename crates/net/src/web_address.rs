@@ -10,8 +10,8 @@ pub(super) const PORT_HTTPS: u16 = 443;
 /// Maximum number of web addresses accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
 
-/// Known public suffixes that are nevertheless not on the public internet: `.arpa` (RFC 8375),
-/// `.onion` (RFC 7686), and `.box`, which a common router uses.
+/// Domains that are in the public suffix list but not on the public internet. These are `.arpa`
+/// (RFC 8375), `.onion` (RFC 7686), and `.box`, which a common router uses.
 const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
 /// Host name and port of a web server that forwards requests to a node.
@@ -43,8 +43,9 @@ impl WebAddress {
         })
     }
 
-    /// Returns whether the address is safe to dial when it comes from an untrusted source. A
-    /// non-public name dialled through a proxy could reach any host on the county's intranet.
+    /// Returns whether the address is safe to dial when it comes from an untrusted source. If a
+    /// non-public name were dialled through a proxy, it could reach any host on the county's
+    /// intranet.
     pub(super) fn is_public(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
         // This also excludes names that a resolver would parse as an IP address, such as

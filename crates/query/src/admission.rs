@@ -36,7 +36,8 @@ impl QueryView {
         }))
     }
 
-    /// Lists all non-members that are known or vouched for, the local publisher first.
+    /// Lists all non-members that are known to this node or have a vouch. The local publisher comes
+    /// first.
     #[must_use]
     pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
@@ -113,7 +114,8 @@ impl QueryView {
         }
     }
 
-    /// Returns member counts for `status`, and the vouches that our own membership depends on.
+    /// Returns the member counts for `status`. Also reports which vouches our own membership
+    /// depends on.
     pub(super) fn members(&self, own: &KnownPublisher) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
@@ -275,8 +277,8 @@ impl QueryView {
         }
         match standing {
             PendingStatus::Pending | PendingStatus::Lapsed => {
-                // We vouch for only one identity per AGS. Switching to another needs a request from
-                // that county.
+                // We vouch for only one identity per AGS. We switch to another identity only if
+                // that county requests it.
                 let ags = known.identity.ags();
                 let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
                 let mut own_vouches = self.derived.vouches.by_author(&self.membership.own);

@@ -157,7 +157,7 @@ impl QueryView {
             .and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Returns the adopted entries whose adopted version has unconfirmed files. Skips ended
+    /// Returns the adopted entries that have unconfirmed files in the adopted version. Skips ended
     /// adoptions.
     pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
         let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;

@@ -28,8 +28,8 @@ impl QueryView {
         }
     }
 
-    /// Searches for `words` and returns the hit sharing the most keywords with `found`. Hits
-    /// sharing fewer than `shared_min` are ignored.
+    /// Searches for `words` and returns the hit that shares the most keywords with `found`. A hit
+    /// must share at least `shared_min` keywords.
     fn most_similar(
         &self,
         found: &ResolvedEntry<'_>,

@@ -13,9 +13,9 @@ use kreisnetz_replica::files::{NamedAsset, unconfirmed};
 use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
-    /// Returns the current version of an asset, or the version with `digest` if this county adopted
-    /// or reviewed it. All file access from the web pages, the control API and `adopt` goes through
-    /// this function.
+    /// Returns the current version of an asset. If `digest` is given, returns that version,
+    /// provided that this county adopted or reviewed it. All file access from the web pages, the
+    /// control API and `adopt` goes through this function.
     ///
     /// # Errors
     ///
@@ -66,8 +66,8 @@ impl QueryView {
         Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
     }
 
-    /// Whether `entry` references files that its publisher has not confirmed since recovering its
-    /// key.
+    /// Whether `entry` has unconfirmed files. Files are unconfirmed if the publisher has recovered
+    /// its key and has not confirmed them since.
     pub(super) fn has_unconfirmed_files(
         &self,
         publisher: PublisherId,

@@ -1,4 +1,4 @@
-//! Charter queries and planning of charter updates. The caller stores the updates.
+//! Answers charter queries and plans charter updates. The caller stores the updates.
 
 mod proposal;
 pub mod report;
@@ -22,7 +22,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
-/// Recommended number of trustees. With five, a majority remains after losing two.
+/// Recommended number of trustees. Five trustees still have a majority after two are lost.
 const TRUSTEES_ADVISED: usize = 5;
 const LAENDER_ADVISED: usize = 3;
 
@@ -269,8 +269,9 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Finds a predecessor charter for which a majority of its trustees has not signed the new version.
-/// A merge needs approval from both sides, or one side would get trustees it never agreed to.
+/// Finds a predecessor charter whose trustees have not approved the new version by a majority. A
+/// merge needs approval from both sides. Otherwise one side would get trustees that it never agreed
+/// to.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)

@@ -13,7 +13,7 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
 
-/// Grace period before warning of too few copies, since stewards need time to fetch a new asset.
+/// Grace period before the warning about too few copies. Stewards need time to fetch a new asset.
 const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 /// Maximum number of entries listed in the warning.
 const LISTED_MAX: usize = 5;

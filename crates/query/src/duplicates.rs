@@ -1,10 +1,10 @@
 //! Finds duplicates: entries of other publishers that describe the same thing. Duplicates are
 //! linked, never merged.
 //!
-//! Lists show a link and its reason only if both entries have the same repository, which anyone can
-//! verify, or if each references the other. A one-sided claim appears only on the entry's detail
-//! page, attributed to its author. Otherwise anyone could appear next to a trusted entry just by
-//! referencing it.
+//! Lists show a link and its reason in only two cases: the entries have the same repository (which
+//! anyone can verify), or each entry references the other. A one-sided claim appears only on the
+//! entry's detail page, attributed to its author. Otherwise anyone could appear next to a trusted
+//! entry just by referencing it.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +30,8 @@ struct Duplicates {
     declared_by: BTreeSet<Subject>,
     /// Other publishers' entries with the same repository.
     source: BTreeSet<Subject>,
-    /// URLs that this entry declares to be the same, but that match no entry's repository.
+    /// URLs that this entry declares as equivalent. Only includes URLs that are not the repository
+    /// of any entry.
     urls: Vec<String>,
 }
 
@@ -108,8 +109,8 @@ impl QueryView {
                 .extend(self.linked(links::source_key(url), &own.0)?);
         }
         duplicates.declared.remove(own);
-        // The index returns only one entry per publisher, so load each declared duplicate to
-        // check whether it refers back to this one.
+        // The index returns only one entry per publisher. So load each declared duplicate, and
+        // check whether it refers back to this entry.
         let backlinks = [
             Some(links::same_as_key(own)),
             asset.repository().and_then(links::same_as_url_key),

@@ -15,7 +15,8 @@ use kreisnetz_replica::derived::KnownPublisher;
 const NO_CATALOG: &str = "no_catalog";
 
 impl QueryView {
-    /// Selects the named publishers' catalogs, by default all searchable ones, in bundle order.
+    /// Selects the catalogs of the named publishers, in bundle order. If no publisher is named,
+    /// selects all searchable catalogs.
     ///
     /// # Errors
     ///

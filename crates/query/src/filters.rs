@@ -17,14 +17,16 @@ use serde_json::Value;
 use super::QueryView;
 use kreisnetz_replica::index::{MIN_ADOPTERS_MAX, hidden};
 
-/// Sort order by confirmed adopters, each weighted by its similarity to this county.
+/// Name of the sort order that ranks entries by their confirmed adopters. Each adopter is weighted
+/// by its similarity to this county.
 pub(super) const SIMILAR: &str = "similar";
 const LICENCE: &str = "licence";
-/// Maximum number of indexed licence expressions that one filter value expands to. The most
-/// frequent are kept.
+/// Maximum number of licence expressions that one filter value can expand to. The expressions that
+/// are most frequent in the index are kept.
 const LICENCES_MAX: usize = 16;
 
-/// Validated search filters, both as index facets and as echoed in the response.
+/// Validated search filters in two forms: as index facets, and as the values to echo in the
+/// response.
 #[derive(Debug, Default)]
 pub(super) struct Filters {
     pub(super) facets: BTreeMap<String, Vec<String>>,
@@ -119,8 +121,8 @@ impl QueryView {
         }
     }
 
-    /// Returns the slug under which a publisher is indexed. Members in a dispute share one slug,
-    /// which is accepted here because facet links use it.
+    /// Returns the slug under which a publisher is indexed. Disputed members share one slug. That
+    /// shared slug is accepted here, because the links for facets use it.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
         if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
             return Ok(name.to_owned());
@@ -189,8 +191,8 @@ impl QueryView {
                 .map(|(expression, _)| expression)
                 .filter(|expression| wanted.matches(expression));
             resolved.extend(found.take(LICENCES_MAX).cloned());
-            // Also add the value as typed. If no entry uses the licence, the filter is then
-            // non-empty and yields no hits.
+            // Also add the value as typed. This keeps the filter non-empty even if no entry uses
+            // the licence, so the search correctly yields no hits.
             resolved.push(text.clone());
         }
         resolved.sort();
@@ -379,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn licence_matches_family_and_alternatives() {
+    fn licence_filter_matches_families_and_alternatives() {
         assert!(
             LicenceFilter::parse("--licence", "copyleft")
                 .unwrap()
@@ -399,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn misspelt_value_suggests_nearest() {
+    fn suggests_nearest_value_for_a_typo() {
         let failure =
             resolve_value("--topic", Facet::by_name("topic").unwrap(), "mobilty").unwrap_err();
         assert_eq!(failure.context()["nearest"], "mobility");

@@ -16,8 +16,8 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject, recalled};
 use kreisnetz_replica::index::IndexState;
 
-/// Names of the `DialFailure` variants caused by the county's own network, in the order they must
-/// be fixed.
+/// Names of the `DialFailure` variants that point to a problem in the county's own network. They
+/// are listed in the order in which the problems must be fixed.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",

@@ -72,8 +72,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the list of read ids after marking `id` (or `all`) as read. Ids of messages that no
-    /// longer exist are dropped to keep the list short.
+    /// Returns the list of read ids as it would be after marking `id` (or `all`) as read. To keep
+    /// the list short, an id is dropped if its message no longer exists.
     ///
     /// # Errors
     ///
@@ -120,7 +120,8 @@ impl QueryView {
 
     pub(super) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
         let stored = self.reader.peer_state(READ_IDS_KEY).map_err(read_failure)?;
-        // Treat a corrupt list as empty: showing a message twice is better than never.
+        // Treat a corrupt list as empty. Showing a message twice is better than not showing it at
+        // all.
         Ok(stored
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default())
@@ -251,8 +252,8 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a recall message if the adopted entry has moved to a successor and the original
-    /// publisher recalled it.
+    /// Returns a recall message if the adopted entry has moved to a successor, and the original
+    /// publisher has recalled the original entry.
     fn predecessor_recall_message(
         &self,
         subject: &Subject,

@@ -158,7 +158,8 @@ impl QueryView {
         }
     }
 
-    /// Warns that this node may have been offline, if the response reports a publisher as silent.
+    /// If the response reports a publisher as silent, adds a warning when this node may itself have
+    /// been offline.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -187,8 +188,8 @@ impl QueryView {
         counts
     }
 
-    /// Returns the version stated in the adoption, falling back to that of the adopted entry if it
-    /// is still stored.
+    /// Returns the version stated in the adoption. If it states none, returns the version of the
+    /// adopted entry, provided that entry is still stored.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

@@ -32,7 +32,7 @@ impl QueryView {
         })
     }
 
-    /// Whether the entry is a mirror excluded from search and export.
+    /// Whether the entry is a mirror that is excluded from search and export.
     pub(super) fn is_retired(&self, entry: &Entry) -> Result<bool, Failure> {
         is_retired(
             entry,

@@ -78,7 +78,8 @@ impl QueryView {
                 let former = self.qualified_name(&adoption.target.0, &adoption.target.1);
                 notice(InboxKind::Continued, changed, Some(former))
             };
-            // Without `--update`, `adopt` moves the adoption only if the version is unchanged.
+            // Without `--update`, `adopt` moves the adoption to the successor's entry only if the
+            // version is unchanged.
             let next = format!("kreisnetz adopt {name}");
             items.push(InboxItem { next, ..item });
         }
@@ -134,7 +135,8 @@ impl QueryView {
             return Ok(None);
         }
         let name = self.qualified_name(&subject.0, &subject.1);
-        // Membership changes are undated, so use the time the old publisher last signed.
+        // Membership changes have no date, so use the time at which the old publisher last signed a
+        // head.
         let signed = self
             .derived
             .publisher(&adoption.target.0)

@@ -6,11 +6,11 @@ use super::{Context, Query, RunningNode};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 
-/// How long a message that needs no action stays in the news.
+/// How long a message stays in the news if it needs no action.
 const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 
-/// After this much uptime, a missing catalog is taken to mean that its member is offline, not that
-/// the initial sync is still running.
+/// Uptime after which the initial sync is assumed to be complete. If a catalog is still missing
+/// then, its member is assumed to be offline.
 const STARTING_SECONDS: u64 = 10 * 60;
 
 impl Query for OverviewRequest {

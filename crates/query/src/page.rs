@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn pages_forward_and_backward() {
+    fn can_page_forward_and_backward() {
         assert_eq!(
             letters("page[size]=2"),
             linked("ab", None, Some("?page[size]=2&page[after]=b"))
@@ -267,12 +267,12 @@ mod tests {
     }
 
     #[test]
-    fn cursor_survives_removed_item() {
+    fn cursor_stays_valid_after_its_item_is_removed() {
         assert_eq!(letters("page[size]=1&page[after]=bb").0, "c");
     }
 
     #[test]
-    fn links_preserve_filters() {
+    fn filters_are_preserved_in_page_links() {
         let query = "page[size]=1&all=true&url=https%3A%2F%2Fgit.example%2F%3Fa%26b&from=2026-01-01T00:00:00Z";
         let next = letters(query).2.unwrap();
         let followed = PageRequest::parse(next.strip_prefix('?')).unwrap();

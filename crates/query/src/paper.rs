@@ -14,7 +14,7 @@ use super::{Context, Query, QueryView};
 
 /// Number of solutions that fit on one sheet.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 1..=4;
-/// Maintenance ending within this many months is flagged for renegotiation.
+/// If maintenance ends within this many months, it is flagged for renegotiation.
 const MAINTAINED_MONTHS: i32 = 24;
 
 impl QueryView {

@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn junk_fails_as_malformed() {
+    fn junk_is_rejected_as_malformed() {
         let item = verify("x", b"junk", None, "en");
         assert_eq!(
             (item.state, item.fault.unwrap().part.as_str()),

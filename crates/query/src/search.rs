@@ -94,7 +94,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the entries of silent publishers that an active member has confirmed using.
+    /// Returns the entries of silent publishers that are still in use. An entry counts as in use if
+    /// an active member has confirmed its adoption.
     fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
         let (ledger, today) = (&self.derived.adoptions, self.today());
         let confirms = |adoption: &Adoption| {

@@ -60,8 +60,8 @@ impl QueryView {
                 .unwrap_or_default(),
             contact: usage.contact,
             links: links(&found, &lang),
-            // The manifest is fetched separately. Until then, the entry only provides the file
-            // count and total size.
+            // The manifest is fetched separately. Without the manifest, only the file count and
+            // total size are known.
             files: Vec::new(),
             copies: self.copies(&found),
             adopters_list,

@@ -108,8 +108,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a similarity weight for each comparable publisher. The more it resembles our county,
-    /// the closer the weight is to 1.
+    /// Returns a similarity weight for each comparable publisher. The more a publisher resembles
+    /// our county, the closer its weight is to 1.
     pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
         let ranked = self.rank_by_similarity(self.own()?)?;
         Ok(ranked

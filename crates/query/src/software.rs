@@ -37,7 +37,8 @@ impl Software<'_> {
 }
 
 impl QueryView {
-    /// Returns a page of the software that has a repository and a publiccode.yml, sorted by id.
+    /// Returns one page of software, sorted by id. Only software with a repository and a
+    /// publiccode.yml is listed.
     ///
     /// # Errors
     ///
@@ -135,7 +136,8 @@ impl QueryView {
         aliases
     }
 
-    /// Returns a page of the publishers that have software with a repository, sorted by id.
+    /// Returns one page of publishers, sorted by id. A publisher is listed if any of its software
+    /// has a repository.
     ///
     /// # Errors
     ///

@@ -201,7 +201,8 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
     }
 }
 
-/// Returns the unacknowledged heads of our catalog that were not signed on this machine.
+/// Returns the unacknowledged foreign heads. These are heads of our catalog that were signed on
+/// another machine.
 ///
 /// # Errors
 ///

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ProofContents, ProofPublisher, PublisherData, PublisherRequest};
 
-/// Marks each signature as superseded if `look_up` returns a later epoch of its signer.
+/// Marks a signature as superseded if `look_up` shows that its signer has moved to a later epoch.
 ///
 /// # Errors
 ///

@@ -11,9 +11,9 @@ use kreisnetz_api::{
 use super::{Context, Query};
 
 impl Context<'_> {
-    /// Rejects references to non-members. The CLI shows a non-member's entries when given its id.
-    /// On the web, anyone could use such a link to make a non-member's text appear on our county's
-    /// site.
+    /// Rejects references to non-members. The CLI shows a non-member's entries when given the
+    /// publisher's id. If the web pages did the same, anyone could craft a link that shows a
+    /// non-member's text on our county's site.
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {

@@ -11,8 +11,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::KnownPublisher;
 
 impl QueryView {
-    /// Returns members' witness statements about `head`, verifying each again. Skips statements
-    /// about earlier heads and those signed with a since-replaced key.
+    /// Returns the members' witness statements about `head`, and verifies each one again. Skips a
+    /// statement if it is about an earlier head, or if its signing key has since been replaced.
     pub(super) fn witnesses(
         &self,
         head: &Verified<Head>,

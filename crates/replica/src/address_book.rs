@@ -24,7 +24,7 @@ use kreisnetz_home::system::clock::Clock;
 pub const NODE_SLUG: &str = "node";
 /// Window for batching updates, since every incoming catalog can trigger one.
 const DEBOUNCE: Duration = Duration::from_millis(250);
-/// Interval for updating which nodes belong to silent publishers.
+/// How often the set of nodes that belong to silent publishers is recomputed.
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A member's node, as listed in its `node` entry.
@@ -62,10 +62,10 @@ impl AddressBook {
         }
     }
 
-    /// Returns the trustees' nodes listed in the charter.
+    /// Returns the trustees' nodes as listed in the charter.
     ///
-    /// Trustees that have run `recover` are skipped: the charter may list a stolen transport key,
-    /// and their `node` entry has the new one.
+    /// A trustee is skipped if it has run `recover`. The charter may then list a stolen transport
+    /// key, whereas the trustee's `node` entry has the new key.
     pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
         let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
@@ -129,7 +129,7 @@ impl AddressBook {
             .collect()
     }
 
-    /// Returns the publishers of the entries that this county uses, and each publisher's nodes.
+    /// Returns the publishers whose entries this county uses, each with its nodes.
     ///
     /// These nodes are always queried directly, so that peer selection cannot suppress a recall.
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
@@ -200,11 +200,11 @@ impl AddressBook {
         cache
     }
 
-    /// Returns the nodes in `entry` that provably belong to `publisher`, by the node's signature or
-    /// by the charter.
+    /// Returns the nodes in `entry` that provably belong to `publisher`. The proof is either the
+    /// node's signature or a listing in the charter.
     ///
-    /// Without this check, a member could list another member's peer id and misdirect connections
-    /// to it.
+    /// Without this check, a member could list the peer id of another member's node, and so
+    /// misdirect the connections meant for that node.
     pub fn nodes(publisher: &PublisherId, entry: &Entry, charter: &Chain) -> Vec<MemberNode> {
         let Some(view) = entry.node() else {
             return Vec::new();
@@ -289,7 +289,7 @@ pub async fn forward_changes(
     let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
         return;
     };
-    // Immediately follow the providers of existing adoptions.
+    // Start following the publishers of already adopted entries right away.
     if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
         return;
     }

@@ -1,4 +1,5 @@
-//! Local side of asset files: the blob store, our own files, and files of a replaced key.
+//! Local handling of asset files: the blob store, our own files, and files that were published
+//! under a key that has since been replaced.
 
 mod own;
 pub mod sightings;

@@ -19,9 +19,10 @@ pub(crate) struct Compounds {
     pub(crate) words: Vec<String>,
     /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// Snapshot-wide numbers of the documents containing any of them, including deleted ones.
+    /// Snapshot-wide numbers of the documents that contain any of the compounds. Includes deleted
+    /// documents.
     pub(crate) documents: Vec<DocId>,
-    /// The text classes that contain a compound, parallel to `documents`.
+    /// For each element of `documents`, the text classes that contain a compound.
     pub(crate) classes: Vec<ClassMask>,
 }
 

@@ -1,7 +1,8 @@
-//! Finds the indexed compounds that contain a word, and the documents they occur in.
+//! Finds the indexed compounds that contain a word, and the documents in which they occur.
 //!
-//! A query word can expand to a thousand compounds. Their postings encode the text classes in which
-//! they occur, so a single lookup per compound and segment serves counting, filtering and scoring.
+//! A query word can expand to a thousand compounds. The postings of a compound encode the text
+//! classes in which it occurs. A single lookup per compound and segment is therefore enough for
+//! counting, filtering and scoring.
 
 use std::sync::{Arc, PoisonError};
 

@@ -35,8 +35,8 @@ pub struct Document {
     /// Whether an independent evaluation exists. Boosts the score slightly, regardless of its
     /// verdict.
     pub is_evaluated: bool,
-    /// Whether a county deployed the solution, but has neither confirmed nor ended its use in the
-    /// past year.
+    /// Whether a county has deployed the solution without confirming its use in the past year.
+    /// Counties that have ended their use do not count.
     pub has_unconfirmed_use: bool,
 }
 
@@ -51,8 +51,8 @@ pub struct Family {
     /// Anchors of possible parent documents. The first parent that exists replaces this document in
     /// the results.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this one reports on. The first of them that exists is returned
-    /// alongside this document.
+    /// Anchors of the documents that this document reports on. The first of these documents that
+    /// exists is returned alongside this one.
     pub report_on: Vec<u64>,
 }
 

@@ -17,7 +17,8 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Flags the documents that are live, not excluded, and from an allowed publisher.
+/// Flags each document that is live and has an allowed publisher, unless the query excludes the
+/// document.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {

@@ -62,11 +62,12 @@ impl FacetTable {
         })
     }
 
-    /// Counts, for each facet value, the hits that filtering by that value would return.
+    /// For each facet value, counts the hits that the query would return if it were filtered by
+    /// that value.
     ///
-    /// A `folded` document is normally represented by its solution. It is counted only for the
-    /// values that the solution lacks, because filtering by such a value would hide the solution
-    /// and show the document instead.
+    /// A `folded` document is normally represented by its solution. The document itself is counted
+    /// only for the values that the solution lacks. Filtering by such a value would hide the
+    /// solution and show the document instead.
     pub(crate) fn count(&self, visible: &[usize], folded: &[Member]) -> FacetCounts {
         let mut counts = self.count_values(visible);
         for member in folded {

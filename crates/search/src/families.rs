@@ -15,8 +15,7 @@ const DEPTH_MAX: usize = 3;
 pub(crate) struct Member {
     pub(crate) document: usize,
     pub(crate) solution: usize,
-    /// Whether the solution replaces this document in the results rather than appearing alongside
-    /// it.
+    /// Whether the solution replaces this document in the results. If `false`, both appear.
     pub(crate) is_folded: bool,
 }
 

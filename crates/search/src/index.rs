@@ -192,8 +192,8 @@ fn verify(index: &tantivy::Index, dir: &Path) -> Result<(), OpenError> {
     }
 }
 
-/// Reads all files with `read` to surface I/O errors. Tantivy uses mmap, where a bad sector would
-/// kill the process with SIGBUS on every start.
+/// Reads all files with `read` to surface I/O errors. Tantivy uses mmap, so a bad sector would
+/// otherwise kill the process with SIGBUS on every start.
 fn probe_files(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         let entry = entry?;

@@ -392,11 +392,12 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Adds readings for the parts of a compound. *Seniorenbus* matches entries with both
-    /// *Senioren* and *Bus* and, with lower certainty, entries with only one of them.
+    /// Adds readings for the parts of a compound. *Seniorenbus* matches entries that contain both
+    /// *Senioren* and *Bus*. With lower certainty, it also matches entries that contain only one of
+    /// the two.
     ///
-    /// If some part is not the subject of any entry, the compound probably does not mean the sum of
-    /// its parts (*Winterreifen*). In that case, a part on its own matches only titles and
+    /// Some compounds do not mean the sum of their parts (*Winterreifen*). We assume this if one of
+    /// the parts is not the subject of any entry. A part on its own then matches only titles and
     /// keywords. If the compound is also in the thesaurus (`is_listed`), a part on its own matches
     /// nothing.
     fn add_parts(

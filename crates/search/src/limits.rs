@@ -21,10 +21,10 @@ pub const FACET_VALUES_MAX: usize = 512;
 /// Maximum word length in bytes. Longer tokens are not real words and are not indexed.
 pub const WORD_BYTES_MAX: usize = 80;
 
-/// Maximum number of parts for which a hyphenated word is also treated as a single word.
+/// A hyphenated word with up to this many parts is also treated as a single word.
 pub const HYPHENATED_PARTS_MAX: usize = 5;
 
-/// Minimum length of a query word for edit-distance correction.
+/// A query word needs at least this many letters to be corrected by edit distance.
 pub const TYPO_LETTERS_MIN: usize = 5;
 
 /// Maximum number of corrections searched per misspelled word.
@@ -56,10 +56,12 @@ pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;
 /// Maximum snippet length in characters, excluding ellipses.
 pub const SNIPPET_CHARS_MAX: usize = 160;
 
-/// Bytes buffered by the indexing thread before it flushes a segment. This is tantivy's minimum.
+/// Number of bytes that the indexing thread buffers before it flushes a segment. This is tantivy's
+/// minimum.
 pub const WRITER_BUFFER_BYTES: usize = 15_000_000;
 
-/// Number of decompressed document store blocks (16 KiB each) cached per segment.
+/// Number of decompressed blocks of the document store that are cached per segment. Each block has
+/// 16 KiB.
 pub const STORE_CACHE_BLOCKS: usize = 2;
 
 const _: () = assert!(

@@ -23,7 +23,7 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for verbs and adjectives in a natural-language query.
 const NON_NOUN_FACTOR: f32 = 0.7;
 
-/// Multiplier for the score that a solution inherits from a member document.
+/// A solution inherits the score of a member document, multiplied by this factor.
 const INHERITED_FACTOR: f32 = 0.9;
 
 /// Quality of a match. Ordered by tier first.
@@ -131,10 +131,11 @@ impl Matches {
         Ok(())
     }
 
-    /// Matches documents containing all words, and returns how many do so with high certainty.
+    /// Matches the documents that contain all words. Returns how many of them match with high
+    /// certainty.
     ///
-    /// Generic words are optional in a sentence, but required in a keyword query, where each was
-    /// chosen deliberately.
+    /// Generic words are optional in a sentence. In a keyword query they are required, because the
+    /// user chose each word deliberately.
     fn find_complete(&mut self, is_sentence: bool) -> usize {
         let mut confident = 0;
         let is_required = |word: &QueryWord| !(is_sentence && word.is_generic);
@@ -229,8 +230,8 @@ impl Matches {
         }
     }
 
-    /// Returns the documents that match, with any certainty, at least `min_words` of the words selected
-    /// by `is_counted`.
+    /// Returns the documents that match at least `min_words` words, with any certainty. Only the
+    /// words selected by `is_counted` count.
     fn candidates(&self, is_counted: impl Fn(&QueryWord) -> bool, min_words: usize) -> Vec<usize> {
         let mut present = vec![0_u8; self.by_document.len()];
         for word in self.words.iter().filter(|word| is_counted(word)) {

@@ -29,8 +29,8 @@ pub struct Query {
     /// Search words. Quotes, brackets and other punctuation act as separators. Blank text matches
     /// everything.
     pub text: String,
-    /// Facet filters. A document must have at least one of the values of each facet. Empty lists
-    /// are ignored.
+    /// Facet filters. For each facet, a document must have at least one of the listed values. Empty
+    /// lists are ignored.
     pub filters: BTreeMap<String, Vec<String>>,
     /// Only match documents updated at or after this time, in Unix seconds.
     pub updated_since: Option<i64>,
@@ -69,7 +69,7 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Folded words that were substituted for query words without matches. See
+    /// Folded words that were searched in place of query words that had no matches. See
     /// [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
@@ -104,7 +104,8 @@ pub struct Hit {
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// Publisher and slug of the member document that matched, if the hit inherited its match.
+    /// If the hit inherited its match from a member document, the publisher and slug of that
+    /// document.
     pub found_in: Option<(PublisherKey, String)>,
     /// Number of other matching documents collapsed into this hit.
     pub collapsed: u64,

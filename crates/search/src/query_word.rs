@@ -10,8 +10,8 @@ pub(crate) struct Reading {
     pub(crate) expr: TermExpr,
     /// `None` for the literal reading.
     pub(crate) relation: Option<Relation>,
-    /// The words searched for. Folded, unless the query or a word list provides the original
-    /// spelling.
+    /// The words that were searched for. They are folded, unless the query or a word list provides
+    /// the original spelling.
     pub(crate) words: Vec<String>,
     pub(crate) certainty: Certainty,
     pub(crate) scope: Scope,

@@ -11,10 +11,10 @@ use crate::query::{Query, Sort};
 use crate::schema::column;
 use crate::snapshot::Snapshot;
 
-/// Boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
+/// The boost for each doubling of the number of confirmed adopters, up to `ADOPTER_BOOST_MAX`.
 ///
-/// A keyword match with two adopters outranks a title match with none. A match in the description
-/// never outranks a title match.
+/// A keyword match with two adopters outranks a title match without adopters. A match in the
+/// description never outranks a title match.
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const ADOPTER_BOOST_MAX: f64 = 2.0;
 
@@ -28,8 +28,8 @@ const EVALUATION_BOOST: f64 = 0.1;
 const RECENCY_BOOST: f64 = 0.1;
 const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
 
-/// Score multiplier for entries with a silent publisher and no confirmed use. They rank below
-/// comparable hits, but above entries that merely mention the words.
+/// Score multiplier for an entry whose publisher is silent and whose use nobody has confirmed. Such
+/// entries rank below comparable hits, but above entries that merely mention the words.
 const ABANDONED_FACTOR: f64 = 0.8;
 
 /// Scores are rounded to multiples of `1 / SCORE_STEPS`, so floating-point noise cannot affect the

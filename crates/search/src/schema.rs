@@ -215,8 +215,8 @@ pub(crate) fn schema() -> (Schema, Fields) {
     (builder.build(), fields)
 }
 
-/// Indexes term frequencies but no field norms, since the frequencies encode masks rather than text
-/// length.
+/// Indexes term frequencies but not field norms. The frequencies encode masks, so they say nothing
+/// about the length of the text.
 fn freqs_only() -> TextOptions {
     let indexing = TextFieldIndexing::default()
         .set_tokenizer(TOKENIZER)

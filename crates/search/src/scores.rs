@@ -136,8 +136,8 @@ impl Snapshot {
         Ok(frequency)
     }
 
-    /// Scores all compounds together as a single term, since each compound alone would be rarer
-    /// than the query word.
+    /// Scores all compounds together as a single term. Scored separately, each compound would be
+    /// rarer than the query word and would thus score higher.
     fn compound_matches(
         &self,
         compounds: &Compounds,

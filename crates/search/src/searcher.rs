@@ -145,8 +145,8 @@ impl Searcher {
         Ok(found)
     }
 
-    /// Returns the slugs of a publisher's documents that are still on disk, including removed ones
-    /// that were not purged. With `slug`, looks for that entry only.
+    /// Returns the slugs of a publisher's documents that are still on disk. This includes documents
+    /// that were removed but not purged. If `slug` is given, looks for that entry only.
     ///
     /// # Errors
     ///

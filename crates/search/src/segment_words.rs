@@ -24,8 +24,9 @@ const _: () = assert!(
 pub(crate) struct SegmentWords {
     german: String,
     english: String,
-    /// Hashes of the German words that can be compound parts, and of their prefixes. Most lookups
-    /// are for unknown words, which the hashes rule out without reading the index.
+    /// Hashes of the German words that can be compound parts, and hashes of the prefixes of these
+    /// words. Most lookups are for unknown words. The hashes rule these out without reading the
+    /// index.
     pub(crate) parts: WordHashes,
     pub(crate) prefixes: WordHashes,
     /// Endings of the same words.
@@ -95,8 +96,8 @@ impl SegmentWords {
 
 /// Calls `on_line` with the byte range of each line that contains one of `bases`.
 ///
-/// Usually one scan suffices: if a base contains the shortest base, scanning for the shortest
-/// already finds its lines.
+/// One scan for the shortest base usually suffices. It also finds the lines of every longer base
+/// that contains the shortest base.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

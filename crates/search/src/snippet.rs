@@ -13,8 +13,8 @@ const CHARS_BEFORE_MATCH: usize = 40;
 
 /// Builds a snippet from stored `language\ntext` passages.
 ///
-/// Passages are tried in the preferred language first, then in German. Uses the first one with a
-/// match, or the first one overall if none matches.
+/// Passages are tried in the preferred language first, then in German. The first passage with a
+/// match is used. If no passage matches, the first passage is used.
 pub(crate) fn build(
     passages: &[&str],
     highlights: &HighlightTerms,

@@ -2,8 +2,8 @@
 
 use crate::analysis::{Language, fold, groups, stem};
 
-/// Finds a folded word from [`crate::SearchResults::substituted_words`] in `text`, in any inflection, and returns
-/// its spelling there. For example, *burgerbus* finds *Bürgerbusse*.
+/// Returns the spelling that a folded word has in `text`, in any inflection. The word comes from
+/// [`crate::SearchResults::substituted_words`]. For example, *burgerbus* finds *Bürgerbusse*.
 #[must_use]
 pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {

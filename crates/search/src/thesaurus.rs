@@ -97,7 +97,8 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
     words.filter(|word| seen.insert(word)).collect()
 }
 
-/// Returns the thesaurus words of at least four letters that are substrings of the folded `text`.
+/// Returns the thesaurus words that are substrings of the folded `text`. Words with fewer than four
+/// letters are ignored.
 pub(crate) fn words_in(text: &str) -> BTreeSet<&'static str> {
     let mut words = BTreeSet::new();
     for prefix in (0..text.len()).filter_map(|at| text.get(at..at + 4)) {

@@ -60,8 +60,8 @@ impl std::fmt::Debug for Writer {
 impl Writer {
     pub(crate) fn open(index: &tantivy::Index, searcher: Searcher) -> Result<Self, WriteError> {
         let inner = index.writer_with_options(options())?;
-        // Remove files left by an interrupted commit, whose names would collide with the next
-        // commit's.
+        // Remove the files that an interrupted commit left behind. Their names would collide with
+        // the files of the next commit.
         inner.garbage_collect_files().wait()?;
         let payload = index.load_metas()?.payload;
         Ok(Self {

@@ -1,8 +1,9 @@
-//! Alarm for foreign heads, i.e. heads under this node's delegation that this machine did not sign.
+//! The alarm for foreign heads. A head is foreign if it uses this node's delegation but this
+//! machine did not sign it.
 //!
 //! A foreign head comes from a restored snapshot, a cloned node or a stolen key. Only the operator
-//! can determine the cause. Until the alarm is acknowledged, a copy of the catalog without the
-//! foreign changes is kept for `recover`.
+//! can determine the cause. Until the alarm is acknowledged, the store keeps a copy of the catalog
+//! without the foreign changes, for use by `recover`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,10 +19,10 @@ use crate::{ReadError, Reader, StorageError, entries, record};
 
 /// Maximum number of foreign heads to list. Additional ones are only counted.
 const LISTED_MAX: usize = 32;
-/// Maximum length of each foreign head's lists of changed and lost slugs.
+/// Maximum number of changed slugs, and of lost slugs, that are listed for one foreign head.
 const SLUGS_MAX: usize = 100;
-/// Maximum number of entries per alarm that are saved as drafts after losing a merge. Prevents an
-/// attacker with a stolen key from filling the disk.
+/// Entries that lose a merge are saved as drafts, up to this number per alarm. The limit prevents
+/// an attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
@@ -35,7 +36,7 @@ pub struct ForeignHeads {
     pub listed: Vec<ForeignHead>,
 }
 
-/// A head under this node's delegation that this machine did not sign.
+/// A head that uses this node's delegation but was not signed by this machine.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
     /// The first 100 slugs whose entry or withdrawal lost the merge. Losing entries are saved as
@@ -233,8 +234,8 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Marks the entries with these slugs as omitted from the trusted catalog. Returns the leaves whose
-/// references the caller must release.
+/// Marks the entries with these slugs as omitted from the trusted catalog. Returns the affected
+/// leaves. The caller must release their references.
 pub(crate) fn omit_trusted(
     transaction: &WriteTransaction,
     slugs: &BTreeSet<Slug>,

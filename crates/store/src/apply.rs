@@ -123,7 +123,8 @@ pub(crate) fn apply(
         update.entries(),
         &difference.refcount_deltas,
     )?;
-    // Drop old losing catalogs last, because the update may refer to entries that only they retain.
+    // Drop old losing catalogs last. The update may refer to entries that are retained only by
+    // those catalogs.
     if has_loser {
         superseded::trim(transaction, LOSERS, &head.publisher, LOSERS_MAX)?;
     } else if is_new_epoch {
@@ -165,7 +166,7 @@ fn keep_if_forked(
     Ok(is_loser)
 }
 
-/// Finds a new live leaf whose entry is neither included in the update nor stored. Entries of
+/// Finds a new live leaf whose entry is missing from both the update and the store. Entries of
 /// unchanged leaves are always stored.
 fn find_missing_entry(
     transaction: &WriteTransaction,

@@ -1,4 +1,4 @@
-//! Deletes blocked entries, and the catalogs of blocked publishers and former members.
+//! Deletes blocked entries. Also deletes the catalogs of blocked publishers and of former members.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -168,7 +168,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the publishers with inherited blocks, each with its head at the time of the block.
+    /// Returns the publishers that have inherited blocks. Each is paired with the head that it had
+    /// when the block was applied.
     ///
     /// # Errors
     ///

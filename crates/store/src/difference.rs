@@ -1,4 +1,4 @@
-//! Computes the leaf changes and entry reference count changes of an update.
+//! Computes how an update changes the leaves and the reference counts of entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 

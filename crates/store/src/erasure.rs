@@ -25,9 +25,9 @@ use crate::{
 const DAY: u64 = 24 * 60 * 60;
 /// Delay between receiving an erasure and destroying the data (30 days).
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// When a quarantine expires, all others that would expire within this interval end too. A member
-/// can therefore cause at most four rewrites of the store per day, and no data is kept past its
-/// deadline.
+/// When one quarantine expires, any other quarantine that would expire within this interval ends
+/// too. A member can therefore cause at most four rewrites of the store per day, and no data is
+/// kept past its deadline.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
 /// Maximum number of snapshots per publisher. At most one is taken per day. The oldest are kept, so
 /// that an attacker with a stolen key cannot evict them.
@@ -62,8 +62,9 @@ pub(crate) fn erase(
     entries::release(transaction, &recoverable)
 }
 
-/// Drops all references to these slugs from outside the current catalog. Returns the affected
-/// leaves of snapshots and of the trusted catalog, which the caller must release.
+/// Drops all references to these slugs, except for those in the current catalog. Returns the
+/// affected leaves of the snapshots and of the trusted catalog. The caller must release these
+/// leaves.
 pub(crate) fn detach(
     transaction: &WriteTransaction,
     publisher: &PublisherId,

@@ -1,5 +1,5 @@
-//! Caches the leaves of recently stored large catalogs, so that the next update does not have to
-//! read, decode and hash them again.
+//! Caches the leaves of large catalogs that were stored recently. The next update then does not
+//! have to read, decode and hash these leaves again.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -13,8 +13,8 @@ pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Maximum number of losing catalogs of one publisher. The oldest is dropped first.
 pub const LOSERS_MAX: usize = 4;
 
-/// Starts the retention period of new losers and removes expired ones. Returns the number started
-/// and the number removed.
+/// Starts the retention period of new losers and removes expired losers. Returns the number of new
+/// losers and the number of removed losers.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
@@ -54,8 +54,8 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns the losing catalog of the head with this digest, without the bytes of blocked and
-    /// erased entries.
+    /// Returns the losing catalog whose head has this digest. The bytes of blocked and erased
+    /// entries are omitted.
     ///
     /// # Errors
     ///

@@ -20,7 +20,8 @@ const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// One publisher's frontier item in each of our heads, keyed by that head's `(epoch, seq)`.
+/// The item that one publisher has in each of our frontiers, keyed by the `(epoch, seq)` of our
+/// head.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// Encoded items by publisher.
@@ -176,7 +177,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest retained witness for `head` or a later head of the same epoch.
+    /// Returns this node's earliest retained witness for `head`. A witness for a later head of the
+    /// same epoch also qualifies.
     ///
     /// # Errors
     ///

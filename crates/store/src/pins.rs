@@ -57,7 +57,7 @@ pub(crate) fn replace(
     Ok(!changes.is_empty())
 }
 
-/// Unpins the versions of a publisher's entries whose slug matches `is_affected`.
+/// Unpins the versions of a publisher's entries. Only slugs that match `is_affected` are unpinned.
 pub(crate) fn release(
     transaction: &WriteTransaction,
     publisher: &PublisherId,

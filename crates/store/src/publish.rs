@@ -193,10 +193,11 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
     record::write(&mut meta, META_OWN, signer.publisher().as_bytes())
 }
 
-/// Returns the new purge floor, i.e. the `rev` of the newest tombstone old enough to be purged.
+/// Returns the new purge floor. This is the `rev` of the newest tombstone that is old enough to be
+/// purged.
 ///
-/// The floor is raised no further than necessary, because it affects merges: if one catalog lacks
-/// an entry whose `rev` is at or below that catalog's floor, the merge drops the entry.
+/// The floor is raised no further than necessary, because it affects merges. A merge drops an entry
+/// if one catalog lacks the entry and the entry's `rev` is at or below that catalog's floor.
 fn purge_floor(
     reader: &Reader,
     prev: &Head,

@@ -40,7 +40,8 @@ pub struct Reader {
 #[derive(Default)]
 struct Hidden {
     entries: BTreeSet<(PublisherId, Slug)>,
-    /// Digests of hidden pinned versions, needed because entries are looked up by digest alone.
+    /// Digests of the pinned versions that are hidden. They are needed because entries are looked
+    /// up by digest alone.
     versions: BTreeSet<Digest>,
 }
 
@@ -68,8 +69,8 @@ impl Reader {
         })
     }
 
-    /// Hides blocked entries and the pinned versions of blocked publishers. Used to read the store
-    /// of a stopped node that has not deleted this data yet.
+    /// Hides blocked entries, and also the pinned versions of blocked publishers. This is used to
+    /// read the store of a stopped node, which may not have deleted this data yet.
     ///
     /// # Errors
     ///
@@ -276,7 +277,7 @@ impl Reader {
         Ok(leaves)
     }
 
-    /// Returns a publisher's catalog exactly as stored, for verifying updates against.
+    /// Returns a publisher's catalog exactly as stored. Updates are verified against this form.
     ///
     /// # Errors
     ///

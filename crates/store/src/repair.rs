@@ -19,7 +19,7 @@ use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.
     Unchanged,
-    /// The foreign head became the current head, because the merge added nothing or the head has a
+    /// The foreign head became the current head. Either the merge added nothing, or the head has a
     /// newer delegation.
     Adopted(VerifiedUpdate),
     /// The merged catalog was signed and should be announced.

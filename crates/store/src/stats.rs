@@ -56,8 +56,8 @@ impl Reader {
     }
 }
 
-/// Counts the entries in current catalogs, excluding those that are only retained. Adoptions of
-/// different counties can have identical bytes, so this counts references and not digests.
+/// Counts the entries in current catalogs. Entries that are only retained are excluded. Adoptions
+/// by different counties can have identical bytes, so this counts references and not digests.
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         superseded::retained(transaction, LOSERS)?,

@@ -113,8 +113,9 @@ impl Store {
         })
     }
 
-    /// Sets the time that is recorded when later erasures are received. If the time is never set,
-    /// their quarantine starts at the next call to [`expire_erasures`](Self::expire_erasures).
+    /// Sets the time that is recorded as the receipt time of subsequent erasures. If the time is
+    /// never set, their quarantine starts at the next call to
+    /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
     }

@@ -43,8 +43,8 @@ struct Scan {
     misses: u32,
 }
 
-/// After this many consecutive misses, the scan restarts just after the last entry that was looked
-/// up.
+/// After this many consecutive misses, the scan restarts. It resumes just after the entry that was
+/// last looked up.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {

@@ -125,8 +125,8 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the leaves whose
-/// references the caller must release.
+/// Marks slugs as omitted in all retained catalogs of a publisher. Returns the affected leaves. The
+/// caller must release their references.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,

@@ -44,9 +44,9 @@ pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// (publisher, slug) → digest of the publisher's head at the time of the block. Marks rows of
-/// [`BLOCKED`] that were inherited from an erasure or block under another identity of the same
-/// county. Deleted along with the catalog.
+/// (publisher, slug) → digest of the publisher's head at the time of the block. Marks the rows of
+/// [`BLOCKED`] that are inherited. A row is inherited if the slug was erased or blocked under
+/// another identity of the same county. Deleted along with the catalog.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
@@ -56,7 +56,8 @@ pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
 /// head. That row covers earlier versions, which may remain in freed pages.
 pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
 
-/// version → bytes of an erased entry that [`SNAPSHOTS`] or [`TRUSTED`] lists.
+/// version → bytes of an erased entry. Only contains entries that are listed in [`SNAPSHOTS`] or
+/// [`TRUSTED`].
 pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
     TableDefinition::new("quarantine_1");
 
@@ -76,15 +77,20 @@ pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::n
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// publisher → encoded conflict in the epoch of its head in [`HEADS`].
+/// publisher → encoded conflict. The conflict belongs to the epoch of the publisher's head in
+/// [`HEADS`].
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
 /// (publisher, digest of a head) → a catalog that lost a fork.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
-/// (Unix time at which retention started, or `None` until the next expiry run; signed head; encoded
-/// leaves; blocked or erased slugs).
+/// A row with four fields:
+///
+/// - The Unix time at which retention started, or `None` until the next expiry run.
+/// - The signed head.
+/// - The encoded leaves.
+/// - The blocked or erased slugs.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
 /// digest of a head under this node's delegation → whether this machine has signed or merged it.
@@ -107,8 +113,12 @@ pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("
 pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
     TableDefinition::new("changes_1");
 
-/// (slug, `rev` of the new leaf or 0 if there is none, whether it replaces a live entry, reason of
-/// a withdrawal).
+/// A change with four fields:
+///
+/// - The slug.
+/// - The `rev` of the new leaf, or 0 if there is no new leaf.
+/// - Whether the change replaces a live entry.
+/// - The reason, if the change is a withdrawal.
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
 /// (epoch, seq) → bytes of a head that this machine signed. Only the last [`OWN_FRONTIERS_MAX`]
@@ -116,7 +126,8 @@ pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
     TableDefinition::new("own_frontiers_1");
 
-/// publisher → canonical bytes of its item in the frontier of the oldest head in [`OWN_FRONTIERS`].
+/// publisher → encoded frontier item. Contains the frontier of the oldest head in
+/// [`OWN_FRONTIERS`].
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
@@ -140,7 +151,8 @@ pub(crate) const META_REWRITE: &str = "rewrite";
 pub(crate) const META_NETWORK: &str = "network";
 /// 32 bytes: this node's publisher ID. Absent until set.
 pub(crate) const META_OWN: &str = "own";
-/// `u64`: sum of the reference counts in [`ENTRY_PLACES`]. Absent until they next change.
+/// `u64`: sum of the reference counts in [`ENTRY_PLACES`]. May be absent, in which case it is
+/// written when a count next changes.
 pub(crate) const META_REFERENCES: &str = "references";
 /// `u64`: sequence number of the last change, initially 0. The index stores it as its watermark.
 pub(crate) const META_SEQUENCE: &str = "sequence";

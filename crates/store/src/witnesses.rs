@@ -1,4 +1,4 @@
-//! Stores witnesses: statements by other counties that they have seen a publisher's head.
+//! Stores witnesses. A witness is another county's statement that it has seen a publisher's head.
 
 use std::cmp::Reverse;
 
@@ -17,8 +17,8 @@ const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 pub enum WitnessOutcome {
     /// The witness was stored, replacing any previous one from the same county.
     Stored,
-    /// The witness already stored for this county is preferred: it is for a newer head, or it was
-    /// signed earlier for the same head.
+    /// The store already has a preferred witness from this county. That witness is for a newer
+    /// head, or it is for the same head and was signed earlier.
     NotPreferred,
     /// The publisher already has the maximum number of witnesses, and none of them is for an older
     /// head.

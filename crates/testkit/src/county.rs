@@ -193,7 +193,7 @@ impl County {
         verified(head, &self.signer)
     }
 
-    /// Returns a valid head of an empty catalog with sequence number `seq`.
+    /// Returns a valid head with the sequence number `seq`. Its catalog is empty.
     #[must_use]
     pub fn head_at(&self, seq: u64) -> Verified<Head> {
         let mut head = Head::first(&self.signer, START);

@@ -1,8 +1,9 @@
 //! Turns a description into paragraphs and lists of plain spans.
 //!
-//! Authors write prose, and full Markdown would change its meaning: `3*400 and 2*150` is emphasis,
-//! `15. März` a list item. Only bullets, headings, and `**bold**` and links around whole words are
-//! interpreted. Everything else is shown as written.
+//! Authors write prose, and parsing it as full Markdown would change its meaning. For example,
+//! `3*400 and 2*150` would contain emphasis, and `15. März` would be a list item. Only bullets,
+//! headings, `**bold**` and links are interpreted, the last two only if they span whole words.
+//! Everything else is shown as written.
 
 use kreisnetz_api::terminal;
 use pulldown_cmark::{Event, Parser, Tag};

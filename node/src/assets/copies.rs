@@ -1,13 +1,13 @@
 //! Audits the copies of assets. Audits also help files reach their stewards.
 //!
-//! An audit requests a random chunk group from the stewards, adopters and publisher, and verifies
-//! it. The stewards use the resulting connection to fetch missing files, so files spread even from
-//! a holder that cannot be dialled. A steward that keeps failing is replaced by the next county on
-//! the shortlist.
+//! An audit requests a random chunk group from the stewards, the adopters and the publisher, and
+//! verifies the responses. The stewards use the resulting connection to fetch missing files. This
+//! lets files spread even from a holder that cannot be dialled. A steward that keeps failing is
+//! replaced by the next county on the shortlist.
 //!
-//! A node audits an asset daily if it stores the asset or is on its shortlist. All other assets are
-//! audited at a slow, fixed rate. Reading an entry never triggers an audit, so peers cannot learn
-//! what users view.
+//! A node *watches* an asset if it stores the asset or is on the asset's shortlist. Watched assets
+//! are audited daily. All other assets are audited at a slow, fixed rate. Reading an entry never
+//! triggers an audit, so peers cannot learn what users view.
 
 mod schedule;
 
@@ -43,18 +43,19 @@ const INITIAL_DELAY: Duration = Duration::from_secs(15);
 const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
-/// Minimum interval between audits of assets that this node neither stores nor is shortlisted for.
+/// Minimum interval between any two audits of unwatched assets.
 const UNWATCHED_AUDIT_INTERVAL: Duration = Duration::from_secs(5 * 60);
 /// Maximum number of members challenged concurrently.
 const CONCURRENT_MAX: usize = 8;
 /// Maximum number of adopters challenged per audit.
 const ADOPTERS_MAX: usize = 8;
-/// Timeout for all challenges to one peer in a round, and for fetching one manifest.
+/// Timeout for all challenges to one peer in a round, taken together. Also the timeout for fetching
+/// one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Audit interval for assets that this node neither stores nor is shortlisted for.
+/// How often each unwatched asset is audited.
 const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
 
-/// The challenges of one round. The fields are parallel.
+/// The challenges of one round. Items with the same index in each field belong together.
 #[derive(Debug, Default)]
 struct Round {
     assets: Vec<AssetFiles>,
@@ -69,7 +70,7 @@ struct Auditor {
     /// Publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
-    /// Whether the last plan replaced a steward, so that its substitute is due.
+    /// Whether the last plan replaced a steward. If so, the substitute is due for a challenge.
     has_substitutes: bool,
     unwatched_audited_at: Option<Instant>,
 }
@@ -111,7 +112,7 @@ impl Auditor {
         let (own, now) = (assets.store_view.membership().own, assets.clock.now());
         let (derived, kept) = (assets.store_view.derived(), assets.store.retained());
         assets.update_candidates();
-        // Entries of a publisher that have the same files share one audit.
+        // If several entries of a publisher have the same files, they share one audit.
         let live = self.known.values().flat_map(|(_, assets)| assets);
         let live: BTreeMap<AssetKey, &AssetFiles> = live.map(|it| (it.key(), it)).collect();
         let (mut watched, mut unwatched) = (Vec::new(), Vec::new());
@@ -302,7 +303,8 @@ impl Assets {
             .and_then(Result::ok)
             .map(|(manifest, _)| manifest);
         let digest = asset.summary.digest;
-        // The keys of `RandomState` come from the operating system, so peers cannot predict this.
+        // `RandomState` gets its keys from the operating system, so peers cannot predict this
+        // value.
         let random = RandomState::new().hash_one(digest);
         Sample {
             digest,

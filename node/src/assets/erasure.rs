@@ -1,9 +1,9 @@
 //! Retention and deletion of files whose entry was removed.
 //!
-//! Such files are kept for 30 days but not served, so that `recover` can undo a withdrawal made
-//! with a stolen key: once an entry references them again, the publisher fetches them back. Files
-//! of a blocked entry are deleted immediately. A file referenced by another live entry is never
-//! deleted. A former member's files are kept for as long as its catalog is stored.
+//! Such files are kept for 30 days but not served. This allows `recover` to undo a withdrawal that
+//! was made with a stolen key: once an entry references the files again, the publisher fetches them
+//! back. Files of a blocked entry are deleted immediately. A file is never deleted while another
+//! live entry references it. A former member's files are kept for as long as its catalog is stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -29,7 +29,8 @@ const PAUSE_MIN: Duration = Duration::from_millis(50);
 pub(super) async fn withhold_removed(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut memberships = assets.store_view.membership_changes();
-    // Watch the set of withheld files too, since housekeeping may replace it with an outdated one.
+    // Watch the set of withheld files too, since housekeeping may overwrite it with an outdated
+    // set.
     let mut withheld = assets.withheld.subscribe();
     loop {
         let (checking, start) = (assets.clone(), Instant::now());
@@ -92,8 +93,9 @@ impl Assets {
 
     /// Retires, reinstates and discards manifests. Blocking.
     ///
-    /// `referenced` lists the live and adopted assets. `needed` lists all manifests that are still needed,
-    /// including those retained during an alarm. Returns whether garbage collection is needed.
+    /// `referenced` lists the live and adopted assets. `needed` lists all manifests that are still
+    /// needed, including those retained during an alarm. Returns whether garbage collection is
+    /// needed.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,
@@ -140,8 +142,8 @@ impl Assets {
         self.store.reinstate(digest)
     }
 
-    /// Discards a blocked manifest, and any retired manifest of the same publisher that shares a
-    /// file with it (e.g. the same asset under an earlier slug).
+    /// Discards a blocked manifest. Also discards any retired manifest of the same publisher if the
+    /// two have a file in common, such as the same asset under an earlier slug.
     fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;
@@ -184,8 +186,8 @@ impl Assets {
         Ok(false)
     }
 
-    /// Whether the manifest is referenced by the stored catalog of a former member, which may be
-    /// readmitted.
+    /// Whether the stored catalog of a former member references the manifest. A former member may
+    /// be readmitted.
     fn is_in_former_catalog(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         let entry = entry_of(record).and_then(|(publisher, slug)| {
             let reader = &self.store_view.reader;

@@ -166,7 +166,8 @@ impl Assets {
         })
     }
 
-    /// Checks the SHA-256 of fetched files, which the transfer does not verify. Blocking.
+    /// Checks the SHA-256 of the fetched files, because the transfer does not verify that hash.
+    /// Blocking.
     fn verify_checksums(
         &self,
         manifest: &Manifest,
@@ -191,10 +192,10 @@ impl Assets {
     }
 }
 
-/// Returns the size and missing groups of every file in the manifest.
+/// Returns the size and the missing groups of every file in the manifest.
 ///
-/// Unselected files, and duplicates of an earlier file, have no missing groups. If `mark_complete` is
-/// set, files that have all their groups are marked complete.
+/// No groups are reported as missing for a file that is not selected or that duplicates an earlier
+/// file. If `mark_complete` is set, files that have all their groups are marked complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,

@@ -45,8 +45,9 @@ impl Assets {
         self.reachable_nodes(likely, false).await
     }
 
-    /// Returns the nodes to try if the likely holders fail: connected members, substitute stewards,
-    /// and the counties that would be on the shortlist if no member were silent.
+    /// Returns the nodes to try if the likely holders fail. These belong to connected members, to
+    /// substitute stewards, and to the counties that would be on the shortlist if no member were
+    /// silent.
     pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {

@@ -1,12 +1,13 @@
 //! Fetches the files that this node should keep and removes those it no longer needs.
 //!
-//! A file is kept if this county published or adopted the asset, or is or was one of its stewards.
-//! The check runs after changes, at most once every few seconds, and less often if it takes long.
-//! Files of invalid entries and of blocked or unadmitted publishers are neither fetched nor served.
+//! A file is kept if this county published or adopted the asset, or if it is a current or former
+//! steward of the asset. The check runs after changes, but at most once every few seconds. A slow
+//! check runs even less often. The node does not fetch or serve files if their entry is invalid, or
+//! if their publisher is blocked or not admitted.
 //!
-//! None of our own files are deleted while there is an unacknowledged head in our name that this
-//! machine did not sign. The catalog that `recover` restores needs those files, and so do entries
-//! that lost a merge.
+//! None of our own files are deleted while a foreign head is unacknowledged. A foreign head is a
+//! head in our name that this machine did not sign. The files are needed if `recover` restores the
+//! earlier catalog, and for entries that lost a merge.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -40,24 +41,27 @@ use kreisnetz_replica::storage::throttle;
 const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
-/// Maximum number of missing assets retried in a round that no event triggered.
+/// Maximum number of missing assets to retry in an idle round, that is, a round not triggered by an
+/// event.
 const IDLE_RETRIES_MAX: usize = 12;
 /// Maximum number of idle rounds between two retries.
 const IDLE_BACKOFF_MAX: u64 = 8;
-/// Garbage collection runs at least once in this many rounds, to expire files that were only
+/// Garbage collection runs at least once in this many rounds. It expires the files that were only
 /// fetched on demand.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum time spent on one publisher in a round, so that a slow one cannot hold up the others.
+/// Maximum time spent on one publisher in a round, so that a slow publisher cannot hold up the
+/// others.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Each member's valid assets with files, and the rank of the head they were read from.
+/// For each member, its valid assets that have files. Includes the rank of the head at which they
+/// were read.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
 /// State kept across housekeeping rounds.
 #[derive(Debug, Default)]
 struct State {
     known: AssetCache,
-    /// Manifests with a checksum mismatch whose files are already deleted.
+    /// Manifests that had a checksum mismatch. Their files have already been deleted.
     rejected: BTreeSet<Digest>,
 }
 
@@ -73,8 +77,8 @@ struct Retries {
 }
 
 impl Retries {
-    /// Returns the assets to fetch in this round: all of them after an event or a successful
-    /// fetch, otherwise one batch at doubling intervals.
+    /// Returns the assets to fetch in this round. After an event or a successful fetch, all missing
+    /// assets are due. Otherwise one batch is due at a time, at doubling intervals.
     fn due<'a, T>(&mut self, missing: &'a [T]) -> &'a [T] {
         let before = std::mem::replace(&mut self.missing, missing.len());
         if !std::mem::take(&mut self.is_idle) || missing.len() != before {
@@ -165,8 +169,8 @@ fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
     })
 }
 
-/// Waits for an inbound connection. Holders that cannot be dialled connect to the stewards
-/// themselves, and only briefly.
+/// Waits for an inbound connection. A holder that cannot be dialled connects to the stewards on its
+/// own, and stays connected only briefly.
 async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
     loop {
         match events.recv().await {
@@ -431,8 +435,8 @@ impl Assets {
         files.collect()
     }
 
-    /// Adds and removes the retention reasons that derive from catalogs. Leaves pins and on-demand
-    /// fetches alone. Returns whether any reason was removed.
+    /// Updates the retention reasons that derive from catalogs. Pins and on-demand fetches are not
+    /// affected. Returns whether any reason was removed.
     fn update_reasons(&self, wanted: &BTreeMap<Digest, BTreeSet<RetentionReason>>) -> bool {
         let mut is_released = false;
         for (digest, kept) in self.store.retained() {

@@ -42,8 +42,8 @@ impl Assets {
         Ok((manifest, holders))
     }
 
-    /// Returns the manifest, verified against the entry, and the holder that sent it (`None` if it
-    /// was stored locally).
+    /// Returns the manifest after verifying it against the entry. Also returns the holder that sent
+    /// the manifest, or `None` if it was stored locally.
     ///
     /// Holders are queried in order. The next request starts when the previous one fails or is
     /// slow.

@@ -34,7 +34,7 @@ const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 pub(crate) struct FileServer {
     store: Arc<BlobStore>,
     withheld: withheld::WithheldSender,
-    /// Counted per guest, so that a new stream does not reset the limit.
+    /// One limiter per guest, so that a guest cannot reset the limit by opening a new stream.
     guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
     slots: Slots,
     upload_limiter: UploadLimiter,
@@ -54,8 +54,8 @@ impl FileServer {
         }
     }
 
-    /// Returns the channel that sets the files to withhold. No files are served until the first set
-    /// has been sent.
+    /// Returns the channel for sending the set of withheld files. No files are served until the
+    /// first set has been sent.
     pub(crate) fn withheld(&self) -> withheld::WithheldSender {
         self.withheld.clone()
     }
@@ -99,7 +99,8 @@ struct Response {
     body: Vec<u8>,
 }
 
-/// A response and the slot it occupies until it is sent. Idle streams occupy no slot.
+/// A response with its slot. The slot stays occupied until the response is sent. Idle streams
+/// occupy no slot.
 struct PreparedResponse {
     response: Response,
     _slot: Option<Slot>,
@@ -396,7 +397,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn streams_share_rate_limit() {
+    async fn all_streams_share_one_rate_limit() {
         let upload_limiter = UploadLimiter::new(Some(1_000_000));
         let start = Instant::now();
         tokio::join!(
@@ -431,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn rate_limits_list_requests() {
+    fn list_requests_are_rate_limited() {
         let mut limiter = RequestLimiter::default();
         let allowed = (0..100).filter(|_| limiter.try_acquire()).count();
         assert_eq!(allowed, TRANSFER_LISTS_PER_TEN_SECONDS as usize);

@@ -288,8 +288,7 @@ impl Verifier {
             // A body of unknown length may follow, so the stream is unusable. This is not an
             // offence.
             (_, Err(MessageError::UnknownType(_))) => Err(SessionEnded),
-            // After a response that does not match its request, later ones cannot be trusted
-            // either.
+            // If a response does not match its request, later responses cannot be trusted either.
             _ => {
                 self.report(DownloadInput::WrongGroup { peer })?;
                 Err(SessionEnded)

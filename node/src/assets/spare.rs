@@ -1,4 +1,5 @@
-//! Spare copies: files of live entries that a former steward keeps until it needs the space.
+//! Spare copies. When this node stops being a steward of a live entry, it keeps the files until it
+//! needs the space.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::SystemTime;
@@ -44,7 +45,8 @@ impl SpareCopies {
         }
     }
 
-    /// Like [`BlobStore::require_free_space`], but evicts spare copies until there is enough free space.
+    /// Like [`BlobStore::require_free_space`], but evicts spare copies until there is enough free
+    /// space.
     pub(super) fn make_space(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
             match store.require_free_space(bytes) {
@@ -57,7 +59,8 @@ impl SpareCopies {
         }
     }
 
-    /// Returns the spare copies that are kept for no other reason, with their sizes.
+    /// Returns the spare copies that can be evicted, with their sizes. A copy cannot be evicted if
+    /// there is another reason to keep it.
     fn evictable(&self, store: &BlobStore, owner: Option<PublisherId>) -> Vec<(Digest, u64)> {
         let kept = store.retained();
         let victim = |digest: &Digest| {
@@ -95,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_only_when_needed_and_silent_last() {
+    fn evicts_only_when_needed_and_keeps_silent_publishers_longest() {
         let folder = tempfile::tempdir().unwrap();
         let limits = Limits {
             quota_per_publisher: 100_000,

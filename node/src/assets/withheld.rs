@@ -19,7 +19,8 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Withholds `manifests` and their files, except files that another stored manifest also lists.
+    /// Withholds `manifests` and their files. A file is still served if another stored manifest
+    /// also lists it.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

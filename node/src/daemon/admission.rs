@@ -1,7 +1,8 @@
 //! Recomputes admission when identities, vouches or the local policy change.
 //!
-//! The storage thread does the computation; this module schedules it. It also requests missing
-//! identities from peers, for publishers that members vouch for or that local users look up.
+//! The storage thread does the computation; this module schedules it. This module also requests a
+//! missing identity from peers if a member vouches for that publisher, or if a local user looks it
+//! up.
 
 use std::sync::Arc;
 use std::time::Duration;

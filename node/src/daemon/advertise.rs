@@ -20,8 +20,8 @@ use kreisnetz_home::config::Config;
 
 /// Interval for polling the listen addresses.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// Minimum interval between heads signed only for an address change, so that a flapping address
-/// cannot flood the network.
+/// Minimum interval between two heads that only update the addresses. Prevents a flapping address
+/// from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
 /// Interval for checking the `node` entry during an alarm.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -32,8 +32,8 @@ pub(super) struct AddressConfig {
     peer_id: String,
     /// Proves that the peer id belongs to this publisher.
     proof: Signature,
-    /// Addresses from `network.external`. If any is an IP address, listen addresses are not
-    /// published.
+    /// Addresses from `network.external`. If any of them is an IP address, the listen addresses are
+    /// not published.
     external: Vec<Multiaddr>,
     /// Rules that decide which of the `external` addresses peers can dial.
     rules: DialRules,
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn alarm_suspends_corrections() {
+    fn entry_is_checked_less_often_during_an_alarm() {
         let start = Instant::now();
         assert!(Schedule::default().is_due(start, true));
         let schedule = Schedule {
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn web_address_supplements_listen_addresses() {
+    fn web_address_is_published_along_with_listen_addresses() {
         let listening = addresses(&["/ip4/84.200.69.80/tcp/4480"]);
         let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
         let logged = reach(&[web, "/dns/nas.intern/tcp/443/https"], &[]).this_node(&listening);

@@ -1,4 +1,5 @@
-//! Removes the drafts of our erased or blocked entries, and wakes the indexer after a block.
+//! Removes the drafts of our erased or blocked entries, and wakes the indexer after an entry is
+//! blocked.
 //!
 //! Drafts of withdrawn entries are left untouched while a foreign head is unacknowledged, since the
 //! withdrawal may have been signed with a stolen key.

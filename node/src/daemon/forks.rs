@@ -1,5 +1,5 @@
-//! Fork handling: offers losing catalogs to their publishers, and saves our entries that lost a
-//! merge as drafts.
+//! Fork handling. If a catalog lost a fork, it is offered to its publisher. If one of our own
+//! entries lost a merge, it is saved as a draft.
 
 use std::time::Duration;
 

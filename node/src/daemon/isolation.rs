@@ -1,8 +1,8 @@
-//! While no member is connected, connects to peers as a guest and requests our own head.
+//! While no member is connected, this task connects to peers as a guest and requests our own head.
 //!
-//! An attacker who stole our keys also has the transport key. They can get that key banned
-//! everywhere and then publish from another peer id, so that their heads never reach this node.
-//! Connecting with a throwaway key avoids the ban.
+//! An attacker who stole our keys also has the transport key. The attacker can get that key banned
+//! everywhere and then publish from another peer id. This node would then never see the attacker's
+//! heads. Connecting with a throwaway key avoids the ban.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;

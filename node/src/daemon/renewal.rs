@@ -15,15 +15,15 @@ const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// Tracks the age of our head.
 ///
-/// The age of the head found at startup is measured from its `issued` field. The age of later heads
-/// is measured from when this node first saw them. Otherwise, two copies of a node with different
-/// clocks would keep renewing each other's heads.
+/// For the head that exists at startup, the age is measured from its `issued` field. For later
+/// heads, it is measured from when this node first saw them. Otherwise, two copies of a node with
+/// different clocks would keep renewing each other's heads.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age in seconds, as an absolute difference so that a future date cannot suppress
-    /// renewal.
+    /// Returns the age in seconds. The age is an absolute difference, so a date in the future
+    /// cannot suppress renewal.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn old_or_future_head_is_due_at_start() {
+    fn old_or_future_head_is_renewed_at_startup() {
         for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
             assert!(HeadAge::default().observe(rank(1), issued, NOW) >= WEEK);
         }
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn later_heads_use_local_clock() {
+    fn age_of_later_heads_is_measured_with_the_local_clock() {
         for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
             let mut age = HeadAge::default();
             age.observe(rank(1), NOW, NOW);

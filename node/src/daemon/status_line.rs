@@ -1,4 +1,4 @@
-//! Keeps the line that `systemctl status` shows up to date.
+//! Updates the status line shown by `systemctl status`.
 
 use std::time::Duration;
 

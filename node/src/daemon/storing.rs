@@ -1,5 +1,5 @@
-//! Connects the protocol engine to storage: runs its store jobs in order and serves catalogs to
-//! peers.
+//! Connects the protocol engine to storage: runs the engine's store jobs in order, and serves
+//! catalogs to peers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -38,8 +38,8 @@ const IDENTITY_RETRY_DELAY: Duration = Duration::from_secs(5);
 /// and queued jobs are batched.
 pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     let mut tasks = JoinSet::new();
-    // The network requests each identity only once. If the disk is too full to store one, keep it
-    // here for a retry.
+    // The network requests each identity only once. If the disk is too full to store an identity,
+    // keep it here for a retry.
     let mut deferred: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
     let mut retry_at = Instant::now();
     loop {
@@ -240,8 +240,8 @@ impl CatalogServer {
         }
     }
 
-    /// Returns our earliest witness for the publisher's latest head. It proves the same as later
-    /// ones, but with an earlier timestamp.
+    /// Returns our earliest witness for the publisher's latest head. Later witnesses prove the same
+    /// thing, but have later timestamps.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,

@@ -1,8 +1,8 @@
 //! Feeds the systemd watchdog as long as every part of the node makes progress.
 //!
-//! Each part is sent a trivial request. It counts as making progress if it responds, or if its
-//! threads use CPU time while the request is queued. A deadlocked part, or one blocked on a hung
-//! disk, does neither.
+//! Each part is sent a trivial request. A part counts as making progress if it responds, or if its
+//! threads use CPU time while the request is queued. A part shows no such progress if it is
+//! deadlocked or blocked on a hung disk.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -23,8 +23,8 @@ use kreisnetz_replica::storage::StorageHandle;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
-/// A part that stays busy without responding for this many watchdog timeouts is assumed to be in an
-/// infinite loop.
+/// If a part stays busy and does not respond for this many watchdog timeouts, it is assumed to be
+/// in an infinite loop.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
 /// Liveness probe for one part.
@@ -141,7 +141,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn busy_unresponsive_part_eventually_fails() {
+    async fn part_that_is_busy_but_never_responds_eventually_fails() {
         let limit = Duration::from_millis(10);
         // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());

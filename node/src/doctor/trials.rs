@@ -154,7 +154,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Pro
     })
 }
 
-/// Requests this node's own web addresses, to check their certificates.
+/// Sends requests to this node's own web addresses, to check their certificates.
 pub(super) async fn probe_own_servers(
     external: &[Target],
     proxy: Proxy,

@@ -76,7 +76,8 @@ pub(super) fn checks(
     builder.checks
 }
 
-/// Builds the inbound reachability check. `expects_inbound` is true if an external address is configured.
+/// Builds the inbound reachability check. `expects_inbound` is true if an external address is
+/// configured.
 pub(super) fn reachability_check(
     data: &ReachData,
     expects_inbound: bool,
@@ -266,8 +267,8 @@ impl CheckBuilder {
         }
     }
 
-    /// Reports an invalid certificate of this node's own web server. Other failures are left to the
-    /// dial-back: from inside the county's network the server is often out of reach.
+    /// Reports an invalid certificate on this node's own web server. Other failures are left to the
+    /// dial-back test, because the server is often unreachable from inside the county's network.
     fn own_certificate(&mut self, own: &WebResult) {
         let error = own.greeting.as_ref().err().and_then(https_error);
         if let Some(HttpsError::Certificate { untrusted, .. }) = error {
@@ -404,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn hints_follow_the_failure() {
+    fn hint_depends_on_the_kind_of_failure() {
         for route in [Route::Tcp, Route::Udp, Route::Tcp443, Route::Https] {
             for (failure, start) in [
                 (DialFailure::Refused, "ask the other county"),
@@ -420,7 +421,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_tcp_explains_silent_udp() {
+    fn refused_tcp_connection_explains_udp_timeout() {
         let dials = [
             (Route::Udp, DialFailure::TimedOut),
             (Route::Tcp, DialFailure::Refused),
@@ -469,7 +470,7 @@ mod tests {
     }
 
     #[test]
-    fn dial_back_hints_follow_the_failure() {
+    fn dial_back_hint_depends_on_the_kind_of_failure() {
         let unreached = |address: &str, reason: &str| {
             vec![UnreachablePeer {
                 address: Some(address.to_owned()),

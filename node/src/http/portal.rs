@@ -118,8 +118,8 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
     } else {
         reply::busy()
     };
-    // Conflicts are transient here, so respond with 503, which makes harvesters retry. They would
-    // treat 409 as their own error.
+    // Conflicts are transient here, so respond with 503, which makes harvesters retry. Harvesters
+    // would interpret 409 as a mistake on their side.
     if response.status() == StatusCode::CONFLICT {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }

@@ -23,8 +23,8 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// Back-off after `accept` fails, for example because of too many open files.
 const ACCEPT_BACKOFF: Duration = Duration::from_secs(1);
 
-/// Listens on `path`, the value of the setting `key`. The file inherits the group of a setgid
-/// directory.
+/// Listens on `path`, which is the value of the setting `key`. If the directory is setgid, the
+/// socket file inherits the directory's group.
 pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketListener, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {

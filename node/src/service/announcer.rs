@@ -20,10 +20,11 @@ use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
 /// Capacity of the announcement queue. It fills slowly, since each head requires a disk write.
 const HEADS_MAX: usize = 64;
-/// Delay before checking which peers have a new head, for the status report. Most have it by then.
+/// Delay before checking which peers have a new head. The result is used in the status report. Most
+/// peers have the head after this delay.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
-/// Maximum delay between checks. The delay doubles while some peers lack the head; beyond this
-/// limit, regular reconciliation suffices.
+/// Maximum delay between checks. The delay doubles as long as some peers lack the head. Beyond this
+/// limit, regular reconciliation is sufficient.
 const CHECK_DELAY_MAX: Duration = Duration::from_secs(80);
 /// Interval for reconciling with all peers while a caller waits for confirmations.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
@@ -152,8 +153,8 @@ async fn run(
                 let all_confirmed = check_delay > CHECK_DELAY_MIN && seen >= status.connected as u64;
                 check_delay *= 2;
                 check_at = (!all_confirmed && check_delay <= CHECK_DELAY_MAX).then(|| Instant::now() + check_delay);
-                // Skip the comparison while catching up: the node reconciles anyway, and the lists
-                // to exchange are long.
+                // Skip the comparison while catching up. The node reconciles anyway during that
+                // time, and the lists to exchange would be long.
                 if all_confirmed || status.is_catching_up {
                     continue;
                 }

@@ -12,7 +12,7 @@ use kreisnetz_protocol::DialBackResult;
 
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
-/// Failures on the dialling peer's side, which imply nothing about our reachability.
+/// Failures that are caused by the dialling peer. They say nothing about our reachability.
 const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,
@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn peer_without_ipv6_is_inconclusive() {
+    fn result_from_peer_without_ipv6_is_inconclusive() {
         let alone = summary(&["no_ipv6"]);
         assert_eq!((alone.unreached.len(), alone.untested.len()), (0, 1));
         assert_eq!(

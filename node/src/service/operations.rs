@@ -65,8 +65,8 @@ impl Handler for EventsRequest {
 }
 
 impl Handler for ProofRequest {
-    /// First asks peers for witnesses: their heads that attest to a head of the publisher. On
-    /// timeout, the proof contains only witnesses that were already stored.
+    /// First asks peers for witnesses. A witness is a peer's own head that attests to a head of the
+    /// publisher. On timeout, the proof contains only the witnesses that were already stored.
     async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
         let reference = self.reference.clone();
         let publisher = node

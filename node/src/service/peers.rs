@@ -97,7 +97,8 @@ const fn transport(carrier: Carrier) -> PeerTransport {
     }
 }
 
-/// Converts a standing, which falls below 0 with each offence, into positive offence points.
+/// Converts a peer's standing into offence points. Standing decreases from 0 with each offence,
+/// whereas points are positive.
 fn points(standing: f64) -> u64 {
     let lost = (-standing).max(0.0).round();
     // Standing is bounded, so this is at most 100.

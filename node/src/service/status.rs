@@ -1,4 +1,4 @@
-//! Provides queries with the data that only a running node has.
+//! Supplies queries with data that is only available from a running node.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -64,8 +64,8 @@ impl<P: Clone + Ord> Engine<P> {
         if previous.is_some_and(|previous| previous.epoch < rank.epoch)
             && self.fetches.storing_from(&publisher).is_none()
         {
-            // A thief of the old key may have started the active pull and caused the delays on its
-            // sources.
+            // An attacker who stole the old key may have started the active pull, and may have
+            // caused the delays that apply to its sources.
             self.cancel_fetch(&publisher);
         }
         self.announced.insert(publisher, head.clone());
@@ -133,7 +133,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.advance(head);
     }
 
-    /// Announces a head that was stored without a pull, since no peer may have it yet.
+    /// Announces a head that was stored without a pull. It is possible that no peer has this head
+    /// yet.
     pub(super) fn imported(&mut self, head: Verified<Head>) {
         let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
         if !self.advance(head.clone()) {
@@ -153,8 +154,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Adds a stored head to the frontier and serves the requests parked for its catalog. Returns
-    /// whether the head was newer.
+    /// Adds a stored head to the frontier, and serves the requests that were parked for its
+    /// catalog. Returns whether the head was newer.
     pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
         let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
         if self

@@ -19,7 +19,7 @@ use crate::{Hello, Output, Reason, Request, Response};
 const MEMBERS: usize = 0;
 const GUESTS: usize = 1;
 
-/// The local charter and the peers to query for newer versions.
+/// The local charter, and the peers that we will query for newer versions.
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
@@ -28,7 +28,8 @@ pub(super) struct Charters<P> {
     queues: [Queue<P>; 2],
 }
 
-/// Peers to query one at a time, since verifying a response is expensive.
+/// Peers that we will query. They are queried one at a time, since verifying a response is
+/// expensive.
 #[derive(Debug)]
 struct Queue<P> {
     waiting: VecDeque<P>,
@@ -58,7 +59,8 @@ impl<P: Ord> Charters<P> {
         Some(u64::from_be_bytes(*digest.as_bytes().first_chunk()?))
     }
 
-    /// Builds a response with as many of the peer's missing versions as fit in one frame.
+    /// Builds a response with the versions that the peer lacks. Includes as many versions as fit in
+    /// one frame.
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;

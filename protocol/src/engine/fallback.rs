@@ -1,8 +1,8 @@
 //! Prevents a slow source from delaying a catalog that members can deliver.
 //!
-//! Each catalog has at most one active pull, and gossip reports only the first peer to announce a
-//! head. Without a fallback, a guest that announces first and then stalls would be the only known
-//! source.
+//! Each catalog has at most one active pull, and gossip reports only the first peer that announces
+//! a head. A guest could announce a head first and then stall. Without a fallback, that guest would
+//! be the only known source.
 
 use kreisnetz_identity::PublisherId;
 use rand_core::Rng;
@@ -22,8 +22,8 @@ pub(super) struct Fallback {
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Whether a peer is a guest and a member's node is connected. Always `false` during catch-up,
-    /// when most members' nodes are still unknown.
+    /// Whether this peer is a guest while some member's node is also connected. Always `false`
+    /// during catch-up, when most members' nodes are still unknown.
     pub(super) fn is_deprioritised(&self, peer: &P) -> bool {
         !self.catch_up.is_active()
             && !self.is_members_node(peer)
@@ -115,9 +115,9 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Reconciles with a member to confirm a head that cannot be verified without its inception.
-    /// Anyone can forge such a head, so this runs at most once per [`LATE_MS`] across all
-    /// publishers.
+    /// Reconciles with a member to confirm a head. We cannot verify the head ourselves, because its
+    /// inception is missing. Anyone can forge such a head, so this runs at most once per
+    /// [`LATE_MS`] across all publishers.
     fn compare_with_member(&mut self, publisher: PublisherId) {
         if self.now.millis >= self.next_fallback_comparison {
             self.next_fallback_comparison = self.now.millis + LATE_MS;

@@ -19,7 +19,7 @@ impl<P: Clone + Ord> Engine<P> {
         {
             let sent = self.start_batch(&start);
             let sent = sent.unwrap_or_else(|| self.start_fetch(&start));
-            // A slow guest must neither occupy a slot of the window nor shrink it.
+            // A slow guest must not occupy a slot of the window, and must not shrink the window.
             if !self.is_deprioritised(&sent.peer) {
                 self.fetches.enter_window(&sent);
             }
@@ -175,8 +175,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes a single-message delta to the store, subject to the same limits as a pull. Returns
-    /// whether it was passed on.
+    /// Passes a delta that arrived in a single message to the store. The same limits apply as for a
+    /// pull. Returns whether the delta was passed on.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
         let now = self.now.millis;
         let is_accepted = self.is_pulling_enabled

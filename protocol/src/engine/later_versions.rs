@@ -1,5 +1,5 @@
-//! Tracks signed statements in a newer format, to avoid pulling them repeatedly and to count the
-//! data skipped as a result.
+//! Tracks signed statements that use a newer format. This avoids pulling them repeatedly, and lets
+//! us count the data that is skipped.
 //!
 //! Such statements cannot be verified. They are tracked by digest, so that they cannot block a
 //! readable head. They are counted only if a member's node offers them. Nothing is persisted: the
@@ -18,7 +18,8 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest head is unreadable, with the rank of the head stored at the time.
+    /// Members whose newest head is unreadable. The value is the rank of the head that was stored
+    /// when we found this out.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -65,7 +66,8 @@ impl<P: Clone + Ord> Engine<P> {
         catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
     }
 
-    /// Whether an inception is missing and not known to be unreadable.
+    /// Whether an inception still has to be fetched. Returns `false` if the inception is known to
+    /// be unreadable.
     pub(super) fn lacks_identity(&self, publisher: &PublisherId) -> bool {
         self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
     }

@@ -32,8 +32,8 @@ impl<P: Clone + Ord> Engine<P> {
             Allowance::Granted => self.respond(stream, ResponseFrames::absent()),
             Allowance::Busy(millis) => {
                 self.respond(stream, ResponseFrames::busy(millis));
-                // A peer that restarts often gets rate-limited, but its updates should not have to
-                // wait for its next greeting.
+                // A peer that restarts often will exceed its rate limit. Its updates should still
+                // not have to wait for its next greeting.
                 if matches!(request, Request::Hello(_))
                     && self.sessions.allow_reverse_sync(peer, self.now.millis)
                 {
@@ -139,8 +139,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Serves a delta, or parks the request if we are still fetching that update. Never parks a
-    /// request from the peer we are fetching from, which would deadlock.
+    /// Serves a delta, or parks the request if we are still fetching that update. A request from
+    /// the peer that we are fetching from is never parked, because that would deadlock.
     fn handle_delta_request(
         &mut self,
         peer: &P,

@@ -1,5 +1,5 @@
-//! Fetches the inceptions of non-members, so that members can vouch for them, and announces this
-//! node while it is not a member itself.
+//! Fetches the inceptions of non-members, so that members can vouch for them. Also announces this
+//! node for as long as it is not a member itself.
 
 use std::sync::Arc;
 
@@ -13,8 +13,8 @@ use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Replaces the set of vouched-for or requested publishers, and fetches their missing
-    /// inceptions.
+    /// Replaces the set of publishers that have received a vouch or were requested. Fetches any of
+    /// their inceptions that are missing.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
         let unknown: Vec<_> = publishers
             .iter()
@@ -29,7 +29,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.unknown_identities.want(unknown);
     }
 
-    /// Registers the non-members known at startup as newcomers.
+    /// Treats each non-member that is known at startup as a newcomer.
     pub(super) fn restore_newcomers(&mut self) {
         let strangers: Vec<_> = self.knowledge.identities.keys().copied().collect();
         for publisher in strangers {
@@ -78,7 +78,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(())
     }
 
-    /// Handles a non-member's announcement by fetching its inception, but not its catalog.
+    /// Handles a non-member's announcement. Fetches the non-member's inception, but not its
+    /// catalog.
     pub(super) fn non_member_announced(&mut self, peer: &P, publisher: PublisherId) {
         if self.announced_too_early.len() >= STRANGERS_WANTED_MAX {
             self.announced_too_early.clear();

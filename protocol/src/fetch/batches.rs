@@ -73,8 +73,8 @@ impl<P: Ord + Clone> Fetches<P> {
     /// Retries the outstanding catalogs of a failed batch, preferring other sources.
     pub(crate) fn batch_failed(&mut self, sent: &Sent<P>, batch: &[PublisherId], now: u64) {
         if now >= sent.first_frame_deadline() {
-            // Keep a minimum of two: single catalogs are not batched, so a size of one would never
-            // grow again.
+            // Keep the size at two or more. A single catalog is never batched, so a size of one
+            // would never grow again.
             self.batch_size = self.batch_size.div_ceil(2).max(2);
         }
         for publisher in batch {

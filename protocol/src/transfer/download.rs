@@ -184,8 +184,8 @@ impl<P: Copy + Ord> Download<P> {
         self.missing
     }
 
-    /// Whether the download is incomplete and no holder is sending, being queried or waiting for a
-    /// retry.
+    /// Whether the download is incomplete and cannot continue. It can continue as long as some
+    /// holder is sending, is being queried or is waiting for a retry.
     #[must_use]
     pub fn is_starved(&self) -> bool {
         let is_pending = |holder: &Holder| {
@@ -368,8 +368,8 @@ impl<P: Copy + Ord> Download<P> {
         });
     }
 
-    /// Whether to steal a peer's requests. This requires that all groups are assigned, that the
-    /// peer's oldest request has been pending too long, and that an idle holder has the data.
+    /// Whether to steal a peer's requests. Three conditions must hold: all groups are assigned, the
+    /// peer's oldest request has been pending too long, and an idle holder has the data.
     fn should_steal(&self, peer: P) -> bool {
         let oldest = self.holders.get(&peer).and_then(Holder::oldest);
         self.rarest.is_empty()
@@ -377,8 +377,8 @@ impl<P: Copy + Ord> Download<P> {
             && self.is_available_elsewhere(peer, true)
     }
 
-    /// Whether any of a peer's outstanding groups is available from another holder that is not
-    /// stalled.
+    /// Whether another holder has any of the groups that are outstanding at `peer`. Stalled holders
+    /// do not count.
     fn is_available_elsewhere(&self, peer: P, only_idle: bool) -> bool {
         let Some(holder) = self.holders.get(&peer) else {
             return false;

@@ -33,7 +33,7 @@ pub(super) struct Holder {
     pub(super) state: HolderState,
     pub(super) have: Have,
     pub(super) pending: BTreeMap<TransferId, PendingRequest>,
-    /// Time of the last progress, or of the request that ended an idle period.
+    /// Time of the last progress. If the holder was idle, the time of the first request since then.
     pub(super) last_progress: u64,
     /// Number of failures since the last delivered group.
     pub(super) failures: u32,

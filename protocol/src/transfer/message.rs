@@ -17,7 +17,7 @@ use crate::message::{MessageError, body, peek};
 pub enum TransferRequest {
     /// Requests the manifest with this SHA-256 digest.
     Manifest { digest: Digest },
-    /// Asks which files of a manifest the peer has.
+    /// Asks the peer which of the manifest's files it has.
     Have {
         /// Digest of the manifest.
         digest: Digest,
@@ -38,7 +38,7 @@ pub enum TransferRequest {
 pub enum TransferResponse {
     /// This many unframed bytes follow: the manifest, or the slice with the requested groups.
     Follows(u64),
-    /// The files of the manifest that the peer has.
+    /// Lists which of the manifest's files the peer has.
     Have(Have),
     /// The peer lacks some or all of the requested data.
     Absent,
@@ -46,7 +46,7 @@ pub enum TransferResponse {
     Busy(u64),
 }
 
-/// The files of a manifest that a peer has, by index. May under-report.
+/// Lists which of a manifest's files a peer has, by index. The peer may have more than it reports.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Have {
     /// Indices of the complete files.
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_round_trip() {
+    fn messages_survive_round_trip() {
         let requests = [
             TransferRequest::Manifest {
                 digest: Digest::of(b"a"),
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn truncates_oversized_have() {
+    fn truncates_oversized_have_message() {
         let scattered: Groups = (0..2_000_u64)
             .map(|number| 2 * number..2 * number + 1)
             .collect();

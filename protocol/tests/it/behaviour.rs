@@ -134,7 +134,7 @@ fn relays_and_fetches_new_head_once() {
 }
 
 #[test]
-fn closed_intake_defers_pulls() {
+fn pulls_are_deferred_while_intake_is_closed() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     outputs(&mut engine, Input::Intake { is_open: false });
@@ -171,7 +171,7 @@ fn shorter_interval_applies_immediately() {
 }
 
 #[test]
-fn forged_head_penalises_sender() {
+fn sender_of_forged_head_is_penalised() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let mut bytes = first_head(&mut coesfeld).bytes().to_vec();
     *bytes.last_mut().unwrap() ^= 1;
@@ -236,7 +236,7 @@ fn accepts_any_timestamp() {
 }
 
 #[test]
-fn rate_limits_head_relays() {
+fn relaying_of_heads_is_rate_limited() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     let verdicts: Vec<Verdict> = (0..12)
@@ -309,7 +309,7 @@ fn equal_frontiers_need_one_round_trip() {
 }
 
 #[test]
-fn throttles_then_penalises_request_flood() {
+fn request_flood_is_throttled_and_then_penalised() {
     let mut engine = uelzen();
     let ask = |engine: &mut Engine<usize>| {
         outputs(
@@ -357,7 +357,7 @@ fn malformed_request_gets_response_and_penalty() {
 }
 
 #[test]
-fn unknown_catalog_is_absent() {
+fn request_for_unknown_catalog_gets_absent_response() {
     let mut engine = uelzen();
     let ask = Request::Delta {
         publisher: PublisherId::from_bytes([9; 32]),
@@ -545,7 +545,7 @@ fn reports_when_witnesses_are_gathered() {
 }
 
 #[test]
-fn import_announces_once_and_cancels_fetch() {
+fn imported_head_is_announced_once_and_its_fetch_is_cancelled() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -659,7 +659,7 @@ fn mutual_requests_do_not_deadlock() {
 }
 
 #[test]
-fn parked_request_expires_as_absent() {
+fn parked_request_gets_absent_response_when_it_expires() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,

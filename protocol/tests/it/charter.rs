@@ -135,7 +135,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 }
 
 #[test]
-fn useless_versions_pause_requests_to_guests() {
+fn requests_to_guests_are_paused_after_useless_versions() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });
@@ -148,7 +148,7 @@ fn useless_versions_pause_requests_to_guests() {
 }
 
 #[test]
-fn counts_newer_format_only_from_members() {
+fn newer_format_is_counted_only_if_a_member_sends_it() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

@@ -209,7 +209,7 @@ fn requests_only_missing_groups() {
 }
 
 #[test]
-fn requests_rarest_first() {
+fn requests_rarest_file_first() {
     let mut download = download(&[64, 64, 64]);
     download.handle(0, In::Holder { peer: UELZEN });
     download.handle(0, In::Holder { peer: COESFELD });
@@ -260,7 +260,7 @@ fn requests_rarest_first() {
 }
 
 #[test]
-fn partial_holder_gets_only_available_groups() {
+fn partial_holder_is_asked_only_for_groups_that_it_has() {
     let mut download = download(&[100, 100]);
     let asked = join(
         &mut download,
@@ -280,7 +280,7 @@ fn partial_holder_gets_only_available_groups() {
 }
 
 #[test]
-fn corrupt_group_drops_holder() {
+fn holder_is_dropped_after_corrupt_group() {
     let mut download = download(&[120]);
     let of_foe = join(&mut download, 0, FOE, everything(1));
     download.handle(
@@ -460,7 +460,7 @@ fn retries_busy_holder_after_delay() {
 }
 
 #[test]
-fn resumes_until_failure_limit() {
+fn resumes_until_failure_limit_is_reached() {
     let mut download = download(&[64]);
     let asked = join(&mut download, 0, UELZEN, everything(1));
     download.handle(
@@ -519,7 +519,7 @@ fn reassigns_absent_groups() {
 }
 
 #[test]
-fn refresh_requeries_empty_holders() {
+fn refreshing_queries_empty_holders_again() {
     let mut download = download(&[64]);
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());

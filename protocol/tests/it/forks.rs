@@ -89,7 +89,7 @@ pub(crate) fn offence(all: &Outputs) -> Option<Reason> {
 }
 
 #[test]
-fn higher_digest_wins_and_records_conflict() {
+fn higher_digest_wins_and_conflict_is_recorded() {
     let [loser, winner] = clones();
     for (held, heard, expected) in [
         (&loser, &winner, Verdict::Accept),
@@ -108,7 +108,7 @@ fn higher_digest_wins_and_records_conflict() {
 }
 
 #[test]
-fn serves_full_catalog_for_equal_seq() {
+fn serves_full_catalog_when_seq_is_equal() {
     let [loser, winner] = clones();
     let request = Request::Delta {
         publisher: loser.publisher(),
@@ -128,7 +128,7 @@ fn serves_full_catalog_for_equal_seq() {
 }
 
 #[test]
-fn forged_head_makes_no_conflict() {
+fn forged_head_causes_no_conflict() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let mut forged = head(&loser).bytes().to_vec();
@@ -141,7 +141,7 @@ fn forged_head_makes_no_conflict() {
 }
 
 #[test]
-fn conflict_spreads_by_comparison() {
+fn conflict_spreads_through_reconciliation() {
     let [loser, winner] = clones();
     let [mut uelzen, mut loerrach] =
         [UELZEN, LOERRACH].map(|number| holding(number, head(&winner)));
@@ -160,7 +160,7 @@ fn conflict_spreads_by_comparison() {
 }
 
 #[test]
-fn loser_goes_only_to_its_publisher() {
+fn losing_catalog_is_served_only_to_its_publisher() {
     let [loser, winner] = clones();
     let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
     let owners = [(COESFELD, publisher)].into_iter().collect();
@@ -195,7 +195,7 @@ fn loser_goes_only_to_its_publisher() {
 }
 
 #[test]
-fn acknowledged_offers_stop_dialling() {
+fn dialling_stops_after_offers_are_acknowledged() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let owners = [(COESFELD, loser.publisher())].into_iter().collect();
@@ -267,7 +267,7 @@ fn merges_loser_and_announces_repair() {
 }
 
 #[test]
-fn penalises_catalog_that_differs_from_offer() {
+fn penalises_peer_whose_catalog_differs_from_its_offer() {
     let [loser, winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     let asked = offered(&mut coesfeld, &loser, true);
@@ -292,7 +292,7 @@ fn examines_foreign_head_before_pull() {
 }
 
 #[test]
-fn caught_up_waits_for_own_catalog() {
+fn node_is_not_caught_up_until_its_own_catalog_arrives() {
     let [county, _] = clones();
     let (mut coesfeld, mut uelzen) = (engine_of(&county), holding(UELZEN, head(&county)));
     let is_caught_up = |all: &Outputs| all.iter().any(|output| matches!(output, Output::CaughtUp));

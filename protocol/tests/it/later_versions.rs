@@ -90,7 +90,7 @@ fn tolerates_unknown_gossip_below_size_limit() {
 }
 
 #[test]
-fn unknown_member_gossip_triggers_reconciliation() {
+fn unreadable_gossip_from_member_triggers_reconciliation() {
     let (_, all) = gossip(&mut uelzen(), LOERRACH, &later(1));
     assert_eq!(requests(&all), [(LOERRACH, Request::Frontier)]);
 }
@@ -168,7 +168,7 @@ fn unreadable_head_does_not_fail_batch() {
 }
 
 #[test]
-fn unreadable_inception_is_counted_while_vouched_for() {
+fn unreadable_inception_is_counted_while_it_has_a_vouch() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

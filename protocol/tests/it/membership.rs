@@ -10,7 +10,7 @@ use crate::behaviour::{
     COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
 };
 
-/// Returns an engine that has the first head of Coesfeld, which is no longer a member.
+/// Returns an engine that has Coesfeld's first head. Coesfeld is no longer a member.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));
@@ -21,7 +21,7 @@ fn after_lapse(coesfeld: &County) -> Engine<usize> {
 }
 
 #[test]
-fn pulls_former_member_without_relaying() {
+fn catalog_of_former_member_is_pulled_but_not_relayed() {
     let coesfeld = County::new(COESFELD);
     let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
     let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());

@@ -54,7 +54,7 @@ fn old_key_cannot_claim_a_later_epoch() {
 }
 
 #[test]
-fn recovery_bypasses_stall_and_rate_limit() {
+fn recovery_bypasses_stalled_pull_and_rate_limit() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);

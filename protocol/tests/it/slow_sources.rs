@@ -83,7 +83,7 @@ fn member_replaces_stalled_guest() {
 }
 
 #[test]
-fn sole_guest_source_gets_full_timeout() {
+fn guest_gets_full_timeout_if_it_is_the_only_source() {
     let (mut engine, head) = engine(true);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -101,7 +101,7 @@ fn sole_guest_source_gets_full_timeout() {
 }
 
 #[test]
-fn member_preempts_many_guests() {
+fn member_takes_precedence_over_many_guests() {
     let (mut engine, _) = engine(true);
     let mut county = County::new(0);
     let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())]);

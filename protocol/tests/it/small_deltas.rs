@@ -291,7 +291,7 @@ fn delays_some_relays_briefly() {
 }
 
 #[test]
-fn skips_delay_without_benefit() {
+fn relay_is_not_delayed_when_delay_has_no_benefit() {
     assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
     assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
     assert_eq!(relay_delays(8, "x", false), [0; 40]);
@@ -319,7 +319,7 @@ fn requires_exactly_one_deflate_stream() {
 }
 
 #[test]
-fn missing_base_falls_back_to_pull() {
+fn change_is_pulled_when_its_base_is_missing() {
     let (mut uelzen, missed) = before_a_change("second");
     let change = Published::by(missed.county, "third");
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -345,7 +345,7 @@ fn does_not_relay_blocked_entry() {
 }
 
 #[test]
-fn closed_intake_relays_only_head() {
+fn only_head_is_relayed_while_intake_is_closed() {
     let (mut uelzen, change) = before_a_change("second");
     outputs(&mut uelzen, Input::Intake { is_open: false });
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -424,7 +424,7 @@ fn batch_delivers_catalogs_and_identities() {
 }
 
 #[test]
-fn invalid_batch_penalises_once_and_retries() {
+fn invalid_batch_is_penalised_once_and_retried() {
     let all = first_catalogs(3, "first");
     let mut swapped = all[0].part();
     swapped.inception = all[1].part().inception;
@@ -489,7 +489,7 @@ fn silent_guests_cannot_disable_batching() {
 }
 
 #[test]
-fn catch_up_reconciles_instead_of_gossiping() {
+fn node_reconciles_instead_of_gossiping_during_catch_up() {
     for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -588,7 +588,7 @@ fn relays_last_head_of_burst() {
 }
 
 #[test]
-fn catch_up_withholds_head_until_stored() {
+fn head_is_withheld_until_stored_during_catch_up() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -616,7 +616,7 @@ fn relays_head_if_store_hangs() {
 }
 
 #[test]
-fn retries_greeting_after_busy() {
+fn retries_greeting_after_busy_response() {
     let mut uelzen = uelzen(1, &[]);
     let greeting = outputs(
         &mut uelzen,
@@ -654,7 +654,7 @@ fn served(
 }
 
 #[test]
-fn batch_charges_quota_per_catalog() {
+fn each_catalog_in_batch_is_charged_to_quota() {
     let held = first_catalogs(1, "first");
     let mut uelzen = uelzen(1, &held);
     let parts: Vec<_> = (0..20)
@@ -667,13 +667,13 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
-    fn batch_response_fits_frame(bytes in 0_usize..32_000) {
+    fn batch_response_fits_in_one_frame(bytes in 0_usize..32_000) {
         let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
         prop_assert!(served(&mut uelzen, change.head.publisher, &change.delta).len() >= 7);
     }
 
     #[test]
-    fn corrupt_announcement_fails_or_round_trips(place: prop::sample::Index, byte: u8) {
+    fn corrupt_announcement_is_rejected_or_survives_round_trip(place: prop::sample::Index, byte: u8) {
         let mut bytes = first_catalogs(1, "first")[0].message();
         *place.get_mut(&mut bytes) = byte;
         if let Ok(announcement) = Announcement::decode(&bytes) {

@@ -11,8 +11,8 @@ use crate::behaviour::{admission, moment};
 /// Number of publishing counties, each announced by a separate peer.
 const COUNTIES: usize = 60;
 
-/// Returns Uelzen's engine after it has received every county's first head, and the delta requests
-/// it sent.
+/// Returns Uelzen's engine after it has received every county's first head. Also returns the delta
+/// requests that the engine sent.
 fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let identities: Vec<_> = (0..=COUNTIES)
         .map(|number| County::new(number).identity().clone())
@@ -63,7 +63,7 @@ fn outputs_seen(engine: &mut Engine<usize>, millis: u64, input: Input<usize>) ->
 }
 
 #[test]
-fn initial_window_limits_requests() {
+fn requests_are_limited_by_initial_window() {
     assert_eq!(behind().1.len(), WINDOW_START as usize);
 }
 
@@ -81,7 +81,7 @@ fn late_responses_shrink_window() {
 }
 
 #[test]
-fn fast_responses_double_window() {
+fn window_doubles_after_fast_responses() {
     let (mut engine, asked) = behind();
     let answered = |request| Input::Received {
         request,

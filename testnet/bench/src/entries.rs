@@ -152,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_conform_and_have_fixed_size() {
+    fn entries_are_valid_and_have_fixed_size() {
         for number in 0..200 {
             let bytes = entry(3, number, 0);
             assert_eq!(bytes.len(), ENTRY_BYTES);

@@ -263,8 +263,8 @@ fn key(catalog: usize, number: usize) -> String {
     format!("{catalog:04}/{}", entries::slug(number))
 }
 
-/// Records when a node reports the arrival of a blob. A separate task consumes the events, so the
-/// benchmark never blocks the node.
+/// Records the time at which a node reports that a blob has arrived. A separate task consumes the
+/// events, so the benchmark never blocks the node.
 struct Heard(Arc<Mutex<Word>>);
 
 struct Word {

@@ -159,7 +159,8 @@ pub(crate) struct Row {
     /// Sync rate as a fraction of redb's insert rate with keys in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
-    /// Delay between storing the change on the second node and finding the entry in a search there.
+    /// Delay from when the second node stores the change until a search on that node finds the
+    /// entry.
     pub(crate) one_change_kreisnetz_found_ms: f64,
     pub(crate) one_change_kreisnetz_wire_bytes: u64,
     /// Bytes of requests and responses on kreisnetz streams.
@@ -322,7 +323,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn median_of_even_and_odd_counts() {
+    fn computes_median_of_even_and_odd_counts() {
         assert!((median([4.0, 1.0, 2.0, 3.0].into_iter()) - 2.5).abs() < 1e-9);
         assert!((median([3.0, 1.0, 2.0].into_iter()) - 2.0).abs() < 1e-9);
     }

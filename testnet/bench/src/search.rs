@@ -45,7 +45,7 @@ struct Quality {
     name: &'static str,
     recall: f64,
     precision_at_10: f64,
-    /// Mean precision of the queries that returned at least one hit.
+    /// Mean precision over the queries that returned at least one hit.
     precision_of_answers: f64,
     nonsense_with_hits: usize,
 }
@@ -216,11 +216,11 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
     }
 }
 
-/// Computes recall over all hits and precision over the top ten.
+/// Computes recall over all hits, and precision over the top ten.
 ///
 /// A query without hits has precision 1 if no hits were expected, and 0 otherwise.
-/// `precision_of_answers` ignores queries without hits, which favors engines that rarely return
-/// any.
+/// `precision_of_answers` ignores queries without hits. That measure therefore favors engines that
+/// often return nothing.
 fn measured(
     name: &'static str,
     queries: &[Judged],
@@ -409,7 +409,8 @@ fn speeds(
 
 /// Query latencies.
 struct Times {
-    /// Latencies in the first round, which warms the caches to match a running node.
+    /// Latencies in the first round. This round warms the caches, so that later rounds resemble a
+    /// running node.
     first: Vec<Duration>,
     /// Latencies in the remaining rounds.
     later: Vec<Duration>,

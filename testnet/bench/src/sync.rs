@@ -19,8 +19,8 @@ use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
-/// Pause between runs that lets the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) reset. The
-/// second node has the same peer ID in every run and would otherwise be throttled.
+/// The pause between runs. It lets the first node's rate limit (`DELTAS_PER_TEN_SECONDS`) reset.
+/// The second node has the same peer ID in every run and would otherwise be throttled.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
@@ -102,7 +102,8 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
 pub(crate) struct Runs {
     /// Runs with indexing enabled.
     pub(crate) indexed: Vec<Outcome>,
-    /// Runs with indexing paused. Each ran directly after the corresponding run in `indexed`.
+    /// The runs during which indexing was paused. Each ran directly after the corresponding run in
+    /// `indexed`.
     pub(crate) unindexed: Vec<Outcome>,
     /// The redb and SHA-256 baselines, measured just before each run.
     pub(crate) lines: Vec<Line>,
@@ -162,8 +163,8 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     Ok(runs)
 }
 
-/// Starts an empty node, measures its initial sync from `uelzen` and several single-entry changes,
-/// then stops the node.
+/// Starts an empty node and measures its initial sync from `uelzen`. Then measures several
+/// single-entry changes and stops the node.
 fn measure(
     uelzen: &County,
     home: &Home,

@@ -78,8 +78,8 @@ impl<'a> Downloads<'a> {
     }
 
     /// Makes five requests for the asset and returns how many succeed. The file is requested
-    /// through the web page, the control API and the peer protocol, and the manifest through the
-    /// last two.
+    /// through the web page, the control API and the peer protocol. The manifest is requested
+    /// through the control API and the peer protocol.
     pub(super) fn count(&self, asset: &Asset) -> Result<u64, Failure> {
         let entry = format!("/entries/{}", self.reference(asset));
         let socket = self.victims.network.testnet.nodes[0]

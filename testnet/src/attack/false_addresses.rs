@@ -39,7 +39,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     }]);
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
     victims.wait_for_catalog(&[0, 1], &id, TIMEOUT)?;
-    // Stop the key's real owner so that the other nodes try to redial it.
+    // Stop the node that really owns the key, so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
     thread::sleep(stage.length.min(TIMEOUT));
     victims.network.start(&[2])?;

@@ -1,4 +1,4 @@
-//! An independent implementation of a peer and a publisher that shares no code with the node.
+//! An independent implementation of a peer and a publisher. It shares no code with the node.
 
 pub(crate) mod catalog;
 pub(crate) mod cbor;

@@ -1,5 +1,6 @@
-//! A client puts an invalid byte in `X-Forwarded-For`, before the address appended by the web
-//! server. A node that discards the header would attribute the request to the web server itself.
+//! A client puts an invalid byte in `X-Forwarded-For`. The web server then appends the client's
+//! address. If the node discarded the invalid header, it would attribute the request to the web
+//! server itself.
 
 use std::io;
 use std::net::SocketAddr;

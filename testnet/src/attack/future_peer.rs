@@ -1,7 +1,7 @@
 //! A member runs a future protocol version, and a guest pretends to do so.
 //!
-//! Checks that neither is penalized and that the member's entries are searchable. `upgrade_needed`
-//! must not be reported until the node has to skip a member's data.
+//! Checks that the node does not penalize either peer, and that the member's entries are
+//! searchable. `upgrade_needed` must not be reported until the node has to skip a member's data.
 
 use std::io;
 use std::sync::Arc;

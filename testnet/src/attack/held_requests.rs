@@ -1,5 +1,6 @@
-//! Floods the HTTPS listeners of two nodes from a single address, using the long-running requests
-//! that `doctor` sends. The third node can reach those two only through these listeners.
+//! Floods the HTTPS listeners of two nodes from a single address. The flood uses the long-running
+//! requests that `doctor` sends. The third node can reach the other two nodes only through these
+//! listeners.
 
 use std::net::SocketAddr;
 use std::time::Duration;

@@ -25,7 +25,8 @@ const PUBLISH_MAX: Duration = Duration::from_secs(2);
 pub(super) const PROPAGATION_MAX: Duration = Duration::from_secs(2);
 /// Maximum memory growth during the second half of a long attack, in MiB.
 const GROWTH_MAX: u64 = 4;
-/// Shorter attacks are not checked for growth: gossipsub's caches take two minutes to fill.
+/// Attacks shorter than this are not checked for memory growth, because gossipsub's caches take two
+/// minutes to fill.
 const LONG_ATTACK: Duration = Duration::from_secs(300);
 /// Timeout for publishing, replication and greetings.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -161,8 +162,8 @@ fn report_failure<T>(stage: &Stage, failure: Failure, figures: T) -> Result<T, F
 /// Connects newcomers at intervals throughout the attack, and sends the duration of each successful
 /// greeting to `greeted`.
 ///
-/// They connect sequentially, so a busy machine prolongs the attack instead of piling up
-/// handshakes.
+/// The newcomers connect one after another. On a busy machine the attack thus takes longer, but
+/// handshakes do not pile up.
 async fn connect_newcomers(target: Target, length: Duration, greeted: mpsc::Sender<Duration>) {
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));

@@ -1,5 +1,5 @@
-//! A member announces a head to node 1. A guest relays the head to node 0 before anyone else does,
-//! then stalls after each frame when node 0 pulls the catalog.
+//! A member announces a head to node 1. A guest relays the head to node 0 before anyone else does.
+//! When node 0 pulls the catalog, the guest stalls after each frame.
 
 use std::io;
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! A member tries to abuse its stewards as a file host in two ways: by attaching files to an
-//! invalid entry, and by having its files served after it has been blocked.
+//! A member tries to abuse its stewards as a file host. It attaches files to an invalid entry. It
+//! also tries to keep its files available after it has been blocked.
 
 use super::downloads::{Downloads, TIMEOUT};
 use super::foreign::files::Asset;

@@ -38,7 +38,7 @@ impl Victims {
         Ok(victims)
     }
 
-    /// Creates the nodes' homes, in a network that also has the `hostile` publishers as members.
+    /// Creates the nodes' homes. The `hostile` publishers become members of the network too.
     ///
     /// # Errors
     ///

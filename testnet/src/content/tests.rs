@@ -1,4 +1,5 @@
-//! Checks the example content against those entry rules that can be verified without a catalog.
+//! Checks the example content against the rules for entries. Rules that need a catalog are not
+//! checked.
 
 #![allow(clippy::unwrap_used)]
 
@@ -97,8 +98,8 @@ fn required_keys(kind: &str) -> &'static [&'static str] {
     }
 }
 
-/// Asserts that all translations of `key` have a length within `bounds`, and that German is among
-/// them.
+/// Asserts that `key` has a German text, and that the length of every translation is within
+/// `bounds`.
 fn check_texts(draft: &Draft, key: &str, bounds: RangeInclusive<usize>) {
     let Some(value) = draft.table.get(key) else {
         return;
@@ -293,7 +294,7 @@ fn asset_files_match_drafts() {
 }
 
 #[test]
-fn references_resolve() {
+fn all_references_can_be_resolved() {
     let drafts = all_drafts();
     let known: BTreeSet<String> = drafts
         .iter()
@@ -377,7 +378,7 @@ fn mail_addresses_are_example_role_mailboxes() {
 }
 
 #[test]
-fn only_cross_county_references_delay_drafts() {
+fn only_drafts_that_refer_to_other_counties_are_delayed() {
     let waiting: Vec<String> = all_drafts()
         .iter()
         .filter(|draft| draft.has_foreign_references())
@@ -396,7 +397,7 @@ fn only_cross_county_references_delay_drafts() {
 }
 
 #[test]
-fn copy_includes_asset_files() {
+fn copying_a_draft_includes_its_asset_files() {
     let drafts = tempfile::tempdir().unwrap();
     load_drafts("uelzen")
         .unwrap()

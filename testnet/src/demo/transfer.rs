@@ -188,7 +188,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     ))
 }
 
-/// Runs `adopt` while it makes progress, retrying if the node gives up on slow holders.
+/// Runs `adopt` for as long as it makes progress. Retries if the node gives up on slow holders.
 fn adopt(
     node: &Node,
     arguments: &[&str],

@@ -21,7 +21,7 @@ const HEADING: [&str; 9] = ["County", "Network", "1", "2", "3", "4", "5", "6", "
 pub(super) fn print(terminal: Terminal, scenario: &Scenario) -> Result<Duration, Failure> {
     let since = |unix_ms: u64| {
         let moment = UNIX_EPOCH + Duration::from_millis(unix_ms);
-        // Catalogs received before the last node started count as zero.
+        // If a catalog arrived before the last node started, its time counts as zero.
         moment
             .duration_since(scenario.last_start)
             .unwrap_or_default()

@@ -1,7 +1,7 @@
 //! One network namespace per host, connected by an isolated bridge. See `network_namespaces(7)`.
 //!
-//! The namespaces share a name prefix and contain only our processes, so the next run can clean up
-//! after a killed one.
+//! The namespaces share a name prefix and contain only our processes. If a run is killed, the next
+//! run can therefore clean up after it.
 
 use std::fs;
 use std::net::Ipv4Addr;

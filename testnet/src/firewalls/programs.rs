@@ -1,4 +1,4 @@
-//! Checks for and runs the system programs that the scenario needs.
+//! Checks that the required system programs are installed, and runs them.
 
 use crate::failure::Failure;
 use std::path::Path;

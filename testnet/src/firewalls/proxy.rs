@@ -38,8 +38,8 @@ pub(super) struct Proxy {
 }
 
 impl Proxy {
-    /// Starts Squid on `host`. Squid signs the certificates that it generates with the CA `own`,
-    /// and verifies upstream servers against the CA `trusted`.
+    /// Starts Squid on `host`. Squid uses the CA `own` to sign the certificates that it generates.
+    /// It verifies upstream servers against the CA `trusted`.
     ///
     /// # Errors
     ///
@@ -137,8 +137,8 @@ impl Requests {
     }
 }
 
-/// nftables rules that reject 1% of outbound packets on established HTTPS connections with a TCP
-/// reset.
+/// nftables rules that send a TCP reset for 1% of the outbound packets on established HTTPS
+/// connections.
 pub(super) const RESET_RULES: &str = "
 table inet cut {
     chain out {

@@ -37,8 +37,8 @@ pub(super) struct Scenario {
 /// Cleans up on drop, even after a partial setup.
 #[derive(Debug)]
 struct CleanupGuard {
-    /// The working directory, locked to prevent concurrent runs from using the same namespace
-    /// names.
+    /// The locked working directory. The lock prevents concurrent runs from using the same
+    /// namespace names.
     _lock: File,
     keep_logs: bool,
 }

@@ -169,8 +169,8 @@ pub(crate) fn publish_timed(
     Ok((change, stored.duration_since(started).unwrap_or_default()))
 }
 
-/// Returns, for every node except the publisher, the milliseconds until it received the head and
-/// until it stored the entry.
+/// Returns two latencies in milliseconds for every node except the publisher. The first is the time
+/// until the node received the head, and the second is the time until it stored the entry.
 ///
 /// # Errors
 ///
@@ -257,7 +257,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn heard_time_defaults_to_stored_time() {
+    fn time_of_first_sighting_defaults_to_time_of_storing() {
         let response = json!({"heads": [{"seq": 3, "received_unix_ms": 900, "heard_unix_ms": null}, {"seq": 2, "received_unix_ms": 1}]});
         assert_eq!(timestamps(&response, 3).unwrap(), (900, 900));
         let response =

@@ -55,9 +55,9 @@ impl Acknowledged {
         self.reported.len()
     }
 
-    /// Returns the first acknowledged change that was silently lost: it is not in the county's
-    /// final catalog, was not reported, and was not superseded. Only an author who has seen a
-    /// recall can supersede it.
+    /// Returns the first acknowledged change that was silently lost. A change is silently lost if
+    /// it is missing from the county's final catalog, unless it was reported or superseded. Only an
+    /// author who has seen a recall can supersede that recall.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn lifting_recall_requires_seeing_it() {
+    fn recall_can_only_be_lifted_by_author_who_has_seen_it() {
         let slug = "kuubu".parse().unwrap();
         let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
         let mut acknowledged = Acknowledged::default();

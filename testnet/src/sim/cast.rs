@@ -143,7 +143,7 @@ impl Cast {
         Self::founding("simulated", size)
     }
 
-    /// Builds the cast of a differently named network, which gives it different IDs.
+    /// Builds the cast of a network with another name. The name gives the publishers different IDs.
     pub(crate) fn founding(name: &str, size: usize) -> Arc<Self> {
         Arc::new(Self::make(name, claims(size), size, Vec::new(), 0))
     }
@@ -210,7 +210,7 @@ impl Cast {
         node.index() >= self.real
     }
 
-    /// Returns whether a node is a guest: it publishes nothing and no publisher lists it.
+    /// Returns whether a node is a guest. A guest publishes nothing, and no publisher lists it.
     pub(crate) fn is_guest(&self, node: NodeId) -> bool {
         (self.parts.len() - self.guests..self.parts.len()).contains(&node.index())
     }

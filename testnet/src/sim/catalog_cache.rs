@@ -55,7 +55,8 @@ impl CatalogCache {
             .clone()
     }
 
-    /// Applies a pulled delta to a node's catalog. Results with `blocked` entries are not cached.
+    /// Applies a pulled delta to a node's catalog. The result is not cached if there are `blocked`
+    /// entries.
     ///
     /// # Errors
     ///

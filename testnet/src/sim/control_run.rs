@@ -8,7 +8,8 @@ use super::cast::NodeId;
 use super::signed_catalog::SignedCatalog;
 use super::world::World;
 
-/// A node and a publisher whose catalog differs between the runs.
+/// A catalog that differs between the runs, identified by its publisher and the node that stores
+/// it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) struct Difference {
     pub(crate) node: NodeId,

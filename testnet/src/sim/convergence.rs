@@ -16,7 +16,8 @@ pub(crate) struct Convergence {
     since: Option<Micros>,
     /// Time of the last event that nodes have to catch up with.
     disturbed: Micros,
-    /// The last catalog to reach all nodes, given as its publisher and the last node to receive it.
+    /// The catalog that was last to reach all nodes. The pair contains its publisher and the node
+    /// that received it last.
     last: Option<(NodeId, NodeId)>,
 }
 
@@ -105,8 +106,8 @@ impl Convergence {
         Some((NodeId::of(behind), self.newest[behind]?))
     }
 
-    /// Returns the publisher of the last catalog to reach all nodes, and the last node to receive
-    /// that catalog.
+    /// Identifies the catalog that was last to reach all nodes. Returns its publisher and the node
+    /// that received it last.
     pub(crate) const fn last(&self) -> Option<(NodeId, NodeId)> {
         self.last
     }
@@ -125,7 +126,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn converges_when_last_node_stores() {
+    fn converges_when_last_node_has_stored_the_catalog() {
         let rank = |seq| Rank::from((1, seq, kreisnetz_identity::Digest::default()));
         let mut convergence = Convergence::new(1, 1, 2, &[rank(1)]);
         assert_eq!(convergence.took(), Some(0));

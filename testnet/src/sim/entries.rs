@@ -85,8 +85,8 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Returns a random change that adds, updates or withdraws an entry. `recalls` is the share of
-/// changes to live entries that are recalls, per thousand.
+/// Returns a random change that adds, updates or withdraws an entry. Out of a thousand changes to
+/// live entries, `recalls` are recalls.
 pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
     let number = rng.below(held.len() as u64 + 2);
     let withdraws = rng.below(8) < WITHDRAWAL_ODDS;

@@ -88,12 +88,12 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node publishes to a single peer, then is restored from a snapshot while that peer is
-    /// offline.
+    /// A node publishes to a single peer. That peer then goes offline, and the node is restored
+    /// from a snapshot.
     Strand { node: NodeId, away: u64 },
     /// A county runs `recover`.
     Recover { node: NodeId },
-    /// A newcomer's grace period for catching up with its first honest peer ends.
+    /// A newcomer's grace period ends. It has had time to catch up with its first honest peer.
     Informed { node: NodeId },
     /// A county recalls one of its entries.
     Recall { node: NodeId },

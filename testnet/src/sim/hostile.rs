@@ -1,5 +1,5 @@
-//! Hostile peers. Each attack has its own module. Anything an attack does not override is handled
-//! by the honest engine.
+//! Hostile peers. Each attack has its own module. The honest engine handles everything that the
+//! attack does not override.
 
 mod endless;
 mod equivocate;

@@ -31,12 +31,12 @@ pub(crate) enum Invariant {
     Verifies,
     /// I6: if two heads conflict, every honest node ends up storing the same conflict.
     ConflictShown,
-    /// I8: the state a node keeps for other nodes stays within its limits at every step.
+    /// I8: the state that a node keeps about other nodes stays within its limits at every step.
     Bounded,
     /// I9: only hostile peers are banned.
     NoHonestBans,
-    /// False counties and partners are members only while three keys from two Länder vouch for
-    /// them.
+    /// A false county or partner is a member only while it has vouches from three keys, and these
+    /// keys come from two Länder.
     FalseMembers,
     /// An honest county's membership lapses only through key theft, and is restored once the theft
     /// is resolved.

@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn interns_by_content() {
+    fn messages_are_interned_by_content() {
         let mut messages = Messages::default();
         let (first, again) = (messages.number(b"a"), messages.number(b"a"));
         assert_eq!(first, again);

@@ -40,8 +40,8 @@ pub(crate) struct Node {
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Recent changes for which this node sent IDONTWANT to its mesh peers, each with the time of
-    /// sending.
+    /// Recent changes for which this node sent IDONTWANT to its mesh peers. Each is paired with the
+    /// time at which the IDONTWANT was sent.
     pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,

@@ -1,4 +1,5 @@
-//! Measures how long a publication takes to reach each node, as a head and as a stored catalog.
+//! Measures how long a publication takes to reach each node. Records both when the head arrives and
+//! when the catalog is stored.
 
 use std::collections::BTreeMap;
 

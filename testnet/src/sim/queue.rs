@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn orders_by_time_then_fifo() {
+    fn events_are_ordered_by_time_and_then_by_insertion() {
         let mut queue = Queue::new();
         for (at, event) in [(20, "c"), (10, "a"), (10, "b"), (99, "too late")] {
             queue.plan(at, event);

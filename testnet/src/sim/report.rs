@@ -46,13 +46,14 @@ pub(crate) struct Report {
     pub(crate) figures: BTreeMap<&'static str, u64>,
     /// Number of restarts from a snapshot.
     pub(crate) restored: u64,
-    /// Heads that counties signed to merge a fork.
+    /// Number of heads that counties signed to merge a fork.
     pub(crate) merges: u64,
-    /// Losing catalogs that counties pulled after an offer.
+    /// Number of losing catalogs that counties pulled after an offer.
     pub(crate) losers_pulled: u64,
     /// Changes that lost a merge and were reported to their county.
     pub(crate) drafts: usize,
-    /// Catalogs signed with stolen or former keys that honest nodes stored.
+    /// Number of forged catalogs that honest nodes stored. A forged catalog is signed with a stolen
+    /// or former key.
     pub(crate) forgeries_stored: u64,
     /// Number of times a publisher exhausted its daily intake at an honest node.
     pub(crate) intakes_used_up: u64,

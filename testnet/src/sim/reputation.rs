@@ -74,7 +74,7 @@ mod tests {
     const COESFELD: NodeId = NodeId(2);
 
     #[test]
-    fn forgery_bans_for_twelve_hours() {
+    fn sender_of_forgery_is_banned_for_twelve_hours() {
         let mut standing = Reputation::default();
         assert!(standing.offended(COESFELD, 50, 0));
         assert!(standing.refuses(COESFELD, REFUSED - 1) && !standing.refuses(COESFELD, REFUSED));

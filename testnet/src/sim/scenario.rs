@@ -74,8 +74,8 @@ pub(crate) struct Scenario {
     /// Whether all nodes start with all catalogs.
     #[serde(default)]
     pub(crate) synced: bool,
-    /// Number of nodes that start without other publishers' catalogs even if `synced` is set. They
-    /// are the first nodes of the cast.
+    /// Number of nodes that start without other publishers' catalogs, even if `synced` is set.
+    /// These are the first nodes of the cast.
     #[serde(default)]
     pub(crate) newcomers: usize,
     /// Number of earlier epochs per publisher.
@@ -85,7 +85,7 @@ pub(crate) struct Scenario {
     /// peer IDs.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// Share of changes to live entries that are recalls, per thousand.
+    /// How many out of a thousand changes to live entries are recalls.
     #[serde(default)]
     pub(crate) recalls: u32,
     /// Overrides the daily intake limit per publisher, so that small entries can exhaust it.
@@ -311,14 +311,15 @@ pub(crate) struct Outages {
     /// Whether only dialable nodes are affected, in a network with firewalls.
     #[serde(default)]
     pub(crate) open: bool,
-    /// Whether the node stops between two outputs of its engine, rather than between two events.
+    /// Whether the node stops between two outputs of its engine. If `false`, it stops between two
+    /// events.
     #[serde(default)]
     pub(crate) crash: bool,
     /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
-    /// Whether the node's last heads before the restore reach only one peer, which then goes
-    /// offline.
+    /// Whether the heads that the node signs just before the restore reach only one peer. That peer
+    /// then goes offline.
     #[serde(default)]
     pub(crate) stranded: bool,
 }
@@ -339,13 +340,13 @@ pub(crate) struct Hostile {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Number of nodes per hostile node of each mode.
+    /// Each mode gets one hostile node per this many nodes.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
 
-/// Firewalls that block inbound connections to all but the first `open` counties. Enables the real
-/// dialler.
+/// Firewalls that block inbound connections, except to the first `open` counties. Setting this
+/// enables the real dialler.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Firewalls {
@@ -523,8 +524,8 @@ impl Scenario {
         }
     }
 
-    /// Returns whether a script drives the run by reacting to node state, instead of a fixed
-    /// schedule.
+    /// Returns whether a script drives the run. A script reacts to the state of the nodes, whereas
+    /// other runs follow a fixed schedule.
     pub(crate) const fn is_scripted(&self) -> bool {
         self.sybil.is_some() || self.decade.is_some()
     }
@@ -619,7 +620,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_key_reports_file_and_line() {
+    fn error_for_unknown_key_includes_file_and_line() {
         let text = "about = \"x.\"\npublishers = 3\nentries = 1\nuntil_s = 9\nlatencyms = 7\n";
         let error = Scenario::parse("storm", "storm.toml", text)
             .unwrap_err()
@@ -638,7 +639,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_scenario_lists_known_ones() {
+    fn error_for_unknown_scenario_lists_the_known_ones() {
         let error = Scenario::load("storm").unwrap_err().to_string();
         assert!(error.contains("split-view"), "{error}");
     }

@@ -47,8 +47,8 @@ pub(crate) struct Store {
     deleted: BTreeSet<NodeId>,
     /// `None` if the nodes do not run admission.
     pub(crate) charter: Option<Arc<Chain>>,
-    /// Former members whose catalog is still stored, each with the time at which the node noticed
-    /// that the membership had lapsed.
+    /// Former members whose catalog is still stored. The value is the time at which the node
+    /// noticed that the membership had lapsed.
     pub(crate) former: BTreeMap<NodeId, Timestamp>,
     pub(crate) files: BTreeMap<Digest, Holding>,
 }
@@ -132,7 +132,7 @@ impl Store {
         was_held
     }
 
-    /// Returns the slugs of a publisher's entries that are blocked by the charter.
+    /// Returns the slugs that the charter blocks for a publisher.
     pub(crate) fn blocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
         let blocked = self.charter.iter().flat_map(|chain| &chain.blocked_entries);
         blocked
@@ -258,7 +258,8 @@ impl Store {
             || publisher.index() < self.initial_state.catalogs.len()
     }
 
-    /// Returns the newest catalog of each publisher that was stored during the run.
+    /// Returns each publisher's newest catalog. Only catalogs that were stored during the run are
+    /// considered.
     pub(crate) fn stored_during_run(&self) -> impl Iterator<Item = (NodeId, &Arc<SignedCatalog>)> {
         self.catalogs
             .iter()

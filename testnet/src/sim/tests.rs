@@ -28,7 +28,7 @@ fn holds(name: &str, publishers: Option<usize>, seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-fn staggered_joins_converge() {
+fn network_converges_when_nodes_join_gradually() {
     holds("join", None, 0..3);
 }
 
@@ -93,7 +93,7 @@ fn recovery_overrides_a_thief_within_a_minute() {
 /// Regression test with seeds in which the thief prevented a node from getting the owner's catalog
 /// (see `docs/decisions.md`).
 #[test]
-fn thief_cannot_starve_recovery_pull() {
+fn thief_cannot_prevent_pull_of_recovered_catalog() {
     for seed in [276, 739, 1_597, 51_752] {
         holds("thief", None, seed..seed + 1);
     }
@@ -130,7 +130,7 @@ fn recall_arrives_despite_suppression() {
 }
 
 #[test]
-fn orphaned_recall_spreads_from_honest_holders() {
+fn recall_spreads_from_honest_holders_when_publisher_is_offline() {
     holds("recall-orphaned", None, 0..2);
     let setup = setup("recall-orphaned", None);
     let late = setup.scenario.recall.clone().unwrap().late;
@@ -180,7 +180,7 @@ fn flooding_peers_are_banned() {
 }
 
 #[test]
-fn vouches_admit_all_counties() {
+fn all_counties_are_admitted_through_vouches() {
     holds("admission", Some(30), 0..2);
 }
 
@@ -239,7 +239,7 @@ fn small_network_survives_a_decade() {
 }
 
 #[test]
-fn decade_finds_broken_rules() {
+fn decade_scenario_detects_broken_rules() {
     let setup = setup("decade", Some(30));
     for (injected_bug, invariant) in [
         (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
@@ -257,11 +257,11 @@ fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The limits come from running this scenario and seed without inline changes, so that every change
-/// was pulled. A node sends 290 heads, and the byte limit allows an extra 300 bytes per head for
+/// The limits were measured by running this scenario and seed without inline changes, so that every
+/// change was pulled. A node sends 290 heads. The byte limit allows an extra 300 bytes per head for
 /// the delegation.
 #[test]
-fn inline_change_beats_pull() {
+fn inline_change_performs_better_than_pull() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
     };
@@ -310,7 +310,7 @@ fn small_continent_converges() {
 }
 
 #[test]
-fn seed_determines_trace() {
+fn same_seed_produces_same_trace() {
     for name in ["churn", "crash", "split-view", "flood", "clone", "thief"] {
         let setup = setup(name, None);
         let run = |seed| {
@@ -397,7 +397,7 @@ fn checker_finds_false_member() {
 }
 
 #[test]
-fn disabled_eviction_starves_counties() {
+fn counties_lack_connections_when_eviction_is_disabled() {
     let mut world = small_firewalls().world(1, Side::Hostile);
     world.injected_bug = Some(InjectedBug::NeverEvicts);
     world.run(|| ()).unwrap();
@@ -406,7 +406,7 @@ fn disabled_eviction_starves_counties() {
 }
 
 #[test]
-fn help_lists_every_scenario() {
+fn help_text_mentions_every_scenario() {
     let command = <super::args::Sim as clap::Args>::augment_args(clap::Command::new("sim"));
     let help = command.get_after_help().unwrap().to_string();
     let named: Vec<&str> = help.split([' ', ',', ';', '\n']).collect();

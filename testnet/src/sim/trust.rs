@@ -30,8 +30,8 @@ pub(crate) struct Outcome {
     pub(crate) needed_identities: Arc<[PublisherId]>,
 }
 
-/// Cache of outcomes by input, shared so that nodes with the same data compute the result only
-/// once.
+/// Cache of outcomes, keyed by input. It is shared between nodes, so that the result for the same
+/// data is computed only once.
 #[derive(Debug, Default)]
 pub(crate) struct Outcomes(BTreeMap<(Digest, [u8; 32]), Outcome>);
 

@@ -15,7 +15,7 @@ const GROWN_VOUCHERS_MAX: u64 = 5;
 /// Maximum number of vouches per author in a [`grown`] network.
 const GROWN_GIVEN_MAX: usize = 16;
 
-/// Arrival days of newcomers and the vouchers each has so far.
+/// The day on which each newcomer arrives, and the vouchers that it has so far.
 #[derive(Debug)]
 pub(crate) struct VouchSchedule {
     arrivals: Vec<(u64, NodeId)>,
@@ -79,8 +79,8 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
     given.len() < VOUCHERS && !given.contains(&author) && !is_of_one_land_too_many
 }
 
-/// Generates a vouch graph in which counties join in random order, each with three to five vouches
-/// from earlier members. Returns the counties each author vouches for.
+/// Generates a vouch graph. Counties join in random order, and each gets three to five vouches from
+/// earlier members. For each author, returns the counties that it vouches for.
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));

@@ -90,7 +90,7 @@ pub(crate) struct World {
     pub(crate) unpublished: u64,
     queue: Queue<Event>,
     messages: Messages,
-    /// Publisher and sequence number announced by each message.
+    /// The publisher and sequence number that each message announces.
     announces: BTreeMap<MessageId, (NodeId, u64)>,
     validating: BTreeMap<u64, (NodeId, MessageId)>,
     streams: BTreeMap<u64, Stream>,

@@ -126,10 +126,10 @@ pub(super) fn walk<E: From<ArchiveError>>(
     let mut tar = tar::Archive::new(io::BufReader::new(file));
     let (mut found, mut sums, mut long_name, mut listed) =
         (BTreeMap::new(), None::<Checksums>, None, 0);
-    // Use raw mode: otherwise `tar` reads extension headers into memory, and a file that occupies 4
-    // KB on disk can contain 2 GB of them.
+    // Use raw mode, because `tar` otherwise reads extension headers into memory. A file that
+    // occupies 4 KB on disk can contain 2 GB of such headers.
     for member in tar.entries().map_err(classify_error)?.raw(true) {
-        // EOF inside any header but the first indicates a truncated backup.
+        // If the file ends inside a header other than the first, the backup is truncated.
         let mut member = member.map_err(|error| {
             if found.is_empty() || is_block_aligned(file) {
                 classify_error(error)

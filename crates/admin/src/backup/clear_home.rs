@@ -48,7 +48,8 @@ pub(super) fn clear(
     Ok((lock, aside))
 }
 
-/// Lists the home, ignoring sockets, logs and contents moved aside by earlier restores.
+/// Lists the contents of the home. Ignores sockets, logs, and anything that an earlier restore
+/// moved aside.
 fn list_home(home: &Home) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(home.root()) {
         Ok(entries) => entries,

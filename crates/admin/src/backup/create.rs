@@ -63,8 +63,8 @@ pub(super) fn create(
                 .append_member(&member.name, bytes, source)
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
-        // If the signing key is unavailable, write an unsigned backup and report it as such. Fail
-        // instead if the key is a credential that was not passed to this process.
+        // If the signing key is unavailable, write an unsigned backup and report that it is
+        // unsigned. However, if the key is a credential and this process did not receive it, fail.
         let home = Home::new(loaded.home()).with_credential(loaded.variables());
         let key = match home.read_signing_key() {
             Err(failure) if home.uses_credential() => return Err(failure),

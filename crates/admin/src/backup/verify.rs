@@ -112,8 +112,8 @@ impl VerifiedBackup {
         Ok(config)
     }
 
-    /// Rejects a backup that lacks an entry, unless the backup is signed and its charter blocks
-    /// that entry.
+    /// Rejects a backup that lacks an entry. An entry may be missing only if the backup is signed
+    /// and the backup's charter blocks that entry.
     pub(super) fn require_complete(self) -> Result<Self, Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();

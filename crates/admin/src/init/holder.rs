@@ -48,7 +48,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
                 .hint("flag")
         })?;
         let name = validate_name(name, "--name")?;
-        // A town may share its name with its own county, but not with another one.
+        // A town may have the same name as its own county, but not the name of another county.
         if let Some(other) =
             confusable::confusable_county(&name).filter(|alike| alike.name() != county.name())
         {

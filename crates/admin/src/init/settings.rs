@@ -1,4 +1,5 @@
-//! Generates the config file of a new home, containing only settings without a useful default.
+//! Generates the config file of a new home. The file contains only the settings that have no useful
+//! default.
 
 use std::io::ErrorKind;
 

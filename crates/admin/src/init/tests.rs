@@ -350,7 +350,7 @@ fn requires_sheet_outside_home() {
 }
 
 #[test]
-fn municipality_and_partner_choose_names() {
+fn municipality_and_partner_can_choose_their_names() {
     let folder = TempDir::new().unwrap();
     let town = InitRequest {
         county: "03360025".to_owned(),

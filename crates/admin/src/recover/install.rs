@@ -1,7 +1,7 @@
 //! Writes a confirmed recovery into the home.
 //!
-//! The store is written before the keys. After a crash in between, the old key cannot sign on top
-//! of the new head, and the next `recover` starts from that head.
+//! The store is written before the keys. If the process crashes between the two writes, the old key
+//! cannot sign a successor to the new head, and the next `recover` starts from the new head.
 
 use std::fs;
 use std::path::Path;
@@ -107,8 +107,8 @@ impl Installation<'_> {
         Ok(warnings)
     }
 
-    /// Writes the identity file, the charter and `node.county`. Returns the reloaded settings,
-    /// which restoring a backup may have changed.
+    /// Writes the identity file, the charter and `node.county`. Reloads and returns the settings,
+    /// because restoring a backup may have changed them.
     fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
         let identity = self.signer.identity();
         let config = self.loaded.config_for_home(home.root())?;

@@ -111,8 +111,8 @@ fn load_catalog(
     })
 }
 
-/// Loads the trusted catalog, including entries that an attacker erased if they are still in
-/// quarantine.
+/// Loads the trusted catalog. Entries that an attacker erased are included as long as they are
+/// still in quarantine.
 fn load_trusted(
     reader: &Reader,
     head: Verified<Head>,

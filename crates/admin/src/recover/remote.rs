@@ -46,15 +46,15 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The highest-ranked valid catalog.
     pub(super) catalog: Option<Catalog>,
-    /// Highest epoch among valid heads whose leaves were withheld.
+    /// Highest epoch of any valid head that a peer sent without its leaves.
     pub(super) epoch: Option<u64>,
     /// An address that was not dialled because it is outside `network.private_ranges`.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Keeps the higher-ranked of two catalogs, and fills in its missing entries from the
-    /// lower-ranked one.
+    /// Keeps the higher-ranked of two catalogs. Any entries that it lacks are copied from the
+    /// lower-ranked catalog.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {

@@ -11,11 +11,11 @@ use kreisnetz_entries::{Slug, Vouch};
 
 use super::Catalog;
 
-/// Slug of the entry that contains the old transport key. It is dropped, and the node publishes a
-/// new one.
+/// Slug of the entry that contains the old transport key. A recovery drops this entry, and the node
+/// publishes a replacement.
 pub(super) const NODE_SLUG: &str = "node";
-/// Maximum number of tombstones carried over, so that an attacker cannot permanently fill the
-/// catalog with them.
+/// Maximum number of tombstones that a recovery keeps. The limit prevents an attacker from
+/// permanently filling the catalog with tombstones.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
 const REPORTED_SLUGS_MAX: usize = 20;
@@ -176,7 +176,8 @@ impl<'a> Selection<'a> {
         dropped.map(ToString::to_string).collect()
     }
 
-    /// Returns the changes between the base and the newest catalog that will not be published.
+    /// Compares the newest catalog with the base, and returns the changes that will not be
+    /// published.
     pub(super) fn ignored(&self) -> Vec<IgnoredChange> {
         let slugs: BTreeSet<&Slug> = self
             .base

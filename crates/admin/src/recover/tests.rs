@@ -223,7 +223,7 @@ fn replaces_keys_and_node_entry() {
 }
 
 #[test]
-fn reruns_after_crash_before_key_write() {
+fn can_be_rerun_after_crash_before_keys_are_written() {
     let county = County::new();
     let old = county.signer();
     let first = county
@@ -242,7 +242,7 @@ fn reruns_after_crash_before_key_write() {
 }
 
 #[test]
-fn alarm_defaults_to_trusted_catalog() {
+fn trusted_catalog_is_the_default_during_alarm() {
     for (keep, expected) in [
         (None, &["a", "b"][..]),
         (Some("evil"), &["a", "b", "evil"]),
@@ -400,7 +400,7 @@ fn withheld_entries_come_from_other_peers() {
 }
 
 #[test]
-fn alarm_marks_recalled_slugs() {
+fn recalled_slugs_are_marked_during_alarm() {
     let county = County::new();
     county.raise_alarm();
     let heads = kreisnetz_query::foreign_heads(&store::open_reader(&county.home).unwrap()).unwrap();
@@ -413,7 +413,7 @@ fn alarm_marks_recalled_slugs() {
 }
 
 #[test]
-fn prefers_network_head_only_without_key() {
+fn prefers_network_head_only_if_home_has_no_key() {
     let county = County::new();
     let fetched = Fetched {
         queried: 1,
@@ -467,7 +467,7 @@ fn publishes_empty_catalog_only_on_request() {
 }
 
 #[test]
-fn empty_home_uses_signed_backup_settings() {
+fn empty_home_takes_settings_from_signed_backup() {
     for is_signed in [true, false] {
         let county = County::new();
         let peer = peer_id(&key(7));
@@ -584,7 +584,7 @@ fn failures_change_nothing() {
 }
 
 #[test]
-fn threshold_needs_distinct_sheets() {
+fn only_distinct_sheets_count_towards_threshold() {
     let folder = TempDir::new().unwrap();
     let county = County {
         home: Home::new(folder.path().join("home")),
@@ -633,7 +633,7 @@ fn threshold_needs_distinct_sheets() {
 }
 
 #[test]
-fn drops_tombstone_flood() {
+fn drops_excess_tombstones() {
     let mut catalog = County::new().local_state().catalog.unwrap();
     let tombstone = |slug: String, reason: &str| {
         Leaf::withdrawn(slug.parse().unwrap(), "asset".into(), 1, reason.into())

@@ -1,4 +1,4 @@
-//! Determines which vouches a recovery ends and which members lapse as a result.
+//! Determines which vouches are ended by a recovery, and which members lapse as a result.
 
 use std::sync::Arc;
 

@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formats_localised_date() {
+    fn formats_date_for_each_language() {
         let date = "2026-12-06".parse().unwrap();
         assert_eq!(day(Language::English, date), "6 Dec 2026");
         assert_eq!(day(Language::German, date), "06.12.2026");

@@ -129,7 +129,7 @@ fn locales_have_same_keys_and_variables() {
 }
 
 #[test]
-fn no_unused_messages() {
+fn every_message_is_used() {
     let sources = sources();
     let literals: BTreeSet<&str> = sources.split('"').collect();
     let families: BTreeSet<&str> = quoted(&sources, "\"")
@@ -229,7 +229,7 @@ fn problems_have_messages() {
 }
 
 #[test]
-fn context_selects_message_variant() {
+fn message_variant_is_selected_by_context() {
     let failure = Failure::new(ErrorCode::NotFound).with("ref", "uelzen/kuubu");
     assert_eq!(
         failure.message(Language::English),

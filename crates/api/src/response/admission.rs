@@ -20,7 +20,7 @@ pub struct VouchData {
     pub items: Vec<VouchItem>,
 }
 
-/// A vouch that was just issued or, in a dry run, would be.
+/// A vouch that was just issued, or that a dry run would issue.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct IssuedVouch {
     /// The publisher being vouched for.
@@ -34,7 +34,7 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the digits were compared: `meeting`, `phone`, `letter`.
     pub methods: Vec<String>,
-    /// Id of another identity with the same AGS, if the new vouch revokes the vouch for that
+    /// If the new vouch revokes a vouch for another identity with the same AGS, the id of that
     /// identity.
     pub replaces: Option<String>,
     /// Members that lose their membership as a result.
@@ -69,9 +69,9 @@ pub struct VouchItem {
 pub enum VouchValidity {
     /// Counts, provided that its author is a member.
     Yes,
-    /// Another vouch, whose slug sorts earlier, covers the same AGS or partner.
+    /// Another vouch covers the same AGS or partner, and its slug sorts earlier.
     Duplicate,
-    /// Vouches whose slugs sort earlier have already used up the author's vouch limit.
+    /// The author's vouch limit is already used up by vouches whose slugs sort earlier.
     OverLimit,
     /// The identity is unknown to this node.
     Unknown,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{FetchData, File, Publisher, UntrustedText};
 
-/// An adoption that was signed or, in a dry run, would be.
+/// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
     /// `county/slug` of the adopted entry.

@@ -40,10 +40,11 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the publisher has not reconfirmed the adopted files since its key recovery.
+    /// Whether the publisher has recovered its key and has not reconfirmed the adopted files since.
     pub files_unconfirmed: bool,
-    /// State of the adopted entry. Also `withdrawn`, `not_admitted` if the publisher is no longer a
-    /// member, or `blocked` if the charter or the local policy blocks it.
+    /// State of the adopted entry. Besides the entry's own states, this can be `withdrawn`,
+    /// `not_admitted` (the publisher is no longer a member) or `blocked` (by the charter or the
+    /// local policy).
     pub provider_state: Option<String>,
     /// Date of the publisher's last head if that is older than 30 days, otherwise `null`.
     #[serde(default)]

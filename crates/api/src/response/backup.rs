@@ -20,7 +20,7 @@ pub struct BackupData {
     /// Whether the entire backup is signed with the publisher's delegated key. If not, settings,
     /// policy and drafts may be forged.
     pub signed: bool,
-    /// Whether a trial restore into a temporary directory was performed and opened.
+    /// Whether the backup was restored into a temporary directory and opened there as a trial.
     #[serde(default)]
     pub rehearsed: bool,
     pub created: Option<Moment>,

@@ -126,8 +126,8 @@ pub enum BundleIntegrity {
 }
 
 impl ImportData {
-    /// Whether the import yielded no usable catalog, and the bundle was damaged or a catalog was
-    /// refused.
+    /// Whether the import failed entirely: it had a problem (a damaged bundle or a refused catalog)
+    /// and yielded no usable catalog.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
         let usable = self.catalogs.stored + self.catalogs.held;

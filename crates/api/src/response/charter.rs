@@ -84,7 +84,7 @@ pub struct CharterData {
     pub blocked_entries: Vec<CharterEntry>,
     /// Direct predecessors. There are several after a merge or after resolving a rival version.
     pub predecessors: Vec<CharterPredecessor>,
-    /// A competing version that a majority of earlier trustees has signed too.
+    /// A competing version that was also signed by a majority of earlier trustees.
     pub rival: Option<CharterVersion>,
     /// Effect of the file on this node. `null` for the current charter, or if there is no node.
     pub effect: Option<CharterEffect>,

@@ -22,7 +22,7 @@ pub struct CompareData {
     pub rows: Vec<CompareRow>,
     /// Number of rows omitted because all cells are equal.
     pub equal: u64,
-    /// The population that prices per inhabitant are multiplied by.
+    /// The population used to scale prices per inhabitant.
     pub population: Option<u64>,
 }
 

@@ -1,5 +1,5 @@
-//! Computes [`Difference`]s, and converts their values to and from the text that JSON documents
-//! contain.
+//! Computes [`Difference`]s, and converts their values to and from the text form used in JSON
+//! documents.
 
 use std::collections::{BTreeMap, BTreeSet};
 

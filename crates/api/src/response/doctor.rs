@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::Check;
 
-/// Results of the outbound connectivity probes and failed health checks.
+/// Results of the outbound connectivity probes, together with any failed health checks.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct DoctorData {
     /// Version of the program.

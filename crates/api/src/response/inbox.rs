@@ -41,9 +41,14 @@ pub struct InboxItem {
     pub version_after: Option<UntrustedText>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// Depends on `what`: the reason for a withdrawal, the rule that a local entry violates, the
-    /// last day of maintenance, the day of a silent publisher's last head, the reference of the
-    /// continued entry, or the source of a block (`charter` or `policy`).
+    /// The meaning depends on `what`. It is one of:
+    ///
+    /// - the reason for a withdrawal
+    /// - the rule that a local entry violates
+    /// - the last day of maintenance
+    /// - the day of a silent publisher's last head
+    /// - the reference of the continued entry
+    /// - the source of a block (`charter` or `policy`)
     pub reason: Option<String>,
     /// Email addresses of the other adopters of an entry that is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -66,7 +71,8 @@ pub enum InboxKind {
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// A publisher has not reconfirmed fetched or adopted files since its key recovery.
+    /// A publisher has recovered its key and has not yet reconfirmed files that this county fetched
+    /// or adopted.
     FilesUnconfirmed,
     /// A local entry is invalid, so no node indexes it.
     Refused,

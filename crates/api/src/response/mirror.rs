@@ -26,7 +26,7 @@ pub struct MirrorImportData {
     pub source: String,
     /// Number of files that were read.
     pub files: u64,
-    /// Drafts from this source, sorted by slug. Omits those delisted by an earlier import.
+    /// Drafts from this source, sorted by slug. Drafts that an earlier import delisted are omitted.
     pub items: Vec<MirrorItem>,
     /// One problem per rejected file, sorted by file.
     pub refused: Vec<Problem>,
@@ -54,7 +54,7 @@ pub struct MirrorItem {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MirrorOutcome {
-    /// The source lists the software for the first time, or again.
+    /// The software is new in the source, or has reappeared there.
     New,
     /// The file has changed.
     Changed,

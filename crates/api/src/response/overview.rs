@@ -22,8 +22,8 @@ pub struct OverviewData {
     pub is_starting: bool,
     /// Number of stored entries.
     pub entries: u64,
-    /// Time of the last reconciliation with a peer. If there has been none since startup, the time
-    /// of the newest remote catalog.
+    /// Time of the last reconciliation with a peer. If no reconciliation has happened since
+    /// startup, this is the time of the newest remote catalog.
     pub compared_at: Option<Moment>,
     /// Pending decisions and other messages of the last 90 days, read or unread, most urgent first.
     pub news: Vec<InboxItem>,

@@ -26,7 +26,8 @@ pub struct PeerItem {
     pub transport: Option<PeerTransport>,
     /// The address in use, or the last one tried.
     pub address: Option<String>,
-    /// Whether this node opened the connection, so that the peer listens at `address`.
+    /// Whether this node opened the connection. If so, `address` is an address on which the peer
+    /// listens.
     pub outbound: bool,
     /// Time of the last state change.
     pub since: Option<Moment>,

@@ -117,7 +117,8 @@ pub enum Claim {
     Absent,
 }
 
-/// The self-declared publisher of a proof. Only comparing the check digits authenticates it.
+/// The publisher of a proof, as declared by that publisher. To authenticate it, compare the check
+/// digits.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ProofPublisher {
     /// The `PublisherId`, 64 hex digits.
@@ -144,8 +145,8 @@ pub struct ProofHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Whether the verifying node has a head from a later epoch, which revokes this head's key.
-    /// False when verifying without a node.
+    /// Whether the verifying node has a head from a later epoch. A later epoch revokes the key that
+    /// signed this head. False when verifying without a node.
     pub superseded: bool,
 }
 
@@ -158,7 +159,7 @@ pub struct ProofWitness {
     pub issued: Moment,
     /// Epoch of the key that signed the statement.
     pub key_epoch: u64,
-    /// Whether the verifying node has a head of this witness from a later epoch.
+    /// Whether the verifying node has a head that this witness signed in a later epoch.
     pub superseded: bool,
     /// Epoch of the observed head.
     pub epoch: u64,

@@ -30,7 +30,7 @@ pub struct PublisherData {
 pub struct AdmissionPath {
     /// The rule that admits it.
     pub rule: AdmissionRule,
-    /// The members whose vouches for it count, one for each AGS.
+    /// The members that have an effective vouch for this publisher, one member per AGS.
     pub vouchers: Vec<Publisher>,
     /// Status of a non-member.
     pub standing: Option<PendingStatus>,

@@ -33,7 +33,7 @@ pub struct RecoverData {
     /// Slugs omitted from the source catalog.
     pub dropped: Vec<String>,
     /// Vouches in the newest catalog that are not republished. Each is identified by the AGS or id
-    /// of the publisher it vouched for.
+    /// of its subject.
     pub ended_vouches: Vec<String>,
     /// Members that lose their membership as a result; `null` if the catalogs needed to compute
     /// this are missing.

@@ -68,8 +68,8 @@ pub struct SearchHit {
     pub stated: Option<ReportedCosts>,
     #[serde(flatten)]
     pub usage: Usage,
-    /// For an asset, equivalent entries of other publishers: those with the same repository, and
-    /// those where both sides declare the equivalence.
+    /// For an asset, the equivalent entries of other publishers. Two entries are equivalent if they
+    /// have the same repository, or if both declare the equivalence.
     #[serde(default)]
     pub same_list: Vec<Equivalence>,
 }
@@ -83,8 +83,8 @@ pub struct HitReason {
     pub substitutes: Vec<Substitute>,
     /// Query words that did not match.
     pub missing: Vec<String>,
-    /// If the hit itself did not match the query, the related entry that did: an adoption, service,
-    /// material or report.
+    /// The related entry that matched the query, if the hit itself did not match. It is an
+    /// adoption, service, material or report.
     pub found_in: Option<RefInfo>,
     /// Number of related matching entries that were collapsed into this hit.
     pub folded: u64,

@@ -41,7 +41,8 @@ pub struct ShowData {
     pub evaluations_list: Vec<EvaluationInfo>,
     /// Evaluations, pilots and feedback about the entry, newest first.
     pub judgements_list: Vec<JudgementInfo>,
-    /// For an asset, judgements of the services built on it by its publisher or its adopters.
+    /// For an asset, judgements of the services built on it. Only services of the asset's publisher
+    /// or adopters are considered.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
     /// Supporting evidence: `own-operation`, `piloted`, `adopted`, `evaluated`.
@@ -314,8 +315,8 @@ pub struct JudgementInfo {
     pub state: Option<String>,
     /// Time of the last signed change.
     pub at: Moment,
-    /// For an evaluation, whether it is independent: the evaluated entry was published by neither
-    /// the evaluation's author nor its client.
+    /// For an evaluation, whether it is independent. It is not independent if its author or its
+    /// client published the evaluated entry.
     pub independent: Option<bool>,
     /// For a pilot, its recommendation.
     pub recommendation: Option<String>,

@@ -65,8 +65,8 @@ pub struct CharterStatus {
     pub check_digits: String,
     /// Number of trustees; 0 until the network is founded.
     pub trustees: u64,
-    /// Whether more trustees are needed: the network has at least five counties in three Länder,
-    /// but the trustees alone do not meet that threshold.
+    /// Whether more trustees are needed. True if the network has at least five counties in three
+    /// Länder, but there are not yet five trustees in three Länder.
     pub needs_trustees: bool,
 }
 
@@ -133,13 +133,14 @@ pub struct Members {
     pub pending: u64,
     /// Number of AGS claimed by more than one member.
     pub disputed: u64,
-    /// Former members that no longer have enough vouches, and whose AGS no other member has taken.
-    /// They may be inactive and unable to request vouches themselves.
+    /// Former members that no longer have enough vouches. A former member is omitted if another
+    /// member has taken its AGS. These publishers may be inactive and unable to request vouches
+    /// themselves.
     pub lapsed: Vec<Publisher>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,
-    /// Recommended number of vouches; `null` unless the local publisher's membership depends on a
-    /// quorum.
+    /// Recommended number of vouches. Only set if the local publisher's membership depends on a
+    /// quorum, otherwise `null`.
     pub vouches_advised: Option<u64>,
     /// Members that the local publisher depends on: losing any one of them would end its
     /// membership.
@@ -190,7 +191,7 @@ pub struct ForeignHead {
     pub seen: Moment,
     /// Whether its catalog arrived and was merged. Until then its changes are unknown.
     pub merged: bool,
-    /// Number of preceding heads that this machine never saw. Their changes are unknown.
+    /// Number of heads before this one that this machine never saw. Their changes are unknown.
     pub skipped: u64,
     /// Slugs of the first 100 entries that it changed.
     pub changed: Vec<String>,

@@ -12,7 +12,7 @@ use toml_edit::{DocumentMut, value};
 ///
 /// # Errors
 ///
-/// `usage` if the draft is missing or has unpublished edits, which would otherwise be published
+/// `usage` if the draft is missing or has unpublished edits. Confirming would publish those edits
 /// too.
 pub fn confirm(drafts: &mut [DraftText], today: Date) -> Result<&DraftText, Failure> {
     let usage_error = || {

@@ -65,8 +65,8 @@ pub(super) fn read(
 
 /// Returns the sorted paths of the drafts in `folder`. A missing folder counts as empty.
 ///
-/// Skips subfolders, dangling symlinks, and hidden files, which editors and file managers leave
-/// behind.
+/// Skips subfolders and dangling symlinks. Also skips hidden files, since editors and file managers
+/// leave them behind.
 pub fn list_drafts(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let entries = match fs::read_dir(folder) {
         Ok(entries) => entries,

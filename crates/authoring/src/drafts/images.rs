@@ -1,5 +1,5 @@
-//! Restricts the files imported with a publiccode.yml to images inside its folder, recognised by
-//! content.
+//! Restricts which files are imported along with a publiccode.yml. Only images in the same folder
+//! or below are allowed, and they are recognised by their content.
 //!
 //! A publiccode.yml is untrusted and could refer to any file on the importing machine, such as
 //! `.netrc`. The next `publish` would then make that file public.
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_hidden_and_outside_images() {
+    fn rejects_images_that_are_hidden_or_outside_the_folder() {
         let folder = tempfile::tempdir().unwrap();
         let (inside, outside) = (
             folder.path().join("repository"),

@@ -1,8 +1,8 @@
 //! `draft import`: converts a publiccode.yml into an asset draft. Nothing is fetched or published.
 //!
 //! The original file is saved next to the draft. It becomes part of the asset only if it names no
-//! person. Otherwise the asset gets a copy in which role mailboxes replace the personal contacts,
-//! or no copy at all. Re-importing a file updates its draft.
+//! person. Otherwise the asset may get an anonymised copy, in which role mailboxes replace the
+//! personal contacts. Re-importing a file updates its draft.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -248,7 +248,8 @@ impl ImportFiles {
             .map_err(|error| io_failure(&path, &error))
     }
 
-    /// Writes the draft last, so that its presence implies that all other files exist.
+    /// Writes all files. The draft is written last, so if the draft exists, all other files exist
+    /// too.
     fn write(&self, workspace: &DraftsFolder<'_>, may_replace: bool) -> Result<(), Failure> {
         let write = if may_replace { replace } else { write_new };
         create_folder(&workspace.drafts(), FOLDER_MODE)?;

@@ -154,8 +154,8 @@ pub fn import(
 
 /// Deletes the drafts of a source after its entries have been withdrawn.
 ///
-/// `before` is the state of our catalog before that withdrawal. If an entry is already withdrawn in
-/// `before`, its draft is kept, so that a later import does not revive the entry.
+/// `before` is the state of our catalog before that withdrawal. Drafts of entries that were already
+/// withdrawn in `before` are kept. This prevents a later import from reviving those entries.
 ///
 /// # Errors
 ///

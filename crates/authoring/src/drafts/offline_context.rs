@@ -37,8 +37,8 @@ impl OfflineContext {
         let ags: Option<Ags> = key.parse().ok();
         let class = match ags {
             Some(ags) if ags.is_municipality() => Class::Municipality,
-            // A value that is not an AGS means a partner. If none is configured yet, assume a
-            // county.
+            // If the configured value is not an AGS, the publisher is a partner. If no value is
+            // configured yet, assume a county.
             None if !key.is_empty() => Class::Partner,
             _ => Class::County,
         };
@@ -78,7 +78,8 @@ impl Context for OfflineContext {
     }
 }
 
-/// Wraps a context to look up files next to a specific draft, which may be outside the home.
+/// Wraps a context so that files are looked up next to a specific draft. That draft may be outside
+/// the home.
 pub(super) struct LocalFilesContext<'a> {
     pub(super) inner: &'a dyn Context,
     pub(super) files: FileLister,

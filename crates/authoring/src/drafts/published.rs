@@ -177,8 +177,8 @@ impl PublishedDrafts {
     /// Marks the entry digests of the drafts in `named` as unknown. If `named` is empty, does so
     /// for all edited drafts.
     ///
-    /// Unedited drafts keep their digest, so that they can be detected as stale after a snapshot is
-    /// restored.
+    /// Unedited drafts keep their digest. After a snapshot is restored, the digest reveals that
+    /// such a draft is stale.
     ///
     /// # Errors
     ///
@@ -202,7 +202,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Records a draft that was generated from the published entry with digest `entry`.
+    /// Records a draft that was generated from a published entry. `entry` is the digest of that
+    /// entry.
     pub fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
         self.drafts.insert(
             format!("{slug}.toml"),
@@ -287,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn entry_digest_unknown_during_publish() {
+    fn entry_digest_is_unknown_while_publishing() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),

@@ -11,8 +11,8 @@ use kreisnetz_home::proposals::StoredProposal;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{PLAIN_MODE, write_new};
 
-/// Turns a proposal into a draft, dropping the author's name, and lints it. `name` defaults to the
-/// proposal's slug.
+/// Turns a proposal into a draft and lints the draft. The author's name is dropped. `name` defaults
+/// to the proposal's slug.
 ///
 /// # Errors
 ///

@@ -1,4 +1,4 @@
-//! Writes the JSON Schemas that drafts name in their `#:schema` line.
+//! Writes the JSON Schema files. Each draft refers to one of them in its `#:schema` line.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};

@@ -96,7 +96,7 @@ fn lists_title_of_incomplete_draft() {
 }
 
 #[test]
-fn create_reports_open_fields_and_never_overwrites() {
+fn creating_a_draft_reports_open_fields_and_never_overwrites() {
     let uelzen = uelzen();
     let request = DraftNewRequest {
         kind: "service".into(),
@@ -499,7 +499,7 @@ fn new_service(county: &County) -> DraftData {
 }
 
 #[test]
-fn new_drafts_name_an_existing_schema() {
+fn new_draft_refers_to_an_existing_schema() {
     let county = uelzen();
     let drafts = county.home().join("drafts");
     let assert_schema = |slug: &str, title: &str| {

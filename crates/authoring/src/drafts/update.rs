@@ -42,7 +42,8 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
     }
 }
 
-/// Updates a draft to the import `after`. `before` is the import from which it was generated.
+/// Updates a draft to match the import `after`. `before` is the import from which the draft was
+/// generated.
 ///
 /// # Errors
 ///
@@ -61,8 +62,8 @@ pub(super) fn update(
     )
 }
 
-/// Applies the changes between the generated drafts `before` and `after` to `draft`, skipping
-/// manually edited keys.
+/// Compares the generated drafts `before` and `after`, and applies the differences to `draft`. Keys
+/// that were edited manually are skipped.
 ///
 /// # Errors
 ///

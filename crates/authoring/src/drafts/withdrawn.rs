@@ -23,7 +23,8 @@ use kreisnetz_replica::derived::erasure::GRACE_SECONDS;
 
 const GIT_IGNORE: &str = ".gitignore";
 
-/// Prevents `withdraw` and the periodic check from racing and splitting a draft across two folders.
+/// Serialises `withdraw` and the periodic check. A race between them could split a draft across two
+/// folders.
 static MOVE_LOCK: Mutex<()> = Mutex::new(());
 
 /// Moves aside everything in `folder` that belongs to `slugs`: `SLUG` and `SLUG.toml`, plus
@@ -55,8 +56,8 @@ pub fn set_aside(folder: &Path, slugs: &BTreeSet<Slug>, now: Timestamp) -> Resul
             sync_parent(changed)?;
         }
     }
-    // Remove the slugs from the record of published drafts. Otherwise a new draft that reuses one
-    // of them would be moved aside too.
+    // Remove the slugs from the record of published drafts. Otherwise a new draft that reuses such
+    // a slug would be moved aside too.
     let mut published = PublishedDrafts::load(folder);
     let listed = slugs.iter().filter(|slug| published.remove(slug.as_str()));
     if listed.count() > 0 {

@@ -117,7 +117,7 @@ async fn stale_draft_does_not_undo_a_recall() {
 }
 
 #[tokio::test]
-async fn acknowledges_only_shown_heads() {
+async fn acknowledges_only_the_heads_that_were_shown() {
     let (here, there, _) = clones().await;
     let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
     let acknowledge = async |count, dry_run| {
@@ -165,7 +165,7 @@ async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
 }
 
 #[tokio::test]
-async fn moved_node_neither_plans_nor_publishes() {
+async fn node_refuses_to_plan_or_publish_after_county_has_moved() {
     let (here, there, _) = clones().await;
     let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
     there.replicate_to(&here).await;
@@ -185,7 +185,7 @@ async fn moved_node_neither_plans_nor_publishes() {
 }
 
 #[tokio::test]
-async fn expectation_of_an_earlier_epoch_fails() {
+async fn request_fails_if_it_expects_an_earlier_epoch() {
     let (here, there, _) = clones().await;
     let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {
@@ -208,7 +208,7 @@ async fn expectation_of_an_earlier_epoch_fails() {
 }
 
 #[tokio::test]
-async fn exhausted_seq_points_to_recover() {
+async fn suggests_recover_when_sequence_numbers_are_exhausted() {
     let (here, _, _) = clones().await;
     let view = here.authoring.sources.view();
     let own = view.derived.publisher(&view.own()).unwrap();

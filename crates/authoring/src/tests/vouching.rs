@@ -140,7 +140,7 @@ async fn member_lapses_when_vouch_is_withdrawn() {
 }
 
 #[tokio::test]
-async fn displacing_vouch_reports_lapsing_members() {
+async fn reports_lapsing_members_when_a_vouch_is_displaced() {
     let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
@@ -159,7 +159,7 @@ async fn displacing_vouch_reports_lapsing_members() {
 }
 
 #[tokio::test]
-async fn vouch_for_new_identity_replaces_old() {
+async fn vouching_for_new_identity_replaces_the_old_vouch() {
     let nodes = with_fourth_member().await;
     let (uelzen, old) = (&nodes[0], id(&nodes[3]));
     let new = add_identity(uelzen, "08336", "Landkreis Lörrach").await;
@@ -213,7 +213,7 @@ async fn disputed_ags_is_marked_and_ambiguous() {
 }
 
 #[tokio::test]
-async fn chosen_names_cannot_shadow_county() {
+async fn self_chosen_name_cannot_shadow_a_county() {
     let [uelzen] = network(["uelzen"]);
     add_identity(&uelzen, "", "Landkreis Celle").await;
     add_identity(&uelzen, "03360001", "Neustadt").await;
@@ -235,7 +235,7 @@ async fn chosen_names_cannot_shadow_county() {
 }
 
 #[tokio::test]
-async fn vouch_quotes_no_name() {
+async fn vouch_does_not_contain_the_subjects_name() {
     let [uelzen] = network(["uelzen"]);
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
@@ -252,7 +252,7 @@ async fn vouch_quotes_no_name() {
 }
 
 #[tokio::test]
-async fn only_relevant_changes_trigger_admission() {
+async fn admission_is_recomputed_only_after_relevant_changes() {
     let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "bernkastel-wittlich"]);
     let [uelzen, luechow, bernkastel] = &nodes;
     introduce(&nodes, uelzen).await;
@@ -298,7 +298,7 @@ async fn vouch_beyond_the_limit_is_refused() {
 }
 
 #[tokio::test]
-async fn vouch_validation_and_dry_run() {
+async fn vouch_is_validated_and_supports_dry_run() {
     let nodes = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &nodes;
     let identity = luechow

@@ -19,7 +19,8 @@ use crate::hash::hash;
 const CACHED_BYTES_MIN: u64 = 1024 * 1024;
 const CACHED_FILES_MAX: usize = 16_384;
 
-/// Modification time and SHA-256 of a file. Locked while hashing, so concurrent readers hash once.
+/// The modification time and SHA-256 of a file. The mutex is held during hashing, so that
+/// concurrent readers hash the file only once.
 type Checksum = Arc<Mutex<Option<(SystemTime, [u8; 32])>>>;
 
 #[derive(Debug, Default)]

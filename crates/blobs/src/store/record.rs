@@ -1,4 +1,5 @@
-//! On-disk records of kept assets, each with its manifest and retention reasons.
+//! On-disk records of the assets that this node keeps. Each record contains the manifest and the
+//! reasons for keeping the asset.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -104,8 +105,8 @@ pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf 
     folder.join("kept").join(digest.to_string())
 }
 
-/// Reads all records. An unreadable record aborts startup, because otherwise its files would be
-/// garbage-collected.
+/// Reads all records. An unreadable record aborts startup, because otherwise the files of that
+/// asset would be garbage-collected.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
     let mut retained = BTreeMap::new();
     for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {

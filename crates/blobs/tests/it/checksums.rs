@@ -38,7 +38,7 @@ fn rejects_wrong_sha256() {
 }
 
 #[test]
-fn refuses_file_damaged_on_disk() {
+fn refuses_file_that_is_damaged_on_disk() {
     let bytes = content(1, 2_000_000);
     let fixture = TestStore::with_files(&[&bytes]);
     fixture.store.read(&manifest_file("a", &bytes)).unwrap();
@@ -57,7 +57,7 @@ fn refuses_file_damaged_on_disk() {
 }
 
 #[test]
-fn invalid_manifest_keeps_no_files() {
+fn files_of_invalid_manifest_are_not_kept() {
     let (shared, other) = (content(1, 100), content(2, 100));
     let fixture = TestStore::with_files(&[&shared, &other]);
     let invalid = Manifest::new(vec![forged("a", &shared), manifest_file("b", &other)]).unwrap();

@@ -89,7 +89,7 @@ fn update_replaces_only_unmodified_exports() {
 }
 
 #[test]
-fn mismatch_leaves_no_file() {
+fn digest_mismatch_leaves_no_file() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("a", b"right")];
     for wrong in [&b"wrong"[..], b"righ", b"right!", b""] {
@@ -143,7 +143,7 @@ fn does_not_follow_symlinks() {
 }
 
 #[test]
-fn preserves_assets_own_checksum_file() {
+fn does_not_overwrite_checksum_file_of_asset() {
     let folder = tempfile::tempdir().unwrap();
     let files: &[(&str, &[u8])] = &[("sha256sums", b"theirs"), ("a", b"1")];
     export(folder.path(), &manifest(files), files).unwrap();

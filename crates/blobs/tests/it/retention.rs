@@ -108,7 +108,7 @@ fn shared_file_stays_until_last_release() {
 }
 
 #[test]
-fn quotas_exempt_own_and_pinned_assets() {
+fn own_and_pinned_assets_are_exempt_from_quotas() {
     let fixture = TestStore::empty();
     let asset = |seed| manifest(&[("a", &content(seed, 4_000_000))]);
     fixture
@@ -209,7 +209,7 @@ fn free_space_check_respects_reserve() {
 }
 
 #[test]
-fn corrupt_record_fails_without_deleting_files() {
+fn corrupt_record_is_an_error_and_deletes_no_files() {
     let bytes = content(1, 1_000);
     let fixture = TestStore::with_files(&[&bytes]);
     let asset = manifest(&[("a", &bytes)]);
@@ -232,7 +232,7 @@ fn corrupt_record_fails_without_deleting_files() {
 }
 
 #[test]
-fn retired_quota_keeps_oldest_assets() {
+fn oldest_retired_assets_are_kept_when_quota_is_full() {
     let fixture = TestStore::empty();
     let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
     for (version, fits) in versions.iter().zip([true, false]) {

@@ -73,7 +73,7 @@ fn digests_match_content() {
 }
 
 #[test]
-fn sha256sum_agrees() {
+fn digests_agree_with_sha256sum() {
     let folder = draft();
     let files = scanned(folder.path(), &["docs", "README.md"]).unwrap();
     let mut list = tempfile::NamedTempFile::new().unwrap();
@@ -112,7 +112,7 @@ fn progress_reaches_total_size() {
 }
 
 #[test]
-fn missing_file_error_includes_path() {
+fn error_for_missing_file_includes_its_path() {
     let folder = draft();
     for name in ["docs/none.txt", "none/b.txt", "none"] {
         let error = scanned(folder.path(), &["README.md", name]).unwrap_err();

@@ -96,7 +96,7 @@ fn stores_and_serves_groups_out_of_order() {
 }
 
 #[test]
-fn read_complete_verifies_without_open_store() {
+fn read_complete_verifies_file_without_opening_store() {
     let bytes = content(9, 2 * GROUP);
     let file = manifest_file("a", &bytes);
     let TestStore { store, folder } = TestStore::with_files(&[&bytes]);

@@ -112,7 +112,7 @@ fn forged_catalog_does_not_affect_others() {
 }
 
 #[test]
-fn allows_absent_but_not_extra_entries() {
+fn allows_missing_entries_but_rejects_extra_ones() {
     let honest = counties(2);
     let fewer =
         Bundle::verify(&forged(&honest, 1, |entries| drop(entries.pop()))[..], None).unwrap();
@@ -176,7 +176,7 @@ fn find_distinguishes_damage_from_absence() {
 }
 
 #[test]
-fn missing_end_record_spares_next_catalog() {
+fn missing_end_record_does_not_affect_next_catalog() {
     let counties = counties(2);
     let (bytes, _) = bundle(&counties);
     // Remove the first catalog's `end` record: the length prefix and three bytes.
@@ -222,7 +222,7 @@ fn trailer_length(empty: &[u8]) -> usize {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn arbitrary_damage_never_verifies(tail in proptest::collection::vec(any::<u8>(), 0..600), offset in 0_usize..2_000, cut in any::<bool>()) {
+    fn randomly_damaged_bundle_never_verifies(tail in proptest::collection::vec(any::<u8>(), 0..600), offset in 0_usize..2_000, cut in any::<bool>()) {
         let (mut bytes, _) = bundle(&counties(2));
         let offset = 60 + offset % (bytes.len() - 60);
         if cut {

@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use crate::fixtures::{bundle, counties, with_entries, write};
 
 #[test]
-fn round_trips_eight_catalogs() {
+fn eight_catalogs_survive_round_trip() {
     let counties = counties(8);
     let (bytes, totals) = bundle(&counties);
     assert_eq!(
@@ -59,7 +59,7 @@ fn trailer_matches_after_skipping_catalogs() {
 }
 
 #[test]
-fn round_trips_large_catalog_with_tombstone() {
+fn large_catalog_with_tombstone_survives_round_trip() {
     let mut large = with_entries(County::new(0), 1_200, 1_200);
     large.publish_at(vec![withdraw("eintrag-00007", "recall")], START.plus(60));
     let (bytes, totals) = bundle(std::slice::from_ref(&large));
@@ -120,7 +120,7 @@ fn writer_rejects_unsorted_catalogs() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
     #[test]
-    fn round_trips_arbitrary_catalogs(shape in proptest::collection::vec((0_usize..6, 0_usize..900), 1..5)) {
+    fn arbitrary_catalogs_survive_round_trip(shape in proptest::collection::vec((0_usize..6, 0_usize..900), 1..5)) {
         let mut counties: Vec<County> = shape
             .iter()
             .enumerate()

@@ -48,8 +48,9 @@ impl Node {
 impl Graph {
     pub(super) fn admit(&self) -> Admission {
         let (mut members, supports) = self.search(None, None);
-        // The sort is stable, so counties stay in order of admission. Truncating to `MEMBERS_MAX`
-        // therefore never drops a county that a remaining county depends on.
+        // The sort is stable, so counties stay in order of admission, and each county comes after
+        // the vouchers that admitted it. Truncating to `MEMBERS_MAX` therefore never drops a county
+        // that a remaining county depends on.
         members.sort_by_key(|index| {
             let node = &self.nodes[*index];
             (!node.is_starting_point(), node.class() != Class::County)
@@ -106,8 +107,10 @@ impl Graph {
     }
 
     /// Returns the members in order of admission, and the support of every node. Vouches by
-    /// `ignored` do not count. If `target` is set, the search stops once the target is admitted,
-    /// and skips all other publishers that cannot vouch.
+    /// `ignored` do not count.
+    ///
+    /// If `target` is set, the search stops once the target is admitted. It then also skips every
+    /// publisher that cannot vouch, except for the target.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

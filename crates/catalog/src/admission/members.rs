@@ -76,8 +76,8 @@ impl Row {
     }
 }
 
-/// The status of every publisher that appears in the charter or the policy, or has a known
-/// inception.
+/// The status of every known publisher. A publisher is known if it appears in the charter or the
+/// policy, or if its inception is available.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Admission {
     /// Sorted by id.

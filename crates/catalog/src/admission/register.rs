@@ -13,18 +13,19 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts, assuming its author is a member. For a vouch that does not count, the
-/// variant names the first rule it violates.
+/// Whether a vouch counts, assuming that its author is a member. If the vouch does not count, the
+/// variant names the first rule that the vouch violates.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
-    /// The author has another vouch, with an earlier slug, for the same AGS or partner.
+    /// The author has another vouch for the same AGS or partner, and that vouch has an earlier
+    /// slug.
     Duplicate,
-    /// The author's vouches with earlier slugs already reach the per-author limit.
+    /// The author has already reached the per-author limit with vouches whose slugs sort earlier.
     OverLimit,
     /// The author is not a county, or vouches for itself or for a municipality of another county.
     NotEligible,
-    /// The inception of the vouched-for publisher is unknown.
+    /// The vouch names a publisher whose inception is unknown.
     Unknown,
     /// The class or AGS in the vouch differs from the inception.
     Mismatch,
@@ -114,8 +115,9 @@ impl Register {
         self.evaluate_vouches(author).collect()
     }
 
-    /// Returns the publishers whose inceptions are needed: starting points, publishers in the local
-    /// policy, and publishers with an eligible vouch that does not exceed its author's limit.
+    /// Returns the publishers whose inceptions are needed. These are the starting points, the
+    /// publishers in the local policy, and the publishers that have received an eligible vouch.
+    /// Vouches beyond the per-author limit are ignored.
     #[must_use]
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())

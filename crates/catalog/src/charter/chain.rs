@@ -13,9 +13,9 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded chain. Beyond it, the oldest ancestors are dropped.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum amount by which a rival's version number may exceed the current version's. The next
-/// version must have a higher number than the rival, so without this limit retired trustees could
-/// exhaust the version numbers.
+/// Maximum amount by which a rival's version number may exceed the current version number. The next
+/// version must have a higher number than the rival. Without this limit, retired trustees could
+/// therefore exhaust the version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
 /// The current charter version, its known ancestors, and an optional rival.
@@ -27,7 +27,7 @@ pub struct Chain {
     rival: Option<Charter>,
 }
 
-/// The signatures that a version has received from the trustees of one of its predecessors.
+/// The signatures on a version, counted against the trustees of one predecessor.
 #[derive(Clone, Debug)]
 pub struct Approval<'a> {
     /// The version whose trustees are counted.
@@ -140,9 +140,11 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions that a peer lacks, given that it has the versions in `peer_versions` and their
-    /// ancestors. Descendants of `peer_versions` come first, in ascending order, followed by versions from
-    /// merged branches. Empty if `peer_versions` has no descendants.
+    /// Returns the versions that a peer lacks. The peer is assumed to have the versions in
+    /// `peer_versions` and all their ancestors.
+    ///
+    /// Descendants of `peer_versions` come first, in ascending order. Versions from merged branches
+    /// follow. The result is empty if `peer_versions` has no descendants.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {

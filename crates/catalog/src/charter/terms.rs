@@ -84,8 +84,8 @@ impl Terms {
         }
     }
 
-    /// Blocks a publisher. A trustee is demoted to a former trustee, so it is a starting point
-    /// again once unblocked.
+    /// Blocks a publisher. If the publisher is a trustee, it is demoted to a former trustee. It
+    /// thus becomes a starting point again when the block is lifted.
     pub fn block(&mut self, publisher: PublisherId) {
         self.remove_trustee(&publisher);
         self.blocked.insert(publisher);

@@ -128,8 +128,8 @@ impl ProofFile {
     }
 }
 
-/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses, contradicting ones first and then the earliest.
-/// Returns them sorted by publisher.
+/// Selects up to [`PROOF_WITNESSES_MAX`] witnesses. Prefers witnesses that contradict the head, and
+/// after those the earliest. The result is sorted by publisher.
 fn select_witnesses(
     mut candidates: Vec<(HeadRelation, VerifiedWitness, Identity)>,
 ) -> Vec<WitnessRecord> {

@@ -71,7 +71,7 @@ impl Network {
 }
 
 #[test]
-fn quorum_needs_three_counties_two_states() {
+fn quorum_needs_three_counties_from_two_laender() {
     let mut net = Network::founded_by(&["03360", "03354", "03351", "05558"]);
     for name in ["08336", "institute"] {
         net.vouch(&["03360", "03354", "03351"], name);
@@ -99,7 +99,7 @@ fn municipality_needs_only_its_county() {
 }
 
 #[test]
-fn only_counties_vouch() {
+fn only_counties_can_vouch() {
     let mut net = Network::founded_by(&["03360", "05558", "03354001", "institute"]);
     net.vouch(&["03360", "05558", "03354001", "institute"], "08336");
     assert_eq!(
@@ -150,7 +150,7 @@ fn vouches_beyond_limit_do_not_count() {
 }
 
 #[test]
-fn block_removes_starting_point_and_vouches() {
+fn blocked_starting_point_loses_membership_and_vouches() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();

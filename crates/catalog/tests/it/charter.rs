@@ -62,7 +62,7 @@ fn synced(local: &Chain, peer: &Chain) -> Chain {
 }
 
 #[test]
-fn needs_majority_of_trustees() {
+fn new_version_needs_majority_of_trustees() {
     let first = founded(&[1, 2, 3, 4]);
     assert_eq!(synced(&first, &renamed(&first, &[1, 2, 2], "x")), first);
     let second = renamed(&first, &[1, 2, 4], "x");
@@ -117,8 +117,8 @@ fn retired_trustees_cannot_rewrite_history() {
     assert_eq!(node.rival(), Some(rewrite.current()));
     assert_eq!(Chain::parse(&node.encode()).unwrap(), node);
 
-    // A version that lists the rival as a predecessor clears the rival, even without signatures
-    // from the rival's trustees.
+    // The rival is cleared by any version that lists it as a predecessor. The rival's trustees need
+    // not sign that version.
     let third = renamed(&node, &[4, 5], "settled");
     for local in [&node, &first] {
         let after = synced(local, &third);
@@ -250,7 +250,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn any_order_reaches_newest_version(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
+    fn newest_version_is_reached_in_any_order(order in Just(vec![1, 2, 3, 4]).prop_shuffle()) {
         let mut chain = founded(&[1]);
         for seed in 1..5 {
             chain = amended(&chain, &[seed], |terms| terms.trustees = vec![trustee(seed + 1)]);

@@ -23,7 +23,7 @@ fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn encoding_is_unique_with_winner_last() {
+fn encoding_is_unique_and_puts_winner_last() {
     let county = uelzen();
     let found = conflict(&county, ["a", "b"]);
     assert_eq!(found, conflict(&county, ["b", "a"]));
@@ -37,7 +37,7 @@ fn encoding_is_unique_with_winner_last() {
 }
 
 #[test]
-fn conflict_needs_same_position_different_payloads() {
+fn conflict_requires_same_position_and_different_payloads() {
     let first = branch(&uelzen(), "a");
     let mut recovered = first.clone();
     recovered.recover(2, key(8));
@@ -52,7 +52,7 @@ fn conflict_needs_same_position_different_payloads() {
 }
 
 #[test]
-fn two_delegations_of_one_epoch_conflict() {
+fn two_delegations_for_one_epoch_cause_a_conflict() {
     let [a, b] = [8, 9].map(|seed| {
         let mut county = uelzen();
         county.recover(2, key(seed));

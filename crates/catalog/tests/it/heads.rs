@@ -70,7 +70,8 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
     heads
 }
 
-/// Returns a head whose delegation to key 7 is signed by the keys derived from `seeds`.
+/// Returns a head that embeds a delegation to key 7. The keys derived from `seeds` sign the
+/// delegation.
 fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let county = published();
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
@@ -171,7 +172,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
 }
 
 #[test]
-fn ranks_by_epoch_seq_and_digest() {
+fn heads_are_ranked_by_epoch_seq_and_digest() {
     let county = uelzen();
     let ranks: Vec<_> = valid()
         .iter()

@@ -143,7 +143,7 @@ fn third_party_cannot_extend_a_head() {
 }
 
 #[test]
-fn heads_differing_in_unknown_field_conflict() {
+fn heads_that_differ_only_in_unknown_field_are_a_conflict() {
     let county = published();
     let [a, b] = [1, 2].map(|new| county.verify(&head_with(&county, [("new", new.into())])));
     let conflict = Conflict::between(&a, &b).unwrap();
@@ -157,7 +157,7 @@ fn heads_differing_in_unknown_field_conflict() {
 }
 
 #[test]
-fn distinguishes_later_from_malformed_heads() {
+fn distinguishes_head_of_later_version_from_malformed_head() {
     let county = published();
     let filler = |bytes| ("new", Value::Bytes(vec![0; bytes]));
     let later = |head: &[u8]| match parse_head(head) {
@@ -185,7 +185,7 @@ fn distinguishes_later_from_malformed_heads() {
 }
 
 #[test]
-fn distinguishes_later_from_malformed_inceptions() {
+fn distinguishes_inception_of_later_version_from_malformed_one() {
     let resigned = edited(uelzen().signer.identity().bytes(), |parts| {
         parts[3] = Value::Array(vec![other_signature()]);
     });

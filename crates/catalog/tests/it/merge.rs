@@ -6,7 +6,8 @@ use proptest::prelude::*;
 
 const SLUGS: [&str; 4] = ["a", "b", "c", "d"];
 
-/// One publication. Withdrawing an entry that is not live publishes a head without changes.
+/// One publication. If the step withdraws an entry that is not live, it publishes a head without
+/// changes.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Put(&'static str, &'static str),
@@ -118,7 +119,7 @@ fn merge_prefers_permanent_then_newer_then_withdrawn() {
 }
 
 #[test]
-fn higher_digest_breaks_rev_tie() {
+fn higher_digest_wins_when_revs_are_equal() {
     let [merged, a, b] = winner_of(&[Step::Put("a", "y")], &[Step::Put("a", "z")]);
     let digest = |leaf: Option<Leaf>| leaf.unwrap().entry().unwrap().0;
     assert_eq!(digest(merged), digest(a).max(digest(b)));
@@ -132,7 +133,7 @@ fn purged_withdrawal_is_not_resurrected() {
 }
 
 #[test]
-fn higher_epoch_is_not_fork() {
+fn higher_epoch_is_not_a_fork() {
     let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
     let mut winner = start();
     winner.recover(2, key(8));
@@ -189,7 +190,7 @@ proptest! {
     }
 
     #[test]
-    fn descendant_is_not_fork(common in steps(), mut later in steps()) {
+    fn descendant_is_not_a_fork(common in steps(), mut later in steps()) {
         let ancestor = after(&start(), &common);
         let is_recalled = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_permanent);
         later.retain(|step| !matches!(step, Step::Put(slug, _) if is_recalled(*slug)));
@@ -207,7 +208,7 @@ proptest! {
     }
 
     #[test]
-    fn honest_delta_fails_only_at_root(
+    fn honest_delta_can_fail_only_the_root_check(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
         let [stored, mut sender] = forked(&common, &a, &b);

@@ -70,7 +70,8 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Publishes a head of `by` with `seen` as its frontier, and returns its witness for `seen[0]`.
+/// Publishes a head of `by` whose frontier is `seen`. Returns the witness that this head gives for
+/// `seen[0]`.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (
@@ -263,8 +264,8 @@ fn rejects_any_changed_byte() {
         for index in 0..good.len() {
             let mut bad = good.clone();
             bad[index] ^= 1 << (index % 8);
-            // Changing the slug can produce a valid absence proof for another slug between the same
-            // neighbours.
+            // A changed slug may still lie between the same neighbours. The result is then a valid
+            // absence proof for that other slug.
             let is_for_other_slug = |report: ProofReport| {
                 report.claim == ProvenClaim::Absent && report.slug != slug(name)
             };
@@ -328,7 +329,7 @@ fn rejects_unexpected_network() {
 }
 
 #[test]
-fn counts_later_but_not_earlier_heads() {
+fn counts_witnesses_of_later_but_not_earlier_heads() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let before = witness_by(&mut coesfeld, &[&uelzen], 1);
     uelzen.publish_seeing(Vec::new(), &[], 2);

@@ -147,7 +147,7 @@ fn catalog_referencing(bytes: &[u8]) -> Delta {
 }
 
 #[test]
-fn refuses_entry_contradicting_its_leaf() {
+fn refuses_entry_that_contradicts_its_leaf() {
     let verify = |bytes: &[u8]| catalog_referencing(bytes).verify(&[], |_| None).err();
     let refused = Some(CatalogError::InvalidEntry("kuubu".parse().unwrap()));
     assert_eq!(verify(&entry("kuubu", "kuubu")), None);

@@ -102,7 +102,8 @@ impl Client {
     }
 }
 
-/// Forwards a response body to a queue. A truncated body ends with `truncated`.
+/// Forwards a response body to a queue. If the body is cut off, the last item is the error
+/// `truncated`.
 fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
     let (sender, receiver) = chunks::channel();
     tokio::spawn(async move {
@@ -128,7 +129,8 @@ fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Byte
     Ok((length > 0).then(|| Frame::data(bytes.into())))
 }
 
-/// Returns the next line of `body`. `buffer` holds the bytes already read beyond it.
+/// Returns the next line of `body`. `buffer` keeps any bytes that were read past the end of the
+/// line.
 async fn read_line(body: &mut Incoming, buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Failure> {
     loop {
         if let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {

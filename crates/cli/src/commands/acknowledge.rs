@@ -1,4 +1,5 @@
-//! `acknowledge`: clears the alarm about heads of this publisher that were signed elsewhere.
+//! `acknowledge`: clears the alarm that is raised when another machine signs a head for this
+//! publisher.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Args;

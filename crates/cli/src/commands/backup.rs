@@ -149,7 +149,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     };
     let mut data = backup::run(session.loaded, request)?;
     drop(spool);
-    // Query the status last, to catch an alarm raised during the export.
+    // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
         let response = ApiResponse::new(data, session.output.now, Source::Node);
@@ -166,8 +166,8 @@ fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> 
     file.flush().map_err(Failure::internal)
 }
 
-/// Deletes this county's oldest backups beyond `backup.keep`. Does nothing unless `folder` is the
-/// configured backup folder.
+/// Deletes this county's oldest backups until only `backup.keep` remain. Does nothing unless
+/// `folder` is the configured backup folder.
 fn prune(
     session: &Session<'_>,
     folder: &Path,
@@ -182,8 +182,7 @@ fn prune(
             .and_then(|name| name.to_str())
             .is_some_and(|name| belongs_to(name, &created.slug))
     };
-    // Always keep the new backup, even if older backups have later timestamps because the clock was
-    // wrong.
+    // Always keep the new backup. Older backups can have later timestamps if the clock was wrong.
     let others = backup::list(folder)?.into_iter().filter(|backup_file| {
         backup_file.file != created.file && is_own(Path::new(&backup_file.file))
     });

@@ -129,7 +129,8 @@ async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<Chart
     Ok(response)
 }
 
-/// Examines `chain`. If no local node belongs to its network, describes the file on its own.
+/// Examines `chain`. If there is no local node in the same network, the description is based on the
+/// file alone.
 async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
     match send(
         session,

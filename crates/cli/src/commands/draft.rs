@@ -1,5 +1,5 @@
-//! `draft`: creates, validates, imports and lists drafts. The CLI reads them itself, so the node
-//! needs no access to them.
+//! `draft`: creates, validates, imports and lists drafts. The CLI reads the drafts itself, so the
+//! node needs no access to them.
 
 mod mirror;
 mod proposal;
@@ -116,7 +116,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
         }
         DraftAction::Discard { slug } => {
             if session.needs_confirmation() {
-                // Dry run first, so that a missing proposal fails before the prompt.
+                // Do a dry run first, so that a missing proposal is reported before the prompt.
                 drafts::discard(&session.drafts()?, &slug, true)?;
                 session.confirm("proposal-discard-question")?;
             }
@@ -170,8 +170,8 @@ fn print_draft(
     )
 }
 
-/// Finds the drafts that differ from the published entries, using a dry-run publish. Does nothing
-/// if no node is running.
+/// Uses a dry run of `publish` to find the drafts that differ from their published entries. Does
+/// nothing if no node is running.
 async fn compare_with_published(
     session: &Session<'_>,
     response: &mut ApiResponse<DraftListData>,

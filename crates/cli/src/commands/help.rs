@@ -44,8 +44,8 @@ pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8
     output.text(&text).map(|()| 0)
 }
 
-/// Formats a help page for the terminal. If it is too long for `height`, the global flags are
-/// replaced by a pointer to their own page.
+/// Formats a help page for the terminal. If the page is longer than `height`, the list of global
+/// flags is replaced by a pointer to the page that describes them.
 fn page(
     topic: Option<&str>,
     language: Language,

@@ -1,4 +1,5 @@
-//! `proof`: writes a proof of a catalog entry that anyone can verify without trusting this node.
+//! `proof`: writes a proof of a catalog entry. Anyone can verify the proof without trusting this
+//! node.
 
 use std::path::{Path, PathBuf};
 

@@ -189,8 +189,8 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     Ok(request)
 }
 
-/// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
-/// command that applies them.
+/// Renders the changes and any draft problems, followed by the undo command. A dry run instead ends
+/// with the command that applies the changes.
 pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut out = render_plan(data, screen);

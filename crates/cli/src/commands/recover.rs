@@ -52,8 +52,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Res
     invocation.with_session(|session| run(session, args))
 }
 
-/// Re-executes as the home's owner. That user cannot read sheets owned by root, so they are passed
-/// as inherited memfds.
+/// Re-executes as the home's owner. That user cannot read root's files, so the sheets are passed as
+/// inherited memfds.
 pub(super) fn drop_root_with_sheets(
     invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],

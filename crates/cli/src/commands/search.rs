@@ -188,7 +188,7 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Returns the notes that piped output omits, to be printed on stderr.
+/// Returns the notes that are omitted from piped output. The caller prints them on stderr.
 #[must_use]
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
@@ -314,7 +314,7 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     text + &next_hint(screen, "search-next", &args!["ref" => entry])
 }
 
-/// Returns a note that there are more hits, if any follow the `listed` hits shown from this page.
+/// Returns a note if there are more hits. `listed` is the number of hits shown from this page.
 fn more_hits_note(data: &SearchData, listed: usize, screen: &Screen) -> String {
     let skipped = data
         .items

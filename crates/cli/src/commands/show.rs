@@ -31,7 +31,7 @@ const COLUMNS_MIN: usize = 80;
 /// Maximum number of findings, measures and matches in an overview.
 const ITEMS_MAX: usize = 6;
 
-/// Range of lengths, in characters, to which facts are truncated. The longest is tried first.
+/// Range of maximum lengths for a fact, in characters. The largest limit is tried first.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -172,7 +172,7 @@ fn fit_overview(
     let mut facts = overview(1);
     let costs = screen.language.say("heading-costs");
     for limit in FACT_CHARS.rev().step_by(10) {
-        // Don't truncate a solution's costs, which could cut off their confidence level.
+        // Don't truncate a solution's costs, because that could cut off their confidence level.
         for fact in facts
             .iter_mut()
             .filter(|fact| !data.entry.is_solution() || fact.name != costs)

@@ -75,8 +75,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     }
 }
 
-/// Returns minimal settings for querying a running node when the settings files are invalid. The
-/// node keeps using the settings it has loaded, and reports the errors in its status.
+/// Returns minimal settings, so that a running node can be queried even if the settings files are
+/// invalid. The node keeps using the settings it has loaded, and reports the errors in its status.
 fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
     let loaded = load_without_files(sources).ok()?;
     let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();

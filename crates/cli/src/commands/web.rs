@@ -26,8 +26,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     require_node(session).await?;
     let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
     if !web.enabled && socket.is_none() {
-        // Users in the node's group cannot read the home's settings, so for them it is unknown
-        // whether the listener is enabled.
+        // Users in the node's group cannot read the home's settings. For those users, we cannot
+        // determine whether the listener is enabled.
         return Err(if Home::new(session.home()).is_own() {
             Failure::new(ErrorCode::ConfigInvalid).detail("web_off")
         } else {

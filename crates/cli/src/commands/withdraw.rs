@@ -39,8 +39,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
         ..request(&args, session.global.dry_run)?
     };
     let client = require_node(session).await?;
-    // Query before withdrawing. Afterwards, the entries withdrawn now could not be told apart from
-    // those withdrawn earlier.
+    // Query the mirrors first. After the withdrawal, newly withdrawn entries would be
+    // indistinguishable from those withdrawn earlier.
     let mirror = match request.source.as_deref().filter(|_| !request.dry_run) {
         Some(source) => Some((source, client.call(&MirrorsRequest {}).await?.data)),
         None => None,

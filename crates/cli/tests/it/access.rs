@@ -9,7 +9,7 @@ use crate::town::{CommandOutput, NOBODY, Node, Town, service, wrap_command};
 
 const UNIT: &str = include_str!("../../../../packaging/systemd/kreisnetz.service");
 
-/// Runs a command without the capabilities that let root ignore file modes.
+/// Runs a command without root's capabilities for bypassing file modes.
 fn run_unprivileged(node: &Node, args: &[&str]) -> CommandOutput {
     let mut command = wrap_command(&["unshare", "--user"], &node.command(args));
     command.output().unwrap().into()
@@ -25,7 +25,7 @@ fn root_opens_nothing_in_the_home() {
     let node = &mut town.nodes[0];
     node.chown_to(NOBODY);
     node.user = None;
-    // Leave the group as root's, as `chown USER` without a group would.
+    // Keep root as the group, as `chown USER` would.
     chown(&node.home, None, Some(0)).unwrap();
     let opens = inotify::init(inotify::CreateFlags::NONBLOCK).unwrap();
     inotify::add_watch(&opens, &secret, inotify::WatchFlags::OPEN).unwrap();
@@ -107,7 +107,7 @@ fn dangling_links_are_errors() {
 }
 
 #[test]
-fn backup_names_skipped_links() {
+fn backup_reports_the_links_it_skipped() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish();

@@ -42,7 +42,7 @@ fn title_at(node: &Node) -> Option<String> {
 }
 
 #[test]
-fn address_update_leaves_draft_untouched() {
+fn updating_addresses_does_not_modify_the_draft() {
     let mut town = Town::founded(3);
     let before = move_to_another_port(&mut town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);

@@ -47,7 +47,7 @@ fn wait_searchable(node: &Node) {
 }
 
 #[test]
-fn membership_ends_only_by_withdrawal() {
+fn membership_ends_only_when_vouches_are_withdrawn() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);
     let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
@@ -194,7 +194,7 @@ fn disputed_members_are_marked_and_counted_once() {
 }
 
 #[test]
-fn trust_and_pending_decisions_stay_local() {
+fn trust_and_pending_affect_only_the_local_node() {
     let mut town = Town::started(2);
     town.join("07231", STRANGER);
     let [uelzen, luechow, stranger] = &town.nodes[..] else {
@@ -272,7 +272,7 @@ fn trust_and_pending_decisions_stay_local() {
 }
 
 #[test]
-fn finds_unseen_newcomer_by_id() {
+fn unknown_newcomer_can_be_found_by_id() {
     let mut town = Town::started(2);
     town.nodes[0].wait_peers(1);
     let port = town.nodes[0].port.to_string();

@@ -151,7 +151,7 @@ fn assert_checksums(folder: &Path) {
 }
 
 #[test]
-fn adoption_survives_bad_holders_and_kill() {
+fn adoption_completes_despite_bad_peers_and_a_crash() {
     let (files, all) = asset_size();
     let mut town = town(7, if files > 100 { "10MiB" } else { "2MiB" });
     town.nodes[0]
@@ -568,7 +568,7 @@ fn measure_download_throughput() {
 }
 
 #[test]
-fn fetch_errors_set_http_status() {
+fn failed_fetch_has_matching_http_status() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);

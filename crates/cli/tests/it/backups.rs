@@ -188,7 +188,7 @@ fn rejects_corrupt_backup() {
 }
 
 #[test]
-fn rotates_backups_and_preserves_replaced_home() {
+fn old_backups_are_rotated_and_replaced_home_is_kept() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     publish(node, "landraeume", "LandRäume");
@@ -264,7 +264,7 @@ fn rotates_backups_and_preserves_replaced_home() {
 }
 
 #[test]
-fn damaged_store_points_to_restore() {
+fn error_for_damaged_store_suggests_restoring() {
     let mut town = Town::started(1);
     let folder = town.folder().to_str().unwrap().to_owned();
     let node = &mut town.nodes[0];

@@ -129,7 +129,7 @@ fn imported_catalog_reaches_peers() {
 }
 
 #[test]
-fn older_own_catalog_is_merged_once() {
+fn older_copy_of_own_catalog_is_merged_only_once() {
     let mut town = Town::started(1);
     let file = town.folder().join("own.bundle");
     let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
@@ -244,7 +244,7 @@ fn rejects_invalid_or_foreign_bundle() {
 }
 
 #[test]
-fn import_resumes_after_truncation_or_kill() {
+fn import_can_be_resumed_after_truncation_or_crash() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let network = synthetic::network_of(&node.home);

@@ -76,7 +76,7 @@ fn address(node: &Node) -> String {
 }
 
 #[test]
-fn three_counties_found_a_network() {
+fn three_counties_can_found_a_network() {
     let mut town = Town::unfounded(4);
     run_recipe(&Recipe::load("docs/founding.md", "Founding"), &town.nodes);
     start(&mut town.nodes[1..3]);
@@ -221,7 +221,7 @@ fn invalid_proposals_are_refused() {
 }
 
 #[test]
-fn refuses_to_sign_without_predecessor() {
+fn refuses_to_sign_charter_without_its_predecessor() {
     let town = Town::founded(3);
     let (uelzen, held) = (
         &town.nodes[0],
@@ -288,7 +288,7 @@ fn applying_charter_needs_majority_or_consent() {
 }
 
 #[test]
-fn reports_rival_charter_until_merged() {
+fn rival_charter_is_reported_until_it_is_merged() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()
@@ -317,7 +317,7 @@ fn reports_rival_charter_until_merged() {
 }
 
 #[test]
-fn stale_trustee_peer_id_becomes_guest() {
+fn old_peer_id_of_a_trustee_is_treated_as_a_guest() {
     let mut town = Town::founded(2);
     let stolen = address(&town.nodes[1]);
     let stolen = stolen.rsplit('/').next().unwrap();

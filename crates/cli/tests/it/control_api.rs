@@ -26,7 +26,7 @@ fn send(node: &Node, socket: &str, path: &str, options: &[&str]) -> (String, Str
 }
 
 #[test]
-fn read_socket_refuses_writes() {
+fn writes_are_refused_on_the_read_socket() {
     let town = Town::started(1);
     let post = |socket, path| send(&town.nodes[0], socket, path, &["-d", "{}"]).0;
     assert_eq!(post("read.sock", "/v1/stop"), "404 application/json");
@@ -39,7 +39,7 @@ fn read_socket_refuses_writes() {
 }
 
 #[test]
-fn retry_replays_first_response() {
+fn retried_request_gets_the_original_response() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish_service("rufbus", "Rufbus");

@@ -81,7 +81,8 @@ struct Harness {
     rng: u64,
     /// Number of publish requests sent.
     requests_sent: usize,
-    /// Digest of every head acknowledged or seen on any node, by county, epoch and sequence number.
+    /// Digest of every head that any node acknowledged or showed. Keyed by county, epoch and
+    /// sequence number.
     heads: BTreeMap<(usize, u64, u64), String>,
     /// Last acknowledged sequence number, by county and entry.
     acknowledged: BTreeMap<(usize, usize), u64>,
@@ -244,8 +245,8 @@ impl Harness {
         .unwrap();
     }
 
-    /// Disarms the failpoint and adjusts the maximum delay. The aim is to interrupt about four in
-    /// five writes, at points spread evenly over a write's duration.
+    /// Disarms the failpoint and adjusts the maximum delay. The aim is to interrupt about four out
+    /// of five writes, and to spread the interruptions evenly over the duration of a write.
     fn disarm(&mut self, node: usize, point: KillPoint, was_hit: bool) {
         fs::remove_file(failpoint(&self.town.nodes[node])).unwrap();
         self.delays.entry(point).and_modify(|longest| {

@@ -50,7 +50,7 @@ fn sighup_reloads_only_valid_settings() {
 }
 
 #[test]
-fn closing_terminal_stops_node() {
+fn node_stops_when_its_terminal_closes() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     // `script` provides a terminal, which closes when `script` is killed.

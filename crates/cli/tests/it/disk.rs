@@ -96,7 +96,7 @@ fn full_disk_allows_withdrawal_and_recovers() {
 }
 
 /// The node only monitors the disk that contains its home. This test puts the store on another
-/// disk, so that a transaction runs out of space.
+/// disk, so the node gets no warning before a transaction runs out of space.
 #[test]
 #[ignore = "needs user namespaces"]
 fn exits_when_store_is_full_and_recovers() {

@@ -25,8 +25,8 @@ const UNUSED_PEER_ID: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nX
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum ProxyBehaviour {
     Forward,
-    /// `RejectConnect` responds to `CONNECT` with this status. `RejectRequest` responds with it to the request
-    /// inside the tunnel.
+    /// `RejectConnect` responds to `CONNECT` with this status. `RejectRequest` responds with it to
+    /// the request inside the tunnel.
     RejectConnect(&'static str),
     RejectRequest(&'static str),
     /// Responds with 413 once the client has sent more than this many bytes.
@@ -467,7 +467,7 @@ fn missing_ipv6_is_not_blamed_on_firewall() {
 }
 
 #[test]
-fn report_omits_private_data() {
+fn private_data_is_omitted_from_the_report() {
     let mut town = Town::founded(1);
     let report = town.folder().join("report.txt");
     let uelzen = &mut town.nodes[0];

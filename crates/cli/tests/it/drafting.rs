@@ -6,7 +6,7 @@ use crate::assets::write_asset;
 use crate::town::{CommandOutput, Town, wait_for, wrap_command};
 
 #[test]
-fn new_support_request_needs_no_edit() {
+fn new_support_request_is_valid_without_editing() {
     let town = Town::started(2);
     let uelzen = &town.nodes[0];
     let new = |words: &[&str]| {
@@ -28,7 +28,7 @@ fn new_support_request_needs_no_edit() {
 }
 
 #[test]
-fn empty_search_suggests_working_command() {
+fn search_without_hits_suggests_a_working_command() {
     let town = Town::started(2);
     let uelzen = &town.nodes[0];
     for (language, query, topic) in [
@@ -62,7 +62,7 @@ fn empty_search_suggests_working_command() {
 }
 
 #[test]
-fn adoption_can_name_old_version() {
+fn adoption_can_refer_to_an_old_version() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
@@ -94,7 +94,7 @@ dates = { Interesse = "01.03.2024" }
 }
 
 #[test]
-fn warns_about_unnamed_files() {
+fn warns_about_files_not_listed_in_the_draft() {
     let town = Town::started(2);
     let uelzen = &town.nodes[0];
     write_asset(uelzen, 4, 100);

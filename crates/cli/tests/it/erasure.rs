@@ -54,8 +54,8 @@ fn start(town: &mut Town) -> Vec<u16> {
 }
 
 impl MarkedAsset {
-    /// Publishes two versions of the asset. The first then remains stored only because it was
-    /// adopted or is kept as a replaced version.
+    /// Publishes two versions of the asset. Afterwards, nodes store the first version only if they
+    /// adopted it or retain it as a replaced version.
     fn publish(
         town: &Town,
         [publisher, adopter]: [usize; 2],
@@ -100,7 +100,7 @@ impl MarkedAsset {
         }
     }
 
-    /// Returns the commands whose output or output files contain the name.
+    /// Returns the commands that leak the name, either in their output or in the files they write.
     fn leaking_commands(&self, node: &Node) -> Vec<String> {
         let (name, reference) = (self.name, self.reference);
         let county = reference.split('/').next().unwrap();

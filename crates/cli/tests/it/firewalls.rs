@@ -26,8 +26,8 @@ fn town(count: usize, open: &[usize]) -> Town {
 #[test]
 fn steward_relays_files_between_firewalled_nodes() {
     let mut town = town(4, &[1, 3]);
-    // Disable stewardship at Lüchow-Dannenberg, which is queried first, and at Coesfeld, the
-    // adopter.
+    // Disable stewardship on two nodes: Lüchow-Dannenberg, which is queried first, and Coesfeld,
+    // which is the adopter.
     for node in &town.nodes[1..3] {
         node.run(&["config", "set", "assets.steward", "false"]).ok();
     }

@@ -102,8 +102,9 @@ fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {
         let without = run(town, node, command);
         let with = run(town, node, &format!("{command} {flag}"));
         let has = |ran: &CommandOutput| ran.stdout.contains(text) || ran.stderr.contains(text);
-        // Make sure that the flag was accepted. An error message could pass the check by accident,
-        // by echoing the flag or by not containing the text.
+        // Make sure that the flag was accepted. Otherwise an error message could pass the check by
+        // accident: it may echo the flag, and it does not contain the text that the flag should
+        // remove.
         let is_accepted = with.code != 2 && (sign == "+" || with.code == 0);
         assert!(
             is_accepted && has(&with) == (sign == "+") && has(&with) != has(&without),
@@ -116,7 +117,7 @@ const PROGRAMME: &str =
     include_str!("../../../../testnet/content/programme/uelzen/heimat-2-0.toml");
 
 #[test]
-fn flags_change_output() {
+fn flags_affect_the_output() {
     let mut town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
@@ -163,7 +164,7 @@ fn flags_change_output() {
 }
 
 #[test]
-fn flags_change_local_commands() {
+fn flags_affect_local_commands() {
     let town = Town::founded(1);
     assert_effects(&town, &town.nodes[0], STOPPED);
     let empty = Town::unfounded(1);
@@ -173,7 +174,7 @@ fn flags_change_local_commands() {
 }
 
 #[test]
-fn long_poll_outlasts_twenty_seconds() {
+fn long_poll_can_last_more_than_twenty_seconds() {
     let town = Town::started(1);
     let started = Instant::now();
     curl(&town.nodes[0], "/v1/events?after=0&wait=22");

@@ -14,7 +14,7 @@ use crate::town::Town;
 const PACKETS: &[u8; 2400] = include_bytes!("../data/quic-flood.bin");
 
 #[test]
-fn bad_packet_logs_are_rate_limited() {
+fn logging_of_bad_packets_is_rate_limited() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     node.start();

@@ -31,7 +31,7 @@ fn has_conflict_file(node: &Node, slug: &str, title: &str) -> bool {
 }
 
 #[test]
-fn restored_snapshot_keeps_the_lost_recall() {
+fn recall_survives_restoring_an_older_snapshot() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()
@@ -76,7 +76,8 @@ fn restored_snapshot_keeps_the_lost_recall() {
     let mut titles = ["Erster Lotse", "Zweiter Lotse"].into_iter();
     let loser = titles.find(|title| *title != winner).unwrap();
     wait_for(loser, || has_conflict_file(uelzen, "lotse", loser));
-    // The conflicting pair of heads spreads by reconciliation. Restart to trigger it early.
+    // The conflicting pair of heads spreads by reconciliation. Restart the nodes to trigger
+    // reconciliation early.
     for node in [&mut *uelzen, luechow, coesfeld] {
         node.kill();
         node.start();
@@ -106,7 +107,7 @@ fn restored_snapshot_keeps_the_lost_recall() {
 }
 
 #[test]
-fn running_clones_converge() {
+fn clones_converge_while_both_are_running() {
     let mut town = Town::founded(2);
     town.nodes[0]
         .run(&["config", "set", "replication.reconcile_every", "2s"])
@@ -129,8 +130,8 @@ fn running_clones_converge() {
     }
     wait_same_head(&nodes);
 
-    // If a clone signed a new head in response to every foreign one, the nodes would never settle
-    // on this head.
+    // If each clone responded to every foreign head by signing a new one, the nodes would never
+    // converge on this head.
     let published = uelzen.publish_service("rufbus", "Rufbus");
     clone.wait_title("uelzen/rufbus", "Rufbus");
     for node in nodes {
@@ -162,7 +163,7 @@ fn ban(node: &Node, peer: &Value) {
 }
 
 #[test]
-fn banned_node_raises_the_alarm() {
+fn node_raises_the_alarm_even_when_banned_by_its_peer() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

@@ -248,7 +248,7 @@ fn publishes_with_a_wrong_clock() {
 }
 
 #[test]
-fn monitoring_output_without_node_or_home() {
+fn monitoring_output_works_without_node_or_home() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let nagios = uelzen.run(&["status", "--format", "nagios"]);
@@ -278,7 +278,7 @@ fn monitoring_output_without_node_or_home() {
 }
 
 #[test]
-fn log_can_redact_addresses() {
+fn addresses_can_be_redacted_from_the_log() {
     let mut town = Town::founded(2);
     let lines = |node: &Node| node.log().matches("127.0.0.").count();
     for node in &mut town.nodes {

@@ -117,7 +117,7 @@ fn fifos_are_rejected_without_blocking() {
 }
 
 #[test]
-fn damaged_files_are_named_without_panic() {
+fn damaged_files_are_reported_by_name_without_panic() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));
@@ -309,7 +309,7 @@ fn rejects_huge_tar_name_without_allocating() {
 }
 
 #[test]
-fn socket_never_replaces_file_or_listener() {
+fn binding_a_socket_never_replaces_a_file_or_listener() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
     let (regular_file, foreign) = (node.home.join("brief.txt"), node.home.join("fremd.sock"));
@@ -411,7 +411,7 @@ fn secret_keys_are_not_copied_in_memory() {
 }
 
 #[test]
-fn metrics_reject_dns_rebinding() {
+fn metrics_endpoint_rejects_dns_rebinding() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let port = free_port();

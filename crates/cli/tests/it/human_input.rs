@@ -66,7 +66,7 @@ fn lint_explains_unquoted_and_ambiguous_values() {
 }
 
 #[test]
-fn usage_errors_suggest_fix() {
+fn usage_errors_suggest_a_correction() {
     let town = Town::started(2);
     let uelzen = &town.nodes[0];
     uelzen.write_draft("raeume", &service("Landräume"));

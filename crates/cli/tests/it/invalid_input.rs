@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn publish_accepts_encodings_and_skips_bad_drafts() {
+fn publish_accepts_other_encodings_and_skips_bad_drafts() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let drafts = node.home.join("drafts");
@@ -129,7 +129,7 @@ fn reports_all_draft_errors_with_locations() {
 }
 
 #[test]
-fn oversized_entry_error_names_largest_fields() {
+fn error_for_oversized_entry_lists_the_largest_fields() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let long = |language: &str| {

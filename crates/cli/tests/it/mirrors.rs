@@ -102,7 +102,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn makers_entry_supersedes_marked_mirror() {
+fn mirror_is_marked_and_then_superseded_by_makers_entry() {
     let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -180,7 +180,7 @@ fn makers_entry_supersedes_marked_mirror() {
 }
 
 #[test]
-fn mirror_returns_while_its_maker_is_silent() {
+fn mirror_reappears_when_its_maker_goes_silent() {
     let mut town = Town::started(2);
     town.nodes[1].write_draft("bus", ORIGINAL);
     town.nodes[1].publish();
@@ -201,7 +201,7 @@ fn mirror_returns_while_its_maker_is_silent() {
 }
 
 #[test]
-fn reimport_follows_source_and_keeps_edits() {
+fn reimporting_applies_source_changes_and_keeps_edits() {
     let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
@@ -251,7 +251,7 @@ fn reimport_follows_source_and_keeps_edits() {
 }
 
 #[test]
-fn mirror_avoids_slug_clashes_and_bad_data() {
+fn mirroring_avoids_slug_clashes_and_bad_data() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
@@ -286,7 +286,7 @@ fn mirror_avoids_slug_clashes_and_bad_data() {
 }
 
 #[test]
-fn unchanged_mirror_gets_new_date_quarterly() {
+fn unchanged_mirror_is_redated_every_quarter() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -369,7 +369,7 @@ fn mass_delisting_needs_confirmation() {
 }
 
 #[test]
-fn one_command_ends_a_mirror() {
+fn entire_mirror_can_be_withdrawn_with_one_command() {
     let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Rufbus", "Abfall", "Bauhof"]);
@@ -458,7 +458,7 @@ fn fork_never_displaces_the_original() {
 }
 
 #[test]
-fn short_names_are_mirrored() {
+fn software_with_a_short_name_can_be_mirrored() {
     let town = Town::founded(1);
     let report = Directory::with(&town, &["IO", "R"]).import(&town.nodes[0]);
     assert_eq!(outcomes(&report), json!({"io": "new", "r": "new"}));

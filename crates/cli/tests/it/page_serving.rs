@@ -178,7 +178,7 @@ fn serves_hundred_concurrent_readers() {
 }
 
 #[test]
-fn language_and_mailbox_change_without_a_restart() {
+fn language_and_mailbox_can_be_changed_without_a_restart() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let has = |path, text| {
@@ -199,7 +199,7 @@ fn language_and_mailbox_change_without_a_restart() {
 }
 
 #[test]
-fn download_fetches_file_or_explains_failure() {
+fn downloading_fetches_the_file_or_explains_the_failure() {
     let mut town = town(3);
     let [uelzen, reader, low_quota] = &mut town.nodes[..] else {
         unreachable!()
@@ -266,7 +266,7 @@ fn download_fetches_file_or_explains_failure() {
 }
 
 #[test]
-fn socket_needs_folder_and_inherits_group() {
+fn socket_requires_its_folder_and_inherits_the_group() {
     let mut town = Town::founded(1);
     let uelzen = &mut town.nodes[0];
     set(uelzen, "web.socket", "web/page.sock");
@@ -287,7 +287,7 @@ fn socket_needs_folder_and_inherits_group() {
 }
 
 #[test]
-fn web_command_opens_page_or_explains() {
+fn web_command_opens_the_page_or_explains_why_not() {
     let mut town = Town::started(1);
     let browser = town.folder().join("browser");
     fs::write(&browser, "#!/bin/sh\necho \"$1\" > \"$0.opened\"\n").unwrap();

@@ -152,8 +152,8 @@ pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
         .ok();
     node.start();
     node.wait_ready();
-    // The node responds with 503 until peers have confirmed that they have no newer version of its
-    // catalog.
+    // The node responds with 503 until its peers confirm that none of them has a newer version of
+    // the node's own catalog.
     wait_for("the software API to become available", || {
         match get(port, "/api/v1/software", &[]).0 {
             503 => false,
@@ -317,7 +317,7 @@ measures = [{ id = "m1", goals = ["z1"], title = "Rufbus in alle Dörfer", state
 "#;
 
 #[test]
-fn download_matches_dcat_record() {
+fn downloaded_file_matches_its_dcat_record() {
     let mut town = Town::founded(2);
     // Disable stewardship, or Uelzen would fetch the manifest automatically.
     town.nodes[0].start_with(&[("KREISNETZ_ASSETS__STEWARD", "false")]);

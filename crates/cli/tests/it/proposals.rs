@@ -1,4 +1,5 @@
-//! Staff propose entries through web forms, and a user who may sign turns them into drafts.
+//! Staff propose entries through web forms. A user with permission to sign then turns the proposals
+//! into drafts.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -160,7 +161,7 @@ fn proposal_needs_review_and_omits_author() {
 }
 
 #[test]
-fn adoption_and_request_publish_as_proposed() {
+fn proposed_adoption_and_request_can_be_published_unedited() {
     let town = town_with_forms(2);
     let (county, neighbour) = (&town.nodes[0], &town.nodes[1]);
     neighbour.write_draft("rufbus", &service("Rufbus"));
@@ -284,7 +285,7 @@ fn proposing_needs_login_and_same_origin() {
 }
 
 #[test]
-fn proposals_are_unique_capped_and_expire() {
+fn proposals_are_deduplicated_limited_and_expired() {
     let mut town = town_with_forms(1);
     let county = &town.nodes[0];
     for title in ["../County", "Proposals", "???", "!!!"] {
@@ -320,7 +321,7 @@ fn proposals_are_unique_capped_and_expire() {
 }
 
 #[test]
-fn manual_matches_web_server_examples() {
+fn web_server_examples_match_the_manual() {
     let read =
         |path| fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     for example in ["config/nginx.conf", "config/apache.conf"] {

@@ -15,7 +15,7 @@ fn messages(node: &Node) -> Vec<String> {
 }
 
 #[test]
-fn recall_notifies_adopters_and_blocks_adoption() {
+fn recalling_notifies_adopters_and_prevents_new_adoptions() {
     let town = Town::started(4);
     let [publisher, adopter, other, latecomer] = &town.nodes[..] else {
         panic!("four nodes")

@@ -18,7 +18,7 @@ fn wait_epoch(node: &Node, epoch: &Value) {
 }
 
 #[test]
-fn deleted_home_recovers_from_sheet() {
+fn deleted_home_can_be_recovered_from_the_sheet() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()
@@ -113,7 +113,7 @@ fn recovers_offline_from_bundle() {
 }
 
 #[test]
-fn key_theft_raises_alarm_and_recovery_reverts_it() {
+fn key_theft_raises_alarm_and_recovery_reverts_the_changes() {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("raeume", "Räume");
     town.nodes[0].stop();
@@ -183,7 +183,7 @@ fn key_theft_raises_alarm_and_recovery_reverts_it() {
 }
 
 #[test]
-fn erased_catalog_recovers_from_export() {
+fn erased_catalog_can_be_recovered_from_an_export() {
     let mut town = Town::founded(2);
     let bundle = town.folder().join("uelzen.bundle").display().to_string();
     let [uelzen, holder] = &mut town.nodes[..] else {

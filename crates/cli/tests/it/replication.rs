@@ -3,7 +3,7 @@
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn entry_survives_publisher_loss_and_restart() {
+fn entry_survives_loss_of_its_publisher_and_a_restart() {
     let mut town = Town::started(8);
     for node in &town.nodes {
         node.wait_peers(3);
@@ -59,7 +59,7 @@ fn entry_survives_publisher_loss_and_restart() {
 }
 
 #[test]
-fn withdrawal_replicates_with_reason() {
+fn withdrawal_is_replicated_with_its_reason() {
     let town = Town::started(3);
     for node in &town.nodes {
         node.wait_peers(2);

@@ -86,7 +86,7 @@ fn connection_limits_are_enforced() {
 }
 
 #[test]
-fn head_renews_after_a_week() {
+fn head_is_renewed_after_a_week() {
     let mut town = Town::started(2);
     town.nodes[0].publish();
     for node in &mut town.nodes {
@@ -104,7 +104,8 @@ fn head_renews_after_a_week() {
 #[test]
 #[ignore = "needs user namespaces"]
 fn trusts_forwarded_for_only_from_https_proxies() {
-    // Exceeds the per-address limit on concurrent requests until the node logs the sender.
+    // The script sends more concurrent requests than one address is allowed, until the node logs
+    // the sender.
     let script = r#"ip link set lo up && ip address add 10.9.0.1/32 dev lo || exit
         "$@" 2>"$LOG" & node=$!
         while kill -0 $node && ! grep -q https_requests_limited "$LOG"; do

@@ -75,7 +75,7 @@ fn home_files(node: &Node) -> impl Iterator<Item = PathBuf> {
 }
 
 #[test]
-fn init_and_recover_in_a_terminal() {
+fn init_and_recover_work_in_a_terminal() {
     let (town, init) = uninitialised_county();
     let node = &town.nodes[0];
     let (mut terminal, mut child, log) = spawn_in_terminal(&town, &init);
@@ -128,7 +128,7 @@ fn ctrl_c_clears_key_from_screen() {
 }
 
 #[test]
-fn headless_init_needs_sheet_file() {
+fn init_without_terminal_requires_a_sheet_file() {
     let (town, init) = uninitialised_county();
     let refused = CommandOutput::from(wrap_command(&["setsid", "--wait"], &init).output().unwrap());
     assert!(
@@ -168,7 +168,7 @@ fn mistyped_and_foreign_sheets_are_refused() {
 }
 
 #[test]
-fn two_of_three_sheets_recover_home() {
+fn home_can_be_recovered_with_two_of_three_sheets() {
     let (town, mut init) = uninitialised_county();
     let node = &town.nodes[0];
     init.args(["--root-keys", "2/3", "--lang", "de", "--json", "--sheet"]);

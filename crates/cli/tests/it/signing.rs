@@ -67,7 +67,7 @@ fn signing_needs_confirmation() {
 }
 
 #[test]
-fn change_during_prompt_aborts_signing() {
+fn signing_is_aborted_if_data_changes_during_the_prompt() {
     let town = Town::started(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
@@ -168,7 +168,7 @@ fn publishes_right_after_start_without_peers() {
 }
 
 #[test]
-fn publish_reports_peer_with_new_head() {
+fn publish_reports_which_peer_has_the_new_head() {
     let town = Town::started(2);
     town.nodes[1].publish();
     let uelzen = &town.nodes[0];
@@ -182,7 +182,7 @@ fn publish_reports_peer_with_new_head() {
 }
 
 #[test]
-fn publishes_after_ten_years() {
+fn can_still_publish_after_ten_years() {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("raeume", "Räume");
     for node in &mut town.nodes {
@@ -200,7 +200,7 @@ fn publishes_after_ten_years() {
 }
 
 #[test]
-fn deleted_store_stops_signing() {
+fn node_stops_signing_when_its_store_is_deleted() {
     let town = Town::started(2);
     let node = &town.nodes[0];
     node.publish_service("erster", "Erster Dienst");

@@ -13,7 +13,8 @@ use crate::town::{Town, wait_for};
 /// The API's response schemas, with a note on their source.
 const API: &str = include_str!("../data/software-api.json");
 
-/// Software of a second node, both listed and unlisted: slug, state and links.
+/// Slug, state and links of the second node's software. Some of it is listed by the API and some is
+/// not.
 const OTHER: [(&str, &str, &str); 3] = [
     (
         "mitfahrbank",

@@ -56,7 +56,7 @@ fn unconfirmed_reports(node: &Node) -> Vec<[Value; 2]> {
 }
 
 #[test]
-fn reports_and_withholds_files_of_thief() {
+fn files_published_by_a_thief_are_reported_and_withheld() {
     let [owner, adopter, reader, copier] = [0, 1, 2, 3];
     let mut town = Town::founded(4);
     for index in [owner, reader, copier] {
@@ -73,7 +73,8 @@ fn reports_and_withholds_files_of_thief() {
     adopt(&town.nodes[adopter], HONEST, &[]).ok();
     save(&town.nodes[reader], HONEST).ok();
 
-    // The thief publishes one version that is adopted, then a replacement that is only downloaded.
+    // The thief publishes a version that gets adopted. The thief then replaces it with a version
+    // that is downloaded but not adopted.
     town.nodes[owner].stop();
     let mut thief = town.clone_node(owner);
     thief.start();
@@ -165,7 +166,7 @@ fn retained_for(node: &Node, reason: RetentionReason) -> Vec<String> {
 }
 
 #[test]
-fn keeps_own_files_during_alarm() {
+fn own_files_are_kept_during_an_alarm() {
     let mut town = Town::founded(2);
     let mut thief = town.clone_node(0);
     let [owner, steward] = &mut town.nodes[..] else {

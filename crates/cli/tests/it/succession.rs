@@ -1,5 +1,5 @@
-//! The manual's recipes for a merger and for a new identity, and confirming that entries are
-//! current.
+//! Tests the manual's recipes for a merger and for a new identity. Also tests confirming that
+//! entries are current.
 
 use std::cell::RefCell;
 use std::fs;

@@ -60,7 +60,7 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
     counties
 }
 
-/// Makes the counties members by adding them as former trustees to the charter of a stopped node.
+/// Adds the counties to the charter of a stopped node as former trustees, which makes them members.
 pub(crate) fn add_members(home: &Path, counties: &[County]) {
     let ids = counties.iter().map(County::publisher);
     edit_charter(home, |terms| terms.former_trustees.extend(ids));

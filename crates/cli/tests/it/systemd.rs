@@ -1,5 +1,5 @@
-//! systemd integration: notifications, credentials, scheduled backups and commands run during
-//! startup.
+//! systemd integration: notifications, credentials, scheduled backups, and commands that are issued
+//! while the node is starting.
 
 use std::fs::{self, File};
 use std::os::linux::net::SocketAddrExt;
@@ -58,7 +58,7 @@ fn failed_check(node: &Node, id: &str) -> Option<Value> {
 }
 
 #[test]
-fn notifies_start_reload_and_stop() {
+fn systemd_is_notified_of_start_reload_and_stop() {
     let mut town = Town::founded(1);
     let socket = town.folder().join("notify");
     let uelzen = &mut town.nodes[0];
@@ -122,7 +122,7 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
 }
 
 #[test]
-fn startup_failure_has_error_priority() {
+fn startup_failure_is_logged_with_error_priority() {
     let town = Town::founded(1);
     let (uelzen, path) = (&town.nodes[0], town.folder().join("journal"));
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
@@ -139,7 +139,7 @@ fn startup_failure_has_error_priority() {
 }
 
 #[test]
-fn signs_with_credential_and_detects_stale_one() {
+fn signs_with_credential_and_detects_when_it_is_stale() {
     let mut town = Town::founded(1);
     let credential = town.folder().join("signing.key");
     let folder = town.folder().display().to_string();
@@ -201,7 +201,7 @@ fn warns_about_old_backup() {
 }
 
 #[test]
-fn rehearsal_rejects_unstartable_backup() {
+fn trial_restore_rejects_backup_that_would_not_start() {
     let town = Town::started(1);
     let (uelzen, scratch) = (&town.nodes[0], town.folder().join("tmp"));
     fs::create_dir(&scratch).unwrap();

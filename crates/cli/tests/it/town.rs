@@ -467,8 +467,8 @@ impl Node {
         self.process = Some(command.spawn().unwrap());
     }
 
-    /// Moves a folder of the home (the entire home if `None`) to a tmpfs of the given size, visible
-    /// only to this node's commands.
+    /// Moves a folder of the home to a tmpfs of the given size. `None` moves the entire home. The
+    /// tmpfs is visible only to this node's commands.
     pub(crate) fn mount_tmpfs(&mut self, folder: Option<&str>, mebibytes: u32) {
         let folder = folder.map_or_else(|| self.home.clone(), |folder| self.home.join(folder));
         self.tmpfs = Some(Tmpfs::mount(&folder, mebibytes));
@@ -751,7 +751,8 @@ pub(crate) fn wait_for(what: &str, condition: impl FnMut() -> bool) {
     wait_until(what, condition, |condition| *condition);
 }
 
-/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for [`STALL_TIMEOUT`].
+/// Polls `progress` until `is_done`. Panics if the value reaches no new maximum for
+/// [`STALL_TIMEOUT`].
 #[track_caller]
 pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     what: &str,
@@ -800,8 +801,8 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
 
 /// Returns a port that is currently free for TCP and UDP.
 ///
-/// To keep it free while its node is not running, the port is below Linux's ephemeral range, and
-/// each test process starts at a different offset.
+/// The port must stay free while its node is not running. It is therefore chosen below Linux's
+/// ephemeral range, and each test process starts at a different offset.
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;
@@ -838,7 +839,7 @@ operating_model = "saas"
 }
 
 #[test]
-fn failed_test_keeps_homes() {
+fn homes_are_kept_when_a_test_fails() {
     let town = Town::unfounded(1);
     let folder = town.folder().to_owned();
     let failed = std::thread::spawn(move || assert!(town.nodes.is_empty(), "on purpose"));

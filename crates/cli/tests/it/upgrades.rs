@@ -11,7 +11,7 @@ const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 const STORE: &str = "store.redb";
 const COPY: &str = "store.before-upgrade.redb";
 
-/// Marks the store of a stopped node as migrated by a later version.
+/// Makes the store of a stopped node look as if a later version had migrated it.
 fn make_newer(node: &Node) {
     let database = redb::Database::open(node.home.join(STORE)).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -29,7 +29,7 @@ fn start(node: &mut Node) {
 }
 
 #[test]
-fn undo_restores_copy_and_catches_up() {
+fn undoing_a_migration_restores_the_copy_and_catches_up() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

@@ -43,14 +43,14 @@ pub trait Context {
     /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
-    /// Returns the files and folders in the entry's folder that none of the `named` paths covers,
-    /// sorted. Hidden files do not count.
+    /// Returns the files and folders in the entry's folder that are not covered by any of the given
+    /// paths. The result is sorted and omits hidden files.
     fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
         Vec::new()
     }
 
-    /// Returns the five-digit AGS of all former counties that county entries declare as
-    /// predecessors.
+    /// Returns the five-digit AGS of every former county that is declared as a predecessor in a
+    /// county entry.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
     /// Returns the local node, if the program manages its peer id and addresses. These override the

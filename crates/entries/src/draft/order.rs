@@ -11,7 +11,7 @@ use crate::schema::{Issue, Path, slug};
 struct Edge {
     path: Path,
     to: usize,
-    /// Whether the target is already published, so that a cycle can be broken by referring to the
+    /// Whether the target is already published. If so, a cycle can be broken by referring to the
     /// published version.
     breakable: bool,
 }

@@ -226,7 +226,7 @@ impl<'a> NodeView<'a> {
 }
 
 impl<'a> PeerView<'a> {
-    /// Returns the node's signature proving that it belongs to the publisher. See
+    /// Returns the node's signature, which proves that the node belongs to the publisher. See
     /// [`LocalNode::statement`](crate::LocalNode::statement).
     #[must_use]
     pub fn proof(&self) -> Option<Signature> {

@@ -10,8 +10,8 @@ use super::role::is_organisation_word;
 
 /// Honorifics that precede a surname.
 const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs Mrs. Ms Ms.";
-/// Words indicating that the following honorific is really a noun or a weekday (`jede Frau`, `bis
-/// Fr.`).
+/// If one of these words precedes an honorific, the honorific is really a noun or a weekday (`jede
+/// Frau`, `bis Fr.`).
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
 /// Roles that are followed by a full name.
@@ -19,7 +19,7 @@ const ROLES: &str = "Ansprechpartner Ansprechpartnerin Ansprechperson Kontakt Ko
     Autorin Projektleitung Projektleiter Projektleiterin Amtsleiter Amtsleiterin Sachbearbeiter \
     Sachbearbeiterin Landrat Landrätin Bürgermeister Bürgermeisterin Oberbürgermeister \
     Oberbürgermeisterin Dezernent Dezernentin Verantwortlich Zuständig";
-/// Common given names that are neither ordinary words nor places.
+/// Common given names. Names that are also ordinary words or places are left out.
 const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika Anja Anke Anna \
     Anne Annette Antje Axel Barbara Beate Benjamin Bernd Bettina Birgit Björn Brigitte Britta \
     Carsten Christian Christiane Christina Christine Christoph Claudia Cornelia Daniel Daniela \

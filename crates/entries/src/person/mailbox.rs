@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn office_keyword_implies_role() {
+    fn address_with_office_keyword_is_a_role_mailbox() {
         for address in [
             "digitalisierung@lk-uelzen.example",
             "poststelle@kreis.example",

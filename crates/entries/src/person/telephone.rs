@@ -55,8 +55,8 @@ pub fn significant_digits(number: &str) -> Option<String> {
     (national.len() >= DIGITS_MIN).then(|| national.to_owned())
 }
 
-/// Returns the maximal runs of digits and separators that start with a digit, `+` or `(` and end
-/// with a digit.
+/// Returns the maximal runs of digits and separators. Each run starts with a digit, `+` or `(`, and
+/// ends with a digit.
 fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     let mut run: Option<Range<usize>> = None;
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn distinguishes_phone_numbers() {
+    fn distinguishes_phone_numbers_from_other_numbers() {
         for (text, number) in [
             ("Ruf: 0581 82-2500.", "0581 82-2500"),
             ("seit 2022 / +49 581 82 2500", "+49 581 82 2500"),

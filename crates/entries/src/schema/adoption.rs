@@ -1,8 +1,8 @@
 //! `adoption`: a publisher's statement that it uses another publisher's entry.
 //!
-//! The author is always the adopter; no field can name a third party. An adoption has no title,
-//! because the title would quote the adopted entry and survive its erasure. Readers derive a title
-//! for display.
+//! The author is always the adopter; no field can name a third party. An adoption has no title. A
+//! title would quote the adopted entry, and the quote would remain after that entry is erased.
+//! Readers derive a title for display.
 
 use super::check::Check;
 use super::envelope::COSTS_8;

@@ -109,7 +109,7 @@ impl<'a> Check<'a> {
     /// Returns whether `ags` belongs to a county in the official list or to a declared predecessor.
     ///
     /// Like references, predecessors are checked only when an entry is written. Readers accept any
-    /// AGS, because otherwise the result would depend on which catalogs they have received.
+    /// AGS. Otherwise the result would depend on which catalogs a reader has received.
     pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
         crate::county::by_ags(ags).is_some()
             || self
@@ -130,8 +130,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that the date under `first` is not after the one under `last`. Both are keys of
-    /// `table`, which is at `path`.
+    /// Checks that the date under the key `first` is not after the date under the key `last`. Both
+    /// keys belong to `table`, and `path` is the location of that table.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,

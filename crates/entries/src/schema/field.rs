@@ -1,5 +1,5 @@
-//! The types that schemas consist of: fields, the shapes of their values, and when they are
-//! required.
+//! The building blocks of schemas: fields, the shapes of their values, and the conditions under
+//! which a field is required.
 
 use super::Kind;
 use crate::lifecycle::Lifecycle;
@@ -110,7 +110,7 @@ pub enum Shape {
     Ags,
     /// A five-digit county AGS, which need not be in the official list.
     CountyAgs,
-    /// The two-digit code of a Land, which starts every AGS in it.
+    /// The two-digit code of a Land. Every AGS in that Land starts with this code.
     Land,
     /// A German NUTS 3 code.
     Nuts3,

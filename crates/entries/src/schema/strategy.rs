@@ -181,8 +181,8 @@ fn check_unique_ids(check: &mut Check<'_>, list: &'static str) {
     }
 }
 
-/// Reports each measure of the previous version that is now missing. Other entries may refer to it
-/// by id.
+/// Reports each measure that was in the previous version but is now missing. Removing a measure is
+/// not allowed, because other entries may refer to its id.
 fn check_removed_measures(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     ids(before, "measures")
         .difference(&ids(body, "measures"))

@@ -1,8 +1,8 @@
 //! Reduces a received entry to the parts that this version understands and may show.
 //!
-//! Unknown fields are dropped first. Then each value that fails the reader's check is removed,
-//! together with any table that requires it. This repeats until the check passes or a required
-//! top-level field is gone.
+//! Unknown fields are dropped first. Then each value that fails the reader's check is removed. If
+//! the value was required in its table, the table is removed too. This repeats until the check
+//! passes or a required top-level field is gone.
 
 use super::value::{ORGANISATION, REF_KEYS};
 use super::{

@@ -38,8 +38,8 @@ fn assert_text_limit(
     );
 }
 
-/// Returns a function that sets `key` to a quoted text between `start` and `end`, adding the line
-/// if needed.
+/// Returns a function that sets `key` in a draft, adding the line if needed. The new value consists
+/// of `start`, a quoted text and `end`.
 fn set(
     toml: &'static str,
     key: &'static str,
@@ -60,7 +60,7 @@ fn set(
 }
 
 #[test]
-fn envelope_text_limits() {
+fn enforces_text_limits_in_the_envelope() {
     let draft = ("uelzen", "kuubu", ASSET);
     assert_text_limit(draft, "title", 100, set(ASSET, "title", "", ""));
     assert_text_limit(draft, "summary", 150, set(ASSET, "summary", "", ""));
@@ -90,7 +90,7 @@ fn envelope_text_limits() {
 }
 
 #[test]
-fn body_text_limits() {
+fn enforces_text_limits_in_the_body() {
     let asset = ("uelzen", "kuubu", ASSET);
     assert_text_limit(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
     assert_text_limit(asset, "features", 100, set(ASSET, "features", "[", "]"));
@@ -210,7 +210,7 @@ fn body_text_limits() {
 const WITTLICH: &str = "bernkastel-wittlich";
 
 #[test]
-fn programme_kinds_text_limits() {
+fn enforces_text_limits_of_programme_kinds() {
     let strategy = ("uelzen", "strategie", STRATEGY);
     assert_text_limit(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
     assert_text_limit(
@@ -301,7 +301,7 @@ fn programme_kinds_text_limits() {
 }
 
 #[test]
-fn description_limit() {
+fn enforces_the_description_limit() {
     let author = county("uelzen");
     let with = |n: usize| {
         edit(
@@ -392,7 +392,7 @@ fn lists_are_bounded() {
 }
 
 #[test]
-fn programme_kinds_list_limits() {
+fn enforces_list_limits_of_programme_kinds() {
     let entry = |n: usize| format!("\"coesfeld/a{n}\"");
     let strategy = ("uelzen", "strategie", STRATEGY);
     let goal = |n: usize| {
@@ -466,7 +466,7 @@ fn rejects_duplicate_items() {
 }
 
 #[test]
-fn number_limits() {
+fn enforces_number_limits() {
     let author = county("uelzen");
     assert_eq!(
         author.problems("kuubu", &add(ASSET, "effort_days = 5000")),
@@ -525,7 +525,7 @@ fn number_limits() {
 }
 
 #[test]
-fn programme_kinds_number_limits() {
+fn enforces_number_limits_of_programme_kinds() {
     let coesfeld = county("coesfeld");
     let course = |hours: u64| {
         edit(

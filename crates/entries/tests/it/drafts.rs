@@ -138,7 +138,7 @@ fn normalises_and_trims_text() {
 }
 
 #[test]
-fn publishers_with_ags_need_german() {
+fn publishers_with_an_ags_must_provide_german_text() {
     let english = edit(ASSET, "title", Some("{ en = \"kuubu\" }"));
     county("uelzen").assert_problem("kuubu", &english, "no_german", "title");
     assert_eq!(partner().problems("kuubu", &english), []);
@@ -151,7 +151,7 @@ fn publishers_with_ags_need_german() {
 }
 
 #[test]
-fn unchanged_draft_keeps_bytes() {
+fn unchanged_draft_yields_the_same_bytes() {
     let mut uelzen = county("uelzen");
     let first = uelzen.publish_and_store("kuubu", ASSET);
     assert_eq!(first.issued(), Some(date(2026, 11, 23)));
@@ -253,7 +253,7 @@ fn enforces_slug_and_kind_rules() {
 }
 
 #[test]
-fn class_restricts_kinds() {
+fn allowed_kinds_depend_on_publisher_class() {
     partner().assert_problem("landraeume", SERVICE, "kind_not_for_class", "kind");
     partner().assert_problem("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
     assert_eq!(partner().problems("kuubu", ASSET), []);
@@ -261,7 +261,7 @@ fn class_restricts_kinds() {
 }
 
 #[test]
-fn county_matches_list_and_inception() {
+fn county_entry_must_match_official_list_and_inception() {
     let uelzen = county("uelzen");
     uelzen.assert_problem(
         "county",
@@ -365,7 +365,7 @@ fn validates_node_addresses_and_ids() {
 }
 
 #[test]
-fn service_date_rules() {
+fn enforces_date_rules_for_services() {
     let wittlich = county("bernkastel-wittlich");
     let ended = edit(SERVICE, "state", Some("\"discontinued\""));
     wittlich.assert_problem("landraeume", &ended, "missing_when", "until");
@@ -393,7 +393,7 @@ fn service_date_rules() {
 }
 
 #[test]
-fn asset_cross_field_rules() {
+fn enforces_cross_field_rules_for_assets() {
     let uelzen = county("uelzen");
     let bare = edit(&edit(ASSET, "files", None), "repository", None);
     uelzen.assert_problem("kuubu", &bare, "no_source", "state");
@@ -503,7 +503,7 @@ fn reports_missing_and_oversized_files() {
 }
 
 #[test]
-fn adoption_cross_field_rules() {
+fn enforces_cross_field_rules_for_adoptions() {
     let luechow = county("luechow-dannenberg");
     let slug = "nachnutzung-kuubu";
     county("uelzen").assert_problem(slug, ADOPTION, "own_entry", "about");
@@ -610,7 +610,7 @@ fn adoption_cross_field_rules() {
 }
 
 #[test]
-fn oversized_entry_lists_largest_fields() {
+fn error_for_oversized_entry_lists_the_largest_fields() {
     // Each translation is within its limit, but together they exceed the entry size.
     let description = "ä".repeat(4000);
     let toml = edit(
@@ -648,7 +648,7 @@ fn oversized_entry_lists_largest_fields() {
 }
 
 #[test]
-fn unchecked_lookups_only_block_publishing() {
+fn unchecked_lookups_are_errors_only_when_publishing() {
     let mut uelzen = county("uelzen");
     uelzen.connected = false;
     let draft = Draft::parse("drafts/kuubu.toml", ASSET).unwrap();
@@ -713,7 +713,7 @@ fn skips_hidden_files_and_rejects_secrets() {
 }
 
 #[test]
-fn orders_drafts_by_reference() {
+fn drafts_are_ordered_by_their_references() {
     let draft = |slug: &str, to: &str| {
         Draft::parse(
             &format!("{slug}.toml"),
@@ -766,8 +766,8 @@ fn empty_template_reports_required_fields() {
                 field.name
             );
         }
-        // Feedback fields that are required except in replies are commented out, but still reported
-        // as missing.
+        // Some feedback fields are required unless the entry is a reply. The template comments them
+        // out, but they are still reported as missing.
         let allowed = [
             "missing",
             "missing_when",
@@ -811,7 +811,7 @@ proptest! {
 }
 
 #[test]
-fn feedback_and_reply_rules() {
+fn enforces_rules_for_feedback_and_replies() {
     let slug = "rueckmeldung-kuubu";
     let luechow = county("luechow-dannenberg");
     county("uelzen").assert_problem(slug, FEEDBACK, "own_feedback", "about");
@@ -909,7 +909,7 @@ fn completed_pilot_needs_measurements() {
 }
 
 #[test]
-fn evaluation_required_fields() {
+fn evaluation_must_have_its_required_fields() {
     let slug = "kuubu-zwischenbericht";
     let coesfeld = county("coesfeld");
     coesfeld.assert_problem(

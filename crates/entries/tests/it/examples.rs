@@ -438,7 +438,7 @@ pub(crate) fn all_examples()
 }
 
 #[test]
-fn examples_publish_and_conform() {
+fn examples_can_be_published_and_are_conforming() {
     for (slug, toml, author, _) in all_examples() {
         let resolved = author.publish(slug, toml);
         assert!(
@@ -537,7 +537,7 @@ fn reports_missing_nested_field() {
 }
 
 #[test]
-fn unknown_key_suggests_nearest() {
+fn suggests_nearest_name_for_unknown_key() {
     for (slug, toml, author, required) in all_examples() {
         if !required.contains(&"title") {
             author.assert_problem(slug, &add(toml, "title = \"x\""), "unknown_key", "title");

@@ -85,7 +85,7 @@ fn overrides_stale_id_and_addresses() {
 }
 
 #[test]
-fn correction_changes_only_node_details() {
+fn updating_the_entry_changes_only_the_node_details() {
     let mut before = county("coesfeld");
     let entry = before.publish_and_store(
         "node",

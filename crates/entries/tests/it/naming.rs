@@ -57,12 +57,12 @@ fn namesakes_get_different_slugs() {
     assert_eq!(slug("03354001"), "gemeinde-neustadt-03354001");
     assert_eq!(slug(""), "partner-neustadt-abababab");
     assert_eq!(claim("", "Уезд").slug(&ID), "partner-abababab");
-    // The slug must be short enough to append the suffix that marks a disputed publisher.
+    // The slug must leave room for the suffix that marks a disputed publisher.
     assert!(claim("03360001", &"w".repeat(200)).slug(&ID).len() + 9 <= PUBLISHER_CHARS_MAX);
 }
 
 #[test]
-fn no_name_shadows_a_county() {
+fn chosen_name_cannot_shadow_a_county() {
     for county in county::all() {
         assert!(!county.slug().starts_with("gemeinde-") && !county.slug().starts_with("partner-"));
         for name in [county.slug(), county.name(), county.ags().as_str()] {

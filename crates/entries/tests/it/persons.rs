@@ -14,7 +14,7 @@ fn contact(role: &str, email: &str) -> String {
 }
 
 #[test]
-fn role_mailboxes_pass() {
+fn accepts_role_mailboxes() {
     for local in [
         "digitalisierung",
         "poststelle",

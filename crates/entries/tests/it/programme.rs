@@ -22,7 +22,7 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Records a previously published version of the entry that is in `state`.
+/// Records a previously published version of the entry. That version has the given `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();
@@ -101,7 +101,7 @@ fn enforces_transitions_for_all_kinds() {
 }
 
 #[test]
-fn state_dependent_fields() {
+fn required_fields_depend_on_the_state() {
     let coesfeld = county("coesfeld");
     coesfeld.assert_problem(
         "digital-fit",
@@ -204,7 +204,7 @@ fn validates_measure_goals_and_ids() {
 }
 
 #[test]
-fn strategy_document_and_date_rules() {
+fn enforces_document_and_date_rules_for_strategies() {
     let author = county("vorpommern-greifswald");
     let without_part = edit(STRATEGY, "document", Some("\"strategie-dokumente\""));
     author.assert_problem("digitalstrategie", &without_part, "no_part", "document");
@@ -246,7 +246,7 @@ fn programme_terms_are_optional() {
 }
 
 #[test]
-fn references_require_part() {
+fn some_references_must_include_a_part() {
     let wittlich = county("bernkastel-wittlich");
     for (key, without_part, part) in [
         ("measure", "digitalstrategie", "m1"),
@@ -367,7 +367,7 @@ fn requires_five_participants() {
 }
 
 #[test]
-fn programme_funder_rules() {
+fn enforces_funder_rules_for_programmes() {
     let by_funder = edit(PROGRAMME, "authority", Some("\"funder\""));
     county("uelzen").assert_problem(
         "slr-modellregion",

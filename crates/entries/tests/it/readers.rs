@@ -25,8 +25,8 @@ fn entries() -> Vec<Entry> {
     ]
 }
 
-/// Returns a modified copy of `entry` without validating it, as another implementation might
-/// produce.
+/// Returns a modified copy of `entry` without validating it. This simulates an entry from another
+/// implementation.
 fn forged(entry: &Entry, change: impl FnOnce(&mut TreeMap)) -> Entry {
     let mut root = entry.root().clone();
     change(&mut root);
@@ -298,7 +298,7 @@ fn keeps_unknown_terms_languages_and_licences() {
 }
 
 #[test]
-fn bad_optional_value_hides_only_itself() {
+fn invalid_optional_value_is_hidden_but_entry_stays_readable() {
     let link = |url: &str| table([("rel", "new".into()), ("url", url.into())]);
     let reading = asset_with(|root| {
         let links = ["javascript:x", "https://example.org/", "ftp://example.org/"];
@@ -328,7 +328,7 @@ fn bad_required_value_invalidates_entry() {
 }
 
 #[test]
-fn readers_skip_author_only_rules() {
+fn readers_skip_rules_that_apply_only_to_authors() {
     let entry = forged(&entries()[0], |root| {
         let role = table([("de", "Herr Dr. Max Mustermann".into())]);
         let email = "max.mustermann@gmail.com".into();
@@ -350,7 +350,7 @@ fn unknown_kind_keeps_the_shared_fields() {
 }
 
 #[test]
-fn crit_and_later_versions_need_upgrade() {
+fn unknown_critical_field_or_later_version_requires_upgrade() {
     for (key, value, needs_upgrade) in [
         ("crit", list(["licence", "title"]), false),
         ("crit", list(["licence", "new"]), true),

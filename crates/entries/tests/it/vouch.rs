@@ -55,7 +55,7 @@ fn ignores_all_other_fields() {
 }
 
 #[test]
-fn checks_only_ags_syntax() {
+fn only_the_syntax_of_the_ags_is_checked() {
     let read = |ags: &str| Vouch::from_entry(&with("ags", Tree::from(ags), true));
     assert_eq!(read("03999").unwrap().ags(), "03999".parse().ok());
     assert_eq!(read("17000"), None);

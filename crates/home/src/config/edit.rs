@@ -128,8 +128,8 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     set_mode(path, mode)
 }
 
-/// Sets the mode regardless of the umask, which could otherwise hide the system-wide settings from
-/// the service.
+/// Sets the mode regardless of the umask. A strict umask could otherwise make the system-wide
+/// settings unreadable for the service.
 fn set_mode(path: &Path, mode: u32) -> Result<(), Failure> {
     std::fs::set_permissions(path, PermissionsExt::from_mode(mode))
         .map_err(|error| io_failure(path, &error))

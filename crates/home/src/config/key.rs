@@ -217,7 +217,7 @@ impl Key {
         }
     }
 
-    /// Returns the id and the arguments of the message that describes the accepted values.
+    /// Returns a message that describes the accepted values, as a message id and its arguments.
     pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
         let bounds = |min, max| vec![("least", min), ("limit", max)];
         match self.kind {

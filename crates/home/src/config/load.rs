@@ -232,7 +232,7 @@ impl LoadedConfig {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the path of a read-only socket for the node's group, which has no access to the
+    /// Returns the path of a read-only socket for the node's group. That group has no access to the
     /// home.
     ///
     /// The socket exists for the system-wide node, or if systemd sets `RUNTIME_DIRECTORY`. An

@@ -79,7 +79,7 @@ fn sample_is_up_to_date() {
 }
 
 #[test]
-fn sample_loads_as_defaults() {
+fn loading_the_sample_yields_the_defaults() {
     for (prefix, layer) in [("#", "default"), ("", "home")] {
         let home = home(&sample(prefix));
         let loaded = load(sources(home.path(), &[])).unwrap();
@@ -215,7 +215,7 @@ fn mistyped_variable_gets_suggestion() {
 }
 
 #[test]
-fn named_home_ignores_system_config() {
+fn system_config_is_ignored_for_an_explicit_home() {
     let home = home("");
     fs::create_dir_all(home.path().join("etc/conf.d")).unwrap();
     fs::write(home.path().join("etc/config.toml"), "[backup]\nkeep = 5\n").unwrap();
@@ -296,7 +296,7 @@ fn group_socket_uses_runtime_directory() {
 }
 
 #[test]
-fn set_validates_and_keeps_comments() {
+fn setting_a_value_validates_it_and_keeps_comments() {
     let text = "# our node\n[backup]\nkeep = 5 # few\n";
     let home = home(text);
     let loaded = load(sources(home.path(), &[])).unwrap();

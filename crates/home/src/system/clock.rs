@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn far_future_date_saturates() {
+    fn date_saturates_in_the_far_future() {
         assert_eq!(day_of(Timestamp::from_seconds(u64::MAX)).year(), 9999);
     }
 }

@@ -21,8 +21,8 @@ pub fn install_hook() {
     }));
 }
 
-/// Runs `work`, returning `None` if it panics. In that case, any state it touched must not be used
-/// again.
+/// Runs `work`, returning `None` if it panics. After a panic, the caller must not reuse any state
+/// that `work` touched.
 pub fn catch_silently<T>(work: impl FnOnce() -> T) -> Option<T> {
     let before = CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(work));

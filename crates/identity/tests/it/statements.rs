@@ -36,7 +36,7 @@ pub(crate) fn uelzen(roots: &[u8], threshold: usize) -> Signer {
     .unwrap()
 }
 
-/// Verifies the signer's delegation after signing it with other keys.
+/// Signs the signer's delegation again with other keys, and verifies the result.
 fn resigned(signer: &Signer, seeds: &[u8]) -> Result<(), DelegationError> {
     let bytes = with_keys(seeds, |keys| cose::sign(signer.delegation().claims(), keys));
     Signer::new(signer.identity().clone(), &bytes, key(SIGNING)).map(drop)
@@ -86,7 +86,7 @@ fn rejects_another_network() {
 }
 
 #[test]
-fn delegation_needs_exact_signer_set() {
+fn delegation_needs_exactly_the_required_signers() {
     let signer = uelzen(&[1, 2, 3], 2);
     for seeds in [[1, 2, SIGNING], [1, 3, SIGNING], [2, 3, SIGNING]] {
         assert_eq!(resigned(&signer, &seeds), Ok(()));

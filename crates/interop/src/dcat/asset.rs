@@ -1,5 +1,5 @@
-//! Exports assets as DCAT datasets, along with strategies, evaluations and trainings that reference
-//! a file.
+//! Exports assets as DCAT datasets. Strategies, evaluations and trainings are exported too if they
+//! reference a file.
 
 use std::collections::BTreeSet;
 
@@ -374,8 +374,8 @@ fn distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     found
 }
 
-/// Returns all distributions, reachable or not: an asset's files and repository, or the asset files
-/// that another kind of entry references.
+/// Returns all distributions, including unreachable ones. For an asset, these are its files and its
+/// repository. For any other kind of entry, they are the asset files that the entry references.
 fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution> {
     let entry = item.entry;
     let iri = names::entry_in(catalog, entry.slug().as_str());

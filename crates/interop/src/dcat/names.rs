@@ -5,7 +5,8 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::Catalog;
 
-/// Bytes to encode in a path: all but `/` and the unreserved characters of RFC 3986, section 2.3.
+/// The bytes that must be percent-encoded in a path. Only `/` and the unreserved characters of RFC
+/// 3986, section 2.3, are left unencoded.
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')

@@ -12,8 +12,8 @@ pub const PAGE_ENTRIES: usize = 100;
 
 /// One page of a catalog, with links to the other pages.
 ///
-/// Pages use the preceding slug as a cursor. With page numbers, withdrawing an entry during a
-/// harvest would make the portal skip another entry and treat it as deleted.
+/// Pages use the preceding slug as a cursor. Page numbers would shift if an entry were withdrawn
+/// during a harvest. The portal would then skip another entry and treat that entry as deleted.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
@@ -135,7 +135,8 @@ fn add_view(graph: &mut Graph, document: &str, links: &PageLinks) {
     }
     if let Some(next) = &links.next {
         graph.link(&view, hydra::NEXT, &page_url(next));
-        // Draft Hydra terms, which ckanext-dcat used for pagination until September 2024.
+        // Terms from a draft version of Hydra. ckanext-dcat used them for pagination until
+        // September 2024.
         graph.add_type(&view, hydra::PAGED_COLLECTION);
         graph.link(&view, hydra::NEXT_PAGE, &page_url(next));
     }

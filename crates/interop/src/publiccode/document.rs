@@ -14,7 +14,7 @@ use super::error::{BYTES_MAX, DEPTH_MAX, Mark, ParseError, ParseErrorKind};
 #[derive(Clone, Debug)]
 pub struct Node {
     pub(crate) at: Mark,
-    /// Byte range in the source, including quotes but excluding a block scalar's header.
+    /// Byte range in the source. Includes quotes, but not the header of a block scalar.
     pub(crate) bytes: Range<usize>,
     pub(crate) value: Value,
 }
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_limit_spans_flow_and_block() {
+    fn depth_limit_counts_both_flow_and_block_nesting() {
         let nested = |flow: usize| {
             format!(
                 "a:\n  b:\n    c: {}1{}\n",

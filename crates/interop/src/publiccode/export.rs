@@ -48,7 +48,7 @@ pub enum ExportError {
     /// The entry has no repository, which the standard requires.
     #[error("entry has no repository")]
     NoRepository,
-    /// Contract maintenance lacks the contractor or the end date.
+    /// The maintenance type is `contract`, but the contractor or the end date is missing.
     #[error("maintenance contract lacks a contractor or an end date")]
     NoContractor,
     /// No contact is available.

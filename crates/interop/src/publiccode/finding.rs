@@ -67,7 +67,8 @@ slugs! {
     KEY_NOT_TEXT = "key_not_text",
     /// Warning: a standard or extension key has no asset field and remains only in the file.
     KEY_KEPT = "key_kept",
-    /// Warning: an unknown key remains only in the file. Args: `nearest` (a similar key, or empty).
+    /// Warning: an unknown key was not imported and remains only in the file. Args: `nearest` (a
+    /// similar key, or empty).
     KEY_UNKNOWN = "key_unknown",
     /// Warning: `publiccodeYmlVersion` is missing.
     VERSION_MISSING = "version_missing",
@@ -126,7 +127,8 @@ slugs! {
     CONTACTS_DROPPED = "contacts_dropped",
     /// Warning: dropped an owner that may be an individual.
     OWNER_UNCLEAR = "owner_unclear",
-    /// Warning: the contractor may be an individual and was dropped or reduced to the organisation.
+    /// Warning: the contractor may be an individual. The value was dropped, or only the
+    /// organisation's name was kept.
     CONTRACTOR_UNCLEAR = "contractor_unclear",
     /// Warning: a contract without contractors.
     CONTRACTORS_MISSING = "contractors_missing",
@@ -193,7 +195,7 @@ slugs! {
     URL_NOT_ABSOLUTE = "url_not_absolute",
     /// Error: invalid URI. Args: `value`.
     IDENTIFIER_INVALID = "identifier_invalid",
-    /// Error: a file reference is neither a relative path nor an HTTP(S) URL. Args: `value`.
+    /// Error: a file reference must be a relative path or an HTTP(S) URL. Args: `value`.
     FILE_NOT_RELATIVE = "file_not_relative",
     /// Error: unsupported file format. Args: `value`, `allowed`.
     FILE_FORMAT = "file_format",
@@ -275,8 +277,8 @@ impl Findings {
     }
 }
 
-/// Removes control and invisible characters. Other text keeps its whitespace, which may be the
-/// subject of the finding.
+/// Removes control and invisible characters. Whitespace is preserved, because the finding may be
+/// about it.
 fn sanitize(text: &str) -> String {
     let cleaned = clean_line(text);
     if cleaned.removed > 0 || text.contains(char::is_control) {

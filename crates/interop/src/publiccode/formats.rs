@@ -52,8 +52,8 @@ pub(super) fn is_absolute_url(text: &str) -> bool {
     (is_dotted_name || host.starts_with('[')) && !rest.contains(char::is_whitespace)
 }
 
-/// Whether `text` is a URI (RFC 3986). HTTP(S) URIs must have a host, and URNs a namespace and a
-/// name (RFC 8141).
+/// Whether `text` is a URI (RFC 3986). An HTTP(S) URI must have a host. A URN must have a namespace
+/// and a name (RFC 8141).
 pub(super) fn is_uri(text: &str) -> bool {
     let specific = match scheme(text).map(str::to_ascii_lowercase).as_deref() {
         Some("http" | "https") => is_http_url(text),

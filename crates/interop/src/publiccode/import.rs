@@ -32,7 +32,8 @@ pub struct Imported {
     pub verbatim: Vec<u8>,
     /// Number of `usedBy` items. These are the provider's claim and do not count as adoptions.
     pub used_by_count: usize,
-    /// The copy to store as `publiccode.yml` in the draft folder for replication.
+    /// The copy of the file that will be replicated. The caller stores it as `publiccode.yml` in
+    /// the draft folder.
     pub replica: Replica,
     /// Referenced files to copy into the draft folder, keeping their relative paths.
     pub local_files: Vec<LocalFile>,
@@ -112,7 +113,7 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     })
 }
 
-/// Removes guessed values that would need manual confirmation.
+/// Removes guessed values, which would need manual confirmation.
 fn drop_guesses(draft: &mut Draft, findings: &[Finding]) {
     for finding in findings {
         match finding.slug {

@@ -14,7 +14,8 @@ pub(super) struct Key {
     pub(super) shape: Shape,
     /// Version that introduced the key.
     pub(super) since: u32,
-    /// Last version that requires the key if its parent is present.
+    /// The last version in which the key is required. A nested key is required only if its parent
+    /// is present.
     required_until: Option<u32>,
     /// Version that deprecated the key.
     deprecated_since: Option<u32>,

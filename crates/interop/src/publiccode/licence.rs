@@ -7,8 +7,8 @@ use kreisnetz_entries::schema::licence;
 pub(crate) enum Licence {
     /// An expression in canonical case.
     Spdx(String),
-    /// An expression with a deprecated identifier such as `AGPL-3.0`, which is ambiguous about
-    /// later versions.
+    /// An expression with a deprecated identifier such as `AGPL-3.0`. Such an identifier does not
+    /// specify whether later licence versions are allowed.
     Deprecated(String),
     /// An unambiguous alternative name.
     Alias(String),

@@ -12,7 +12,8 @@ const INLINE: [&str; 18] = [
     "a", "abbr", "b", "big", "cite", "code", "em", "font", "i", "kbd", "mark", "small", "span",
     "strong", "sub", "tt", "u", "var",
 ];
-/// Elements that separate words. Any other name in angle brackets is text, such as `<Name>`.
+/// Elements that separate words. An unknown name in angle brackets, such as `<Name>`, is treated as
+/// text.
 const SEPARATING: [&str; 28] = [
     "blockquote",
     "br",
@@ -134,7 +135,8 @@ fn lookahead(text: &str) -> &str {
     &text[..text.floor_char_boundary(SPAN_MAX)]
 }
 
-/// Returns the length of the HTML tag or comment at the start of the text, and its replacement.
+/// If the text starts with an HTML tag or comment, returns the length of that markup and the string
+/// that replaces it.
 fn tag(text: &str) -> Option<(usize, &'static str)> {
     let text = lookahead(text);
     if text.starts_with("<!--") {

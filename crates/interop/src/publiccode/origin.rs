@@ -54,7 +54,8 @@ impl Origin {
         }
     }
 
-    /// Sets the Git remote the file came from, used to distinguish originals, forks and variants.
+    /// Sets the Git remote that the file came from. The remote is used to distinguish originals,
+    /// forks and variants.
     ///
     /// Credentials are stripped. Remotes without a public host name are ignored.
     #[must_use]
@@ -81,7 +82,7 @@ impl Origin {
         self
     }
 
-    /// Marks the import as a mirror of third-party software, which nobody will edit by hand.
+    /// Marks the import as a mirror of third-party software. Nobody will edit such a draft by hand.
     ///
     /// The draft then contains no guessed values and no files, and may use any European language.
     #[must_use]

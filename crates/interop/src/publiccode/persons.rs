@@ -125,8 +125,8 @@ impl PersonalData {
         }
     }
 
-    /// Inspects one contact or contractor. If its name or email address is personal, all fields
-    /// except those describing the organisation are redacted.
+    /// Inspects one contact or contractor. If its name or email address is personal, its fields are
+    /// redacted. Only the fields that describe the organisation are kept.
     fn collect_contact(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
         let text = |name: &str| {
             node.child(name)
@@ -392,7 +392,7 @@ mod tests {
     }
 
     #[test]
-    fn contractor_keeps_only_organisation() {
+    fn only_organisation_of_contractor_is_kept() {
         assert_eq!(
             strip_persons("Max Muster - Beispiel GmbH").as_deref(),
             Some("Beispiel GmbH")
@@ -407,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn single_word_name_depends_on_key() {
+    fn key_decides_whether_single_word_is_personal_name() {
         assert!(
             personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)

@@ -1,6 +1,6 @@
-//! Creates a publishable copy of the file in which role mailboxes replace personal contacts.
+//! Creates a publishable copy of the file. In the copy, role mailboxes replace personal contacts.
 //!
-//! Only values containing personal data are rewritten. Comments are redacted too. The result is
+//! Only values that contain personal data are rewritten. Comments are redacted too. The result is
 //! parsed and checked again before use.
 
 use super::document::{Node, Style, Value};
@@ -39,8 +39,8 @@ fn rewrite(root: &Node, source: &str, personal_data: &PersonalData) -> String {
             }
         };
         match replacement {
-            // Block scalars and multi-line plain scalars include their trailing newline, which the
-            // next key needs.
+            // Block scalars and multi-line plain scalars include their trailing newline. Keep it,
+            // so that the next key starts on a new line.
             Some(replacement) => {
                 copy.push_str(&replacement);
                 copy.push_str(&old[old.trim_end().len()..]);
@@ -182,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn contractor_keeps_organisation() {
+    fn organisation_of_contractor_is_kept() {
         assert!(
             redacted("contractors:\n  - name: 'Max Muster - Beispiel GmbH'\n")
                 .contains("name: \"Beispiel GmbH\"")

@@ -1,7 +1,7 @@
 //! Renders a draft as TOML, in schema order.
 //!
-//! Missing fields are written as comments listing the allowed values. This lets `lint` report them,
-//! and avoids publishing made-up defaults.
+//! Each missing field is written as a comment that lists the allowed values. This lets `lint`
+//! report the field, and avoids publishing made-up defaults.
 
 use kreisnetz_entries::text;
 use toml_edit::{Array, Formatted, InlineTable, Value};

@@ -166,8 +166,8 @@ impl Linter {
         }
     }
 
-    /// Reports an unknown key. Extensions (`x-`) and top-level country sections (all lowercase or
-    /// all uppercase) only cause a warning.
+    /// Reports an unknown key. Extensions (`x-`) only cause a warning. So do top-level country
+    /// sections, if their name is all lowercase or all uppercase.
     fn unknown(&mut self, key: &Node, path: &str, name: &str, keys: &[Key]) {
         let upper = name.to_ascii_uppercase();
         let is_country =

@@ -134,7 +134,7 @@ fn reports_organisation_without_uri() {
 }
 
 #[test]
-fn keeps_too_short_description() {
+fn keeps_description_that_is_too_short() {
     let file = "name: Räume\ndescription: {de: {longDescription: Viel zu kurz.}}\n";
     let imported = read(file);
     assert_eq!(
@@ -242,7 +242,7 @@ fn localised_name_overrides_name() {
 }
 
 #[test]
-fn regional_german_is_fallback() {
+fn regional_german_is_used_as_fallback() {
     let regional = "description: {de-CH: {shortDescription: Räume im Kanton finden und buchen.}}";
     assert_eq!(
         text(regional, "summary").as_deref(),
@@ -510,7 +510,7 @@ fn maps_maintenance_types() {
 }
 
 #[test]
-fn redacts_draft_and_copy() {
+fn redacts_both_the_draft_and_the_copy() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
     let mailbox = Some(Mailbox::new(
         "Stabsstelle Digitalisierung",
@@ -636,7 +636,7 @@ fn imports_standards_and_leika_keys() {
 }
 
 #[test]
-fn pairs_equal_length_feature_lists() {
+fn pairs_feature_lists_of_equal_length() {
     let equal = field(
         "description: {en: {features: [Map, Booking]}, de: {features: [Karte, Buchung]}}",
         "features",
@@ -716,7 +716,7 @@ fn sanitizes_texts_and_strips_markup() {
 }
 
 #[test]
-fn slug_fallback_order() {
+fn slug_fallbacks_are_tried_in_order() {
     let slug = |file: &str, slug: Option<&str>| {
         let context = Context {
             slug: slug.map(str::to_owned),
@@ -736,7 +736,7 @@ fn slug_fallback_order() {
 }
 
 #[test]
-fn reports_missing_fields_without_defaults() {
+fn missing_fields_are_reported_and_get_no_defaults() {
     let imported = read("{}");
     let keys: Vec<_> = imported.missing.iter().map(|missing| missing.key).collect();
     assert_eq!(

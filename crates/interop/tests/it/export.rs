@@ -142,7 +142,7 @@ fn read(text: &str) -> toml::Table {
 }
 
 #[test]
-fn export_lints_clean_and_round_trips() {
+fn exported_file_passes_lint_and_survives_round_trip() {
     let users = vec!["Landkreis Lüchow-Dannenberg".to_owned(), "no".to_owned()];
     let text = export_and_lint(&kuubu(""), &export_context(&users));
     assert!(

@@ -42,7 +42,8 @@ dependsOn: {open: [{name: PostgreSQL, versionMin: 14}]}
 de: {leika: ["99001001001000"]}
 "#;
 
-/// Fragments that, alone or combined, violate the rules for texts, paths, personal data or dates.
+/// Fragments that violate the rules for texts, paths, personal data or dates. Some do so only in
+/// combination.
 const PIECES: &[&str] = &[
     "Räume",
     " ",

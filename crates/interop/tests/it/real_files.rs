@@ -158,7 +158,7 @@ fn preserves_original_bytes() {
 
 #[test]
 #[ignore = "needs test data"]
-fn redacts_drafts_and_copies() {
+fn personal_data_is_redacted_in_drafts_and_copies() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         let copy = String::from_utf8(imported.replicated().unwrap().to_vec()).unwrap();

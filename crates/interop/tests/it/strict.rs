@@ -65,7 +65,7 @@ fn declared_version_must_be_known() {
 }
 
 #[test]
-fn lengths_count_grapheme_clusters() {
+fn lengths_are_counted_in_grapheme_clusters() {
     let family = "👨‍👩‍👧";
     for (length, ok) in [(150, true), (151, false)] {
         let found = findings(&valid_file().replace("Wissen teilen", &family.repeat(length)));
@@ -198,7 +198,7 @@ fn applies_rules_of_declared_version() {
 }
 
 #[test]
-fn feature_length_limited_only_in_0_2() {
+fn feature_length_is_limited_only_in_version_0_2() {
     for minor in 2..=7 {
         let found = error_keys(
             &file_for_version(minor).replace("[Karte]", &format!("[{}]", "ä".repeat(101))),

@@ -39,7 +39,8 @@ struct Held {
 }
 
 impl Held {
-    /// Returns whether this connection must be dead, given that the peer opened a new one at `now`.
+    /// Returns whether this connection must be dead, given that the peer opened a new connection at
+    /// `now`.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN
@@ -176,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn dual_transport_dial_keeps_survivor() {
+    fn dial_over_two_transports_keeps_the_surviving_connection() {
         for (dropped, kept) in [(1, 2), (2, 1)] {
             let mut connections = Connections::default();
             assert!(

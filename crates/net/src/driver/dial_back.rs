@@ -26,9 +26,9 @@ use crate::probe::Probe;
 const VALID: Duration = Duration::from_secs(60);
 /// Maximum number of cached or pending results.
 const PEERS_MAX: usize = 16;
-/// Retry delay sent while the result is pending.
+/// The retry delay that we send while the result is pending.
 const SOON_MS: u64 = 2_000;
-/// Retry delay sent while the cache is full.
+/// The retry delay that we send while the cache is full.
 const LATER_MS: u64 = 30_000;
 
 /// Members that were dialled back in the last minute.
@@ -111,7 +111,8 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
                 None => Some(DialFailure::NotAllowed),
                 Some(Ok(other)) if other == peer => None,
                 Some(Ok(_)) => Some(DialFailure::OtherPeer),
-                // A name that resolves to a private address must look like one that does not exist.
+                // If a name resolves to a private address, report the same result as for a name
+                // that does not exist.
                 Some(Err(DialFailure::Unreachable)) if ip_of(address).is_none() => {
                     Some(DialFailure::UnknownName)
                 }

@@ -32,8 +32,8 @@ impl Driver {
                 if num_established.get() == 1 {
                     self.connected(peer_id, &endpoint);
                 } else if endpoint.is_dialer() {
-                    // After a simultaneous dial, both sides may have seen the inbound connection
-                    // first and be waiting for a greeting.
+                    // After a simultaneous dial, each side may have seen its inbound connection
+                    // first. Both would then wait for a greeting.
                     self.feed(Input::Connected {
                         peer: peer_id,
                         outbound: true,
@@ -141,8 +141,8 @@ impl Driver {
         }
     }
 
-    /// Looks the peer up by connection, because the event names the peer that responded, which may
-    /// not be the one dialled.
+    /// Looks up the dialled peer by connection. The event names the peer that responded, and that
+    /// may be a different peer.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;

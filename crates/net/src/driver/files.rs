@@ -12,7 +12,7 @@ use crate::ip_block::{IpBlock, ip_of};
 use crate::limits::NEGOTIATION_MAX;
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
 
-/// Retry delay sent to a peer with too many file streams.
+/// The retry delay that we send to a peer that has too many file streams.
 const BUSY_MS: u64 = 2_000;
 
 /// Reply channel for a request to open a stream.

@@ -1,9 +1,9 @@
 //! Schedules greetings. No I/O.
 //!
-//! A greeting compares frontiers; later heads arrive by gossip. A head published after the
-//! comparison but before the peer's subscription is known would be missed, so we greet a dialled
-//! peer only once it has subscribed. We also greet all peers when an announcement could not be
-//! gossiped.
+//! A greeting compares frontiers, and later heads arrive by gossip. Gossip reaches a peer only once
+//! its subscription is known. A head could be missed if it were published between the comparison
+//! and the subscription. We therefore greet a dialled peer only after it has subscribed. We also
+//! greet all peers when an announcement could not be gossiped.
 
 use std::time::Duration;
 

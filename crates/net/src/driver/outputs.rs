@@ -164,9 +164,10 @@ impl Driver {
         let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
             tracing::debug!(?announced, "gossip failed; falling back to reconciliation");
-            // If gossipsub already knows the message, it has forwarded it, unless our verdict came
-            // too late. Ignore late verdicts during catch-up, when greeting all peers would cost
-            // more than transferring the catalogs.
+            // If gossipsub already knows the message, then gossipsub has forwarded it. The
+            // exception is a message whose verdict came too late. Ignore this exception during
+            // catch-up, because greeting all peers would then cost more than transferring the
+            // catalogs.
             let is_lapsed = self.verdicts.is_lapsed(&message) && !self.engine.is_catching_up();
             if announced != Announced::Known || is_lapsed {
                 self.greetings.unannounced();
@@ -266,7 +267,8 @@ impl Driver {
         self.emit(event);
     }
 
-    /// The response to a stream over the limit. Such streams never reach the engine.
+    /// The response that is sent on a stream that exceeds the stream limit. Such streams never
+    /// reach the engine.
     pub(super) fn busy() -> Vec<u8> {
         ResponseFrames::busy(BUSY_MS).concat()
     }
@@ -277,8 +279,8 @@ impl Driver {
     }
 }
 
-/// Retry delay sent to a peer with too many streams.
+/// The retry delay that we send to a peer that has too many streams.
 const BUSY_MS: u64 = 5_000;
 
-/// Retry delay sent to a guest if no slot is free for a large response.
+/// The retry delay that we send to a guest if no slot is free for a large response.
 const SLOT_BUSY_MS: u64 = 500;

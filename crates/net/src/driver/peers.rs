@@ -36,8 +36,8 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// Time of the last reconciliation with one of `members`.
     reconciled_at: Option<Timestamp>,
-    /// Maps each count to the last time that the number of connected `members` dropped to that
-    /// count.
+    /// For each number `n`, the last time at which the number of connected `members` dropped to
+    /// `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 

@@ -14,8 +14,8 @@ use libp2p::PeerId;
 
 use super::deadlines::Deadlines;
 
-/// Subscription timeout. Many times longer than a node needs even when starting alongside hundreds
-/// of others.
+/// Subscription timeout. It is many times longer than a node needs to subscribe, even if hundreds
+/// of nodes start at once.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
 /// Dialled peers that have not subscribed yet. Bounded by the connection limits.
@@ -47,7 +47,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn times_out_only_unsubscribed_peers() {
+    fn only_unsubscribed_peers_time_out() {
         let at = Duration::from_secs;
         let mut subscriptions = SubscriptionTimeouts::default();
         subscriptions.dialled(at(0), peer(UELZEN));

@@ -1,8 +1,8 @@
-//! Visits are temporary connections in addition to those that the dialler maintains. We visit
-//! publishers whose work is used locally, and nodes that we want to exchange files with.
+//! Visits: temporary connections, in addition to the connections that the dialler maintains. We
+//! visit a publisher if its work is used locally. We also visit a node to exchange files with it.
 //!
-//! A visit is closed after a while if the node has enough other connections, so that a publisher
-//! with hundreds of adopters need not keep a connection to each.
+//! A visit is closed after a while if this node has enough other connections. A publisher with
+//! hundreds of adopters thus need not keep a connection to each adopter.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

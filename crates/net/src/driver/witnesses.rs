@@ -1,4 +1,5 @@
-//! Collects witnesses from peers for waiting callers, without verifying them. No I/O.
+//! Collects witnesses from peers on behalf of waiting callers. The witnesses are not verified. No
+//! I/O.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -120,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_result_over_limit() {
+    fn result_is_empty_when_limit_is_exceeded() {
         let mut witnesses = Witnesses::default();
         for number in 0..=u8::try_from(PUBLISHERS_MAX).unwrap() {
             let (reply, mut result) = oneshot::channel();

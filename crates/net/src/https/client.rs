@@ -28,7 +28,7 @@ use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
-/// Maximum size of a response body that is buffered: a greeting or an acknowledgement.
+/// Maximum size of a buffered response body. Only greetings and acknowledgements are buffered.
 const SMALL_BODY_MAX: usize = 1024;
 
 /// Minimum interval between empty polls. A well-behaved server holds them for [`HELD`].
@@ -137,9 +137,9 @@ impl Web {
         Ok(stream)
     }
 
-    /// Keeps the proxy from connecting to a name that resolves locally to a forbidden address.
-    /// Names that do not resolve are allowed, since many networks resolve public names only at the
-    /// proxy.
+    /// Refuses a name that resolves locally to a forbidden address, so that the proxy does not
+    /// connect to it. Names that do not resolve are allowed, since many networks resolve public
+    /// names only at the proxy.
     async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
         let WebAddress { name, port } = address;
         if !self.rules.proxy().is_for(name, *port) {
@@ -189,7 +189,7 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
-    /// Resolves the name only once, so that the address checked is the address dialled.
+    /// Resolves the name only once, so that we dial the same address that we checked.
     async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
@@ -311,8 +311,8 @@ fn masks() -> impl Iterator<Item = u8> {
     (0..=u8::MAX).map(move |step| first.wrapping_add(step))
 }
 
-/// Returns whether the masked bytes contain a line starting with `--`, which ModSecurity rejects as
-/// a stray boundary. At 256 KiB, this affects one mask in 64.
+/// Returns whether the masked bytes contain a line that starts with `--`. ModSecurity rejects such
+/// a line as a stray boundary. For a body of 256 KiB, one mask in 64 produces such a line.
 fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
     let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
     memchr::memmem::find(bytes, &line).is_some()
@@ -375,7 +375,8 @@ impl Link {
         }
     }
 
-    /// Sends a request, retrying until it succeeds or the node would have expired the session.
+    /// Sends a request. Retries until the request succeeds, or until the session must have expired
+    /// on the remote node.
     async fn send(
         &mut self,
         direction: &str,

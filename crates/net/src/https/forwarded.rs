@@ -1,4 +1,4 @@
-//! Determines the client address of a request forwarded by a web server.
+//! Determines the client's address when a web server has forwarded the request.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn garbage_header_never_returns_server_address() {
+    fn garbage_in_header_never_yields_server_address() {
         assert_eq!(sender("127.0.0.1", &["ä, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1:50123"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1, unknown"]), "0.0.0.0");

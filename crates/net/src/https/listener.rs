@@ -27,7 +27,7 @@ use crate::ip_block::IpBlock;
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_PER_BLOCK_MAX};
 use crate::slots::{Slot, Slots};
 
-/// Maximum number of concurrent requests outside of established connections.
+/// Maximum number of concurrent requests that do not belong to an established connection.
 const ANONYMOUS_MAX: usize = 64;
 
 /// Like `ANONYMOUS_MAX`, but per address block. Allows two requests for each concurrent handshake.
@@ -248,7 +248,8 @@ async fn handle(
     }
 }
 
-/// Holds a slot until the connection is established. Completes only if the slot is evicted first.
+/// Occupies a slot until the connection is established. The future completes only if the slot is
+/// evicted before then.
 async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
     if let Some(slot) = slot {
         tokio::select! {
@@ -309,8 +310,8 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
     // The parser buffers everything until it finds a boundary.
     let body = Limited::new(request.into_body(), FORM_MAX).into_data_stream();
     let mut form = multer::Multipart::new(body, boundary);
-    // Parse the form lazily, so that the session's limit of one upload at a time also applies while
-    // the start of the form is being read.
+    // Parse the form lazily. The session allows one upload at a time, and this limit must also
+    // apply while the start of the form is being read.
     let file = async {
         form.next_field()
             .await?

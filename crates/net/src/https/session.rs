@@ -19,8 +19,8 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 use super::{HELD, PIPE_BYTES, gather};
 use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
-/// Maximum number of sessions: one per connection or handshake, doubled to allow for those that are
-/// closing.
+/// Maximum number of sessions. Each connection or handshake needs one session, and that number is
+/// doubled to allow for sessions that are closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
 /// How long the remaining data of a closed connection can still be fetched.
@@ -47,7 +47,7 @@ pub(super) enum Refused {
     /// There are too many sessions.
     #[error("too many sessions")]
     Full,
-    /// The sender has too many requests outside of established connections.
+    /// The sender has too many requests that do not belong to an established connection.
     #[error("too many requests")]
     Throttled,
 }
@@ -103,8 +103,8 @@ pub(super) struct Session {
     closed: CancellationToken,
 }
 
-/// State of one direction, used by one request at a time. A new request cancels the previous one,
-/// which the client has abandoned.
+/// State of one direction. Only one request uses it at a time. A new request cancels the previous
+/// request, because the client has abandoned that one.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -275,8 +275,8 @@ impl Session {
 }
 
 impl Sessions {
-    /// Returns the session with this ID. If there is none and `at` is 0, creates it and also
-    /// returns the stream for libp2p.
+    /// Returns the session with this ID. If there is none and `at` is 0, creates the session and
+    /// also returns the stream for libp2p.
     pub(super) fn get(
         &self,
         number: u128,
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn close_ends_stalled_upload() {
+    async fn closing_ends_a_stalled_upload() {
         let (session, connection) = Session::begin();
         let (received, ()) = tokio::join!(session.receive(0, stream::pending()), async {
             drop(connection)

@@ -1,4 +1,5 @@
-//! The stream behaviour. Picks the connection for outbound streams and tracks pending opens.
+//! The stream behaviour. It picks the connection for each outbound stream, and tracks the streams
+//! that are still opening.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

@@ -100,8 +100,8 @@ impl Handler {
         }
     }
 
-    /// Drops, and thereby resets, a stream that exceeds the limits for both served and refused
-    /// streams.
+    /// Handles an inbound stream. If the limits for served and for refused streams are both
+    /// reached, the stream is dropped, which resets it.
     fn arrived(&mut self, stream: libp2p::Stream) {
         if let Ok(counted) = Arc::clone(&self.served).try_acquire_owned() {
             let stream = SyncStream::new(stream, self.traffic.clone(), counted);

@@ -52,7 +52,7 @@ fn jitter_stays_within_bounds() {
 }
 
 #[test]
-fn only_long_connection_resets_backoff() {
+fn only_a_long_lived_connection_resets_backoff() {
     let mut dialler = dialler(20);
     let address = "/ip4/80.10.0.1/tcp/4480".parse().unwrap();
     let mut hold = |seconds| {

@@ -251,7 +251,7 @@ async fn ban_survives_restart() {
 }
 
 #[tokio::test]
-async fn busy_port_fails_before_listening() {
+async fn busy_port_is_reported_before_listening_starts() {
     let mut uelzen = Node::tcp("Uelzen");
     let busy = uelzen.address().await.to_string();
     let free = UdpSocket::bind("127.0.0.1:0").unwrap();

@@ -48,7 +48,7 @@ async fn replicates_multi_frame_catalog() {
 }
 
 #[tokio::test]
-async fn catalog_outlives_publisher_node() {
+async fn catalog_stays_available_after_publisher_stops() {
     let uelzen = County::start("Uelzen", Vec::new());
     let publisher = uelzen.publisher();
     uelzen.publish(&["kuubu"], 300).await;
@@ -340,7 +340,7 @@ async fn rejects_forged_heads() {
 }
 
 #[tokio::test]
-async fn catching_up_needs_peer() {
+async fn node_cannot_catch_up_without_a_peer() {
     let uelzen = County::start("Uelzen", Vec::new());
     uelzen.publish(&["kuubu"], 300).await;
     let contact = uelzen.contact().await;

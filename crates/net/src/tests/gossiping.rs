@@ -27,7 +27,7 @@ async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash
 }
 
 #[tokio::test]
-async fn filters_foreign_topic() {
+async fn filters_out_foreign_topic() {
     let mut foreign = settings("Hostile", &["/ip4/127.0.0.1/tcp/0"]);
     foreign.topic = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
     let mut hostile = Node::new(foreign);
@@ -114,7 +114,7 @@ async fn relays_only_after_verdict() {
 }
 
 #[tokio::test]
-async fn two_forgeries_graylist_sender() {
+async fn sender_is_graylisted_after_two_forgeries() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     connect(&mut uelzen, &mut hostile).await;
     subscribed(&mut hostile, &mut uelzen).await;

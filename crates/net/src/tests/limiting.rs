@@ -185,7 +185,7 @@ fn many_addresses_cannot_lock_out_guest() {
 }
 
 #[test]
-fn handshake_flood_spares_members_and_other_carriers() {
+fn handshake_flood_does_not_affect_members_or_other_carriers() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
@@ -204,7 +204,7 @@ fn handshake_flood_spares_members_and_other_carriers() {
 }
 
 #[test]
-fn member_evicts_guest_when_full() {
+fn member_evicts_guest_when_node_is_full() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new((6..=45).map(numbered).collect()));
     for number in 0..=45 {
@@ -227,7 +227,7 @@ fn members_do_not_count_as_guests() {
 }
 
 #[test]
-fn anchor_bypasses_total_but_not_peer_limit() {
+fn anchor_is_exempt_from_total_limit_but_not_from_peer_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
     limits.set_members(Arc::new(members));
@@ -247,7 +247,7 @@ fn anchor_bypasses_total_but_not_peer_limit() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// Returns a `ConnectionLimits` and its clock. All 40 member slots are filled, by connections
+/// Returns a `ConnectionLimits` and its clock. All 40 member slots are filled. The connections were
 /// established one second apart.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
@@ -269,7 +269,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
 }
 
 #[test]
-fn retrying_member_evicts_oldest() {
+fn member_that_retries_evicts_oldest_member() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);

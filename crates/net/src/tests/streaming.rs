@@ -52,7 +52,7 @@ async fn opened(events: &mut tokio::sync::mpsc::Receiver<StreamEvent>) -> SyncSt
 }
 
 #[tokio::test]
-async fn request_response_round_trip() {
+async fn request_receives_its_response() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     coesfeld
@@ -88,7 +88,7 @@ async fn request_response_round_trip() {
 }
 
 #[tokio::test]
-async fn open_does_not_dial() {
+async fn opening_a_stream_does_not_dial() {
     let uelzen = Node::tcp("Uelzen").id();
     let mut coesfeld = Node::tcp("Coesfeld");
     let refused = coesfeld.swarm.behaviour_mut().streams.open(uelzen);
@@ -104,7 +104,7 @@ async fn open_does_not_dial() {
 }
 
 #[tokio::test]
-async fn stream_flood_gets_busy_then_reset() {
+async fn excess_streams_get_busy_response_and_are_then_reset() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     hostile.swarm.behaviour_mut().streams.lift_opening_bound();
     connect(&mut uelzen, &mut hostile).await;
@@ -170,7 +170,7 @@ async fn stream_flood_gets_busy_then_reset() {
 }
 
 #[tokio::test]
-async fn outbound_streams_wait_at_limit() {
+async fn outbound_streams_wait_when_limit_is_reached() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();
@@ -215,7 +215,7 @@ async fn outbound_streams_wait_at_limit() {
 }
 
 #[tokio::test]
-async fn close_fails_pending_opens() {
+async fn pending_streams_fail_when_connection_closes() {
     let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();

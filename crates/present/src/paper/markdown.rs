@@ -48,8 +48,8 @@ fn cell(TableCell { text, note }: &TableCell) -> String {
     })
 }
 
-/// Escapes Markdown syntax. Square brackets are left readable; the `(` or `:` that would turn them
-/// into a link is escaped instead.
+/// Escapes Markdown syntax. Square brackets are not escaped, so that they stay readable. To prevent
+/// links, the `(` or `:` after a bracket is escaped instead.
 fn escape(text: &str) -> String {
     // Indented text would be a code block.
     let text = text.trim_start();

@@ -51,7 +51,7 @@ pub struct TableCell {
 }
 
 impl Paper {
-    /// Builds the paper. With more solutions, each gets fewer quotations.
+    /// Builds the paper. The more solutions it covers, the fewer quotations each solution gets.
     #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
         let names = short_names(data);

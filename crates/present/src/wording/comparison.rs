@@ -28,7 +28,8 @@ pub struct Row<'a> {
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
-    /// The value, if all solutions share it and it can be understood without the label.
+    /// The value that all solutions share, if any. Only set if the value can be understood without
+    /// the label.
     pub common: Option<String>,
 }
 
@@ -86,8 +87,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the column with the most adopters or the lowest five-year cost, and the message key
-    /// of its badge.
+    /// Returns the best column in this row, and the message key of its badge. The best column has
+    /// the most adopters or the lowest five-year cost.
     ///
     /// Returns `None` if a figure is missing or estimated, or if there is no clear winner. The gap
     /// to the runner-up must exceed 10% of the highest value.
@@ -126,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn best_needs_clear_lead_and_firm_costs() {
+    fn best_column_requires_a_clear_lead_and_reliable_costs() {
         let range = |min_cents, max_cents, sureness| {
             Some(FactValue::CostRange(CostRange {
                 min_cents,

@@ -14,7 +14,7 @@ use super::{Fact, adopters, findings, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, decimal_from_str, integer};
 use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 
-/// Fields with this upper bound are years, and are formatted without thousands separators.
+/// A field with this upper bound contains a year, and is formatted without thousands separators.
 const YEAR_MAX: u64 = 2099;
 
 /// Returns the fields present in `body`, in schema order. Long list items become separate facts.
@@ -316,7 +316,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formats_fields_as_phrases() {
+    fn fields_are_formatted_as_phrases() {
         let formatted = |kind, name, raw: Value| {
             let fact = field_fact(Language::German, kind, name, &raw).unwrap();
             format!("{}: {}", fact.name, fact.text).replace('\u{a0}', " ")
@@ -376,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn no_field_renders_raw_values() {
+    fn raw_values_are_never_displayed() {
         for kind in Kind::ALL {
             let body = example(&Shape::Table(schema::of(*kind).body));
             for language in Language::ALL {

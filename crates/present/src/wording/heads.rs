@@ -5,7 +5,7 @@ use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
 
-/// Returns a title for a foreign head and lines describing its changes. `unsaved` is
+/// Describes a foreign head. Returns a title, and lines that list the head's changes. `unsaved` is
 /// [`ForeignHeads::unsaved`].
 #[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
@@ -51,7 +51,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     (language.text("foreign-title", &title), lines)
 }
 
-/// Returns a line that counts the foreign heads beyond the listed ones, if there are any.
+/// Returns a line with the number of foreign heads that are not listed, if there are any.
 #[must_use]
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);

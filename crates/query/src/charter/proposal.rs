@@ -37,12 +37,12 @@ pub(super) fn propose(
         }
         draft.terms.merge(other);
     }
-    // Keep blocking the entries that the rival version blocks. Nodes that accepted that version
-    // have already deleted them.
+    // If the rival version blocks an entry, keep it blocked. Nodes that accepted the rival version
+    // have already deleted the entry.
     let rival = current.rival().into_iter();
     (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
-    // Remove first, so that a county's name resolves to its old identity here and to its new one
-    // below.
+    // Process removals first. A county's name then resolves to its old identity in the removal, and
+    // to its new identity in the additions below.
     draft.remove(request)?;
     draft.add_trustees(request, published_addresses)?;
     draft.set_addresses(&request.address)?;

@@ -152,7 +152,7 @@ impl<'a> NameResolver<'a> {
             let (old, new) = (items(before), items(after));
             let removed = old.difference(&new).map(|item| (removed, item));
             for (kind, (id, value)) in removed.chain(new.difference(&old).map(|it| (added, it))) {
-                // Omit changes implied by adding or removing the trustee.
+                // Omit changes that follow automatically from adding or removing the trustee.
                 let is_implied = match kind {
                     "start_added" => after.trustee(id).is_some(),
                     "address_removed" => after.trustee(id).is_none(),

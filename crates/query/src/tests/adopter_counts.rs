@@ -59,8 +59,8 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     list.counts
 }
 
-/// Coesfeld's node, with Uelzen offering kuubu. A second Uelzen identity and one of Uelzen's
-/// municipalities are also members.
+/// Creates Coesfeld's node in a network where Uelzen offers kuubu. The members also include a
+/// second identity for Uelzen and one of Uelzen's municipalities.
 fn world() -> World {
     let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
@@ -75,7 +75,7 @@ const NO_ADOPTERS: AdoptionCounts = AdoptionCounts {
 };
 
 #[test]
-fn ignores_self_adoption() {
+fn ignores_adoption_by_the_publisher_itself() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -83,7 +83,7 @@ fn ignores_self_adoption() {
 }
 
 #[test]
-fn ignores_second_identity() {
+fn ignores_adoption_by_second_identity_of_the_publisher() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN_RIVAL, vec![adoption("zweite", &about, "operation")]);
@@ -91,7 +91,7 @@ fn ignores_second_identity() {
 }
 
 #[test]
-fn ignores_own_municipality() {
+fn ignores_adoption_by_municipality_of_the_publisher() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(BEVENSEN, vec![adoption("gemeinde", &about, "operation")]);
@@ -99,7 +99,7 @@ fn ignores_own_municipality() {
 }
 
 #[test]
-fn ignores_non_members() {
+fn ignores_adoptions_by_non_members() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("erfunden", &about, "operation")]);
@@ -107,7 +107,7 @@ fn ignores_non_members() {
 }
 
 #[test]
-fn ignores_adoption_in_anothers_name() {
+fn ignores_adoption_made_on_behalf_of_another_county() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -148,7 +148,7 @@ fn duplicate_adoptions_count_once() {
 }
 
 #[test]
-fn ended_or_stale_adoption_lowers_count() {
+fn count_drops_when_adoption_ends_or_goes_stale() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);

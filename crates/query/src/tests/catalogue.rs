@@ -183,7 +183,7 @@ fn services_have_a_status() {
 }
 
 #[test]
-fn training_material_links_to_its_asset() {
+fn training_material_is_linked_to_its_asset() {
     let mut world = world();
     world.publish(UELZEN, vec![dataset("folien")]);
     let (slides, whole) = (
@@ -507,8 +507,9 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
     String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
 }
 
-/// Default number of counties. For the full run: `TEST_COUNTIES=400 cargo test -p kreisnetz-node
-/// --lib whole_country -- --ignored`.
+/// Default number of counties. For the full run:
+///
+/// `TEST_COUNTIES=400 cargo test -p kreisnetz-query --lib whole_country -- --ignored`
 const COUNTIES: usize = 12;
 
 /// A profile, a service and an asset for a county from the official list.

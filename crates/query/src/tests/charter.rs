@@ -3,7 +3,7 @@
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
 
 #[test]
-fn trustee_advice_needs_five_counties_three_laender() {
+fn more_trustees_are_advised_from_five_counties_in_three_laender() {
     let needs_trustees = |others: &[&'static str]| {
         let counties = [&[UELZEN, LUECHOW, COESFELD], others].concat();
         let mut world = World::new(UELZEN, &counties);

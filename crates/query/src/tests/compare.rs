@@ -5,7 +5,8 @@ use kreisnetz_entries::kind::Kind;
 
 use super::demo;
 
-/// Fails if a row has a type that `decode` in the API's `compare` module does not restore.
+/// Fails if the type of any row is lost in JSON. Types are restored by `decode` in the API's
+/// `compare` module.
 #[test]
 fn cell_types_survive_json() {
     let world = demo::world();

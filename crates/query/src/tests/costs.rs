@@ -52,7 +52,7 @@ fn world() -> World {
 }
 
 #[test]
-fn all_views_show_cost_range() {
+fn cost_range_is_shown_in_all_views() {
     let world = world();
     let (catalogs, now) = (world.view(3), at(3));
     let screen = Screen {
@@ -135,7 +135,7 @@ fn all_views_show_cost_range() {
 }
 
 #[test]
-fn costs_count_once_per_county() {
+fn costs_are_counted_once_per_county() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     let expensive = json!([cost("per-year", 9_900_000, "actual")]);

@@ -182,7 +182,7 @@ fn computes_five_year_costs() {
 }
 
 #[test]
-fn municipality_ignores_county_population() {
+fn municipality_does_not_use_its_countys_population() {
     let mut world = World::new(BEVENSEN, &[COESFELD, BEVENSEN]);
     world.publish(
         COESFELD,
@@ -273,7 +273,7 @@ fn asset_shows_findings_about_its_services() {
 }
 
 #[test]
-fn alternative_needs_shared_keyword() {
+fn alternative_must_share_a_keyword() {
     let mut world = world();
     let rooms = asset("hilfe", "Räume in der Nachbarschaft", "2");
     world.publish(UELZEN, vec![with_keywords(rooms, &["Raumbuchung"])]);
@@ -360,7 +360,7 @@ fn describes_relative_county_size() {
 }
 
 #[test]
-fn csv_leads_with_key_columns() {
+fn csv_starts_with_the_most_important_columns() {
     let mut hits = search(&world().view(9), "kuubu").data.items;
     hits.retain(|hit| hit.entry.reference == "uelzen/kuubu");
     hits[0].entry.title = " =1+1".into();
@@ -403,7 +403,7 @@ fn paper_lists_dropouts_open_points_and_sources() {
 }
 
 #[test]
-fn flags_maintenance_ending_within_two_years() {
+fn warns_if_maintenance_ends_within_two_years() {
     let mut world = World::with_kuubu();
     for (until, is_open) in [("2028-11-28", true), ("2028-11-29", false)] {
         world.publish(

@@ -71,7 +71,7 @@ fn hit_duplicates(world: &World, reference: &str) -> Vec<String> {
 }
 
 #[test]
-fn shared_repository_links_both_entries() {
+fn entries_with_the_same_repository_are_linked() {
     let mut world = world();
     let again = with_repository(
         asset("kuubu", "kuubu für Lüchow-Dannenberg", "2"),
@@ -146,7 +146,7 @@ fn shared_repository_links_both_entries() {
 }
 
 #[test]
-fn lists_show_only_mutual_claims() {
+fn only_mutual_claims_appear_in_lists() {
     let mut world = world();
     let kuubu_there = world.entry_ref(UELZEN, "kuubu");
     let hilfe = || {
@@ -223,7 +223,7 @@ fn lists_show_only_mutual_claims() {
 }
 
 #[test]
-fn same_as_url_resolves_to_entry() {
+fn url_in_same_as_is_resolved_to_an_entry() {
     let mut world = world();
     let copy = with_repository(
         asset("kopie", "Eine Kopie von kuubu", "1"),

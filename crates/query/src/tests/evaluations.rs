@@ -84,7 +84,7 @@ fn shows_evaluation_with_publisher_reply() {
 }
 
 #[test]
-fn evidence_needs_independent_final_evaluation() {
+fn only_independent_final_evaluation_counts_as_evidence() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![evaluation("selbst", &[&about], "final")]);
@@ -146,7 +146,7 @@ fn self_commissioned_evaluation_is_not_independent() {
 }
 
 #[test]
-fn own_operation_counts_as_evidence() {
+fn operation_by_the_publisher_counts_as_evidence() {
     let mut world = world();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     let text = |world: &World| {
@@ -202,7 +202,7 @@ fn own_operation_counts_as_evidence() {
 }
 
 #[test]
-fn yearly_cost_uses_latest_actual() {
+fn yearly_cost_comes_from_the_latest_actual_figure() {
     let mut world = world();
     let cost = |eur: u64, year: u64, confidence: &str| json!({ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": eur, "year": year, "confidence": confidence });
     let costs = json!([

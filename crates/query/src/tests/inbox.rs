@@ -61,7 +61,7 @@ fn adopted() -> World {
 }
 
 #[test]
-fn new_version_diffs_against_adopted() {
+fn new_version_is_compared_with_the_adopted_one() {
     let mut world = adopted();
     assert!(inbox(&world, 3).is_empty());
     assert_eq!(diff(&world), Ok(Vec::new()));
@@ -106,7 +106,7 @@ fn diff_requires_adoption() {
 }
 
 #[test]
-fn read_message_hidden_until_next_change() {
+fn message_stays_hidden_after_reading_until_the_next_change() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let catalogs = world.view(3);
@@ -130,7 +130,7 @@ fn read_message_hidden_until_next_change() {
 }
 
 #[test]
-fn recall_stays_until_adoption_ends() {
+fn recall_stays_in_the_inbox_until_the_adoption_ends() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.withdraw(UELZEN, "kuubu", "recall");
@@ -184,7 +184,7 @@ fn recall_stays_until_adoption_ends() {
 }
 
 #[test]
-fn withdrawal_notifies_and_hides_entry() {
+fn withdrawal_sends_a_message_and_hides_the_entry() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
@@ -202,7 +202,7 @@ fn erasure_message_points_to_help() {
 }
 
 #[test]
-fn charter_block_is_not_withdrawal() {
+fn entry_blocked_by_charter_is_not_reported_as_withdrawn() {
     for whole_publisher in [false, true] {
         let mut world = adopted();
         let (uelzen, mut terms) = (world.id(UELZEN), world.charter.terms().clone());
@@ -390,7 +390,7 @@ fn past_events_keep_their_meaning() {
 }
 
 #[test]
-fn lists_mention_a_recall() {
+fn recall_is_mentioned_in_lists() {
     let mut world = adopted();
     world.publish(UELZEN, vec![super::entries::asset("portal", "Portal", "1")]);
     world.withdraw(UELZEN, "kuubu", "recall");

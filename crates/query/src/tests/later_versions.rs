@@ -61,7 +61,7 @@ fn tolerates_unknown_kinds_and_terms() {
 }
 
 #[test]
-fn unreadable_entry_warns_upgrade_needed() {
+fn unreadable_entry_triggers_an_upgrade_warning() {
     let mut world = World::with_kuubu();
     for (key, value) in [("crit", tree(&json!(["later"]))), ("v", Tree::Uint(2))] {
         world.publish(

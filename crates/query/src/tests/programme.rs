@@ -63,7 +63,7 @@ fn programme(title: &str, terms: Value) -> Value {
 }
 
 #[test]
-fn measures_link_to_entries_and_pilots() {
+fn measures_are_linked_to_entries_and_pilots() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let kuubu = world.entry_ref(UELZEN, "kuubu");
@@ -180,7 +180,7 @@ fn matches_offers_and_requests() {
 }
 
 #[test]
-fn inbox_reports_matches_and_accepted_offers() {
+fn inbox_lists_matching_entries_and_accepted_offers() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let messages = |world: &World| -> Vec<(String, String, String)> {
         let items = world
@@ -320,7 +320,7 @@ fn search_hides_and_counts_expired_entries() {
 }
 
 #[test]
-fn facet_counts_match_where_filter() {
+fn facet_counts_agree_with_filtered_results() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let offer = offer("2027-06-30", &["shadowing", "mentoring"]);
     world.publish(
@@ -503,7 +503,7 @@ fn compares_strategies_by_topic() {
 }
 
 #[test]
-fn county_figures_cite_sources() {
+fn county_statistics_are_shown_with_their_sources() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(
         UELZEN,
@@ -638,7 +638,7 @@ fn screen(language: Language) -> Screen {
 }
 
 #[test]
-fn show_is_localised() {
+fn output_of_show_is_localised() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let survey = base(
         "participation",
@@ -697,7 +697,7 @@ fn show_is_localised() {
 }
 
 #[test]
-fn field_comparison_needs_same_kind() {
+fn only_entries_of_one_kind_can_be_compared_by_field() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let entries = vec![
         put("a", &offer("2027-06-30", &["advice"])),

@@ -38,7 +38,7 @@ fn witnesses(world: &World) -> Option<u64> {
 }
 
 #[test]
-fn member_witness_is_counted_and_included() {
+fn witness_statement_by_a_member_is_counted_and_included() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
     let statement = world.witness(LUECHOW, UELZEN, 2);
@@ -85,7 +85,7 @@ fn ignores_irrelevant_witnesses() {
 }
 
 #[test]
-fn rejects_invalid_and_ignores_unknown_witness() {
+fn invalid_witness_is_rejected_and_unknown_witness_is_ignored() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
     let good = elsewhere.witness(LUECHOW, UELZEN, 2).encode();
@@ -175,7 +175,7 @@ fn wrong_check_digits_invalidate_proof() {
 }
 
 #[tokio::test]
-async fn replaced_keys_are_marked_and_uncounted() {
+async fn signatures_by_replaced_keys_are_marked_and_not_counted() {
     let mut world = world();
     let statement = world.witness(LUECHOW, UELZEN, 2);
     receive_witness(&mut world, &statement.encode());

@@ -7,7 +7,7 @@ use super::entries::{kuubu_maintained_by, put};
 use super::world::{COESFELD, UELZEN, World};
 
 #[test]
-fn names_referenced_contractor() {
+fn generated_file_includes_the_referenced_contractor() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Softwarehaus Heide GmbH" }, "summary": { "de": "Entwickelt Software für Landkreise." },

@@ -40,7 +40,7 @@ fn confirmed(catalogs: &QueryView) -> u64 {
 }
 
 #[test]
-fn search_matches_word_forms() {
+fn search_finds_inflected_forms_of_a_word() {
     let world = World::with_kuubu();
     let response = search(&world.view(3), "Ehrenamt");
     assert_eq!(
@@ -222,7 +222,7 @@ fn bad_references_give_specific_errors() {
 }
 
 #[test]
-fn non_member_resolves_only_by_id() {
+fn non_member_can_be_resolved_only_by_id() {
     let mut world = World::with_kuubu();
     world.publish(
         LUECHOW,
@@ -241,7 +241,7 @@ fn non_member_resolves_only_by_id() {
 }
 
 #[test]
-fn county_and_municipality_count_once() {
+fn county_and_its_municipality_are_counted_once() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -287,7 +287,7 @@ fn confirmation_lasts_twelve_months() {
 }
 
 #[test]
-fn ignores_own_unadmitted_and_invalid_adoptions() {
+fn ignores_adoptions_that_are_own_unadmitted_or_invalid() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -419,7 +419,7 @@ fn search_reports_corrections_and_unknown_words() {
 }
 
 #[test]
-fn filters_by_adopters() {
+fn hits_can_be_filtered_by_adopters() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -454,7 +454,7 @@ fn filters_by_adopters() {
 }
 
 #[test]
-fn ended_adoptions_listed_only_with_all() {
+fn ended_adoptions_are_listed_only_on_request() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "ended")]);
@@ -478,7 +478,7 @@ fn ended_adoptions_listed_only_with_all() {
 }
 
 #[test]
-fn adoptions_report_costs_and_updates() {
+fn adoptions_are_listed_with_costs_and_updates() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -559,7 +559,7 @@ fn warns_that_node_may_be_offline() {
 }
 
 #[test]
-fn flags_long_unchanged_entries() {
+fn entries_unchanged_for_a_long_time_are_flagged() {
     let mut world = World::with_kuubu();
     let recently = super::world::START.plus(399 * super::world::DAY);
     world.publish_at(UELZEN, Vec::new(), recently);
@@ -647,7 +647,7 @@ fn invalid_entry_is_shown_but_not_searched() {
 }
 
 #[test]
-fn raw_leaves_reproduce_head_root() {
+fn root_of_the_head_can_be_recomputed_from_raw_leaves() {
     let mut world = World::with_kuubu();
     world.withdraw(UELZEN, "kuubu", "mistake");
     world.publish(UELZEN, vec![asset("anderes", "Ein anderer Baustein", "1")]);

@@ -50,7 +50,7 @@ fn conflict_is_reported_without_hiding_entries() {
 }
 
 #[test]
-fn new_epoch_clears_conflict_and_dates() {
+fn conflict_and_dates_are_cleared_by_a_new_epoch() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
@@ -129,7 +129,7 @@ fn watch_reports_only_real_changes() {
 }
 
 #[test]
-fn foreign_head_warns_until_acknowledged() {
+fn warns_about_foreign_head_until_it_is_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.receive_foreign_head(
@@ -152,7 +152,7 @@ fn foreign_head_warns_until_acknowledged() {
 }
 
 #[test]
-fn higher_own_epoch_means_moved() {
+fn reports_moved_when_own_catalog_has_a_higher_epoch() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, Vec::new());
     world.recover(COESFELD, 0);

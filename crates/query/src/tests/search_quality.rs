@@ -1,8 +1,8 @@
 //! Search quality on realistic queries from county staff.
 //!
-//! The queries and expected results in `queries/` were written knowing only the titles and
-//! summaries. The search was tuned on the `seen` files. The others are a holdout set: do not tune
-//! on them.
+//! The queries and expected results are in `queries/`. Their author knew only the titles and
+//! summaries. The search was tuned on the `seen` files. The other files are a holdout set: do not
+//! tune on them.
 
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::i18n::Language;
@@ -124,7 +124,7 @@ fn unseen_queries_meet_quality_target() {
 }
 
 #[test]
-fn most_used_ranks_first_unless_named() {
+fn most_used_entry_ranks_first_unless_query_names_another() {
     let mut world = demo::world();
     world.publish(
         LUECHOW,
@@ -155,7 +155,7 @@ fn most_used_ranks_first_unless_named() {
 }
 
 #[test]
-fn related_entries_fold_into_solution() {
+fn related_entries_are_collapsed_into_their_solution() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     let found = search(&catalogs, "LandRäume");

@@ -109,7 +109,7 @@ fn readiness_depends_on_peers() {
 }
 
 #[test]
-fn missing_peers_warning_names_cause_and_remedy() {
+fn warning_about_missing_peers_gives_cause_and_remedy() {
     let world = World::with_kuubu();
     let reason = |address: Option<&str>, reason: &str| Unreached {
         peer: PeerId::from_bytes(&[0, 0]).unwrap(),
@@ -267,7 +267,7 @@ fn stopped_node_reads_from_store() {
 }
 
 #[test]
-fn no_repair_while_home_is_locked() {
+fn store_is_not_repaired_while_home_is_locked() {
     let world = World::with_kuubu();
     let (_folder, killed) = world.crashed_home();
     let lock = HomeLock::acquire(&killed).unwrap();
@@ -278,7 +278,7 @@ fn no_repair_while_home_is_locked() {
 }
 
 #[test]
-fn starting_node_aborts_lazy_index_build() {
+fn lazy_index_build_is_aborted_when_a_node_starts() {
     let world = World::with_kuubu();
     let (_folder, home) = world.crashed_home();
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();

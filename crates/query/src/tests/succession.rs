@@ -106,7 +106,7 @@ fn adoptions_and_evaluations_follow_a_merger() {
 }
 
 #[test]
-fn reports_successor_versions_and_predecessor_recall() {
+fn reports_new_versions_by_successor_and_recall_by_predecessor() {
     let (mut world, old) = merged();
     world.publish(
         LUECHOW,
@@ -124,7 +124,7 @@ fn reports_successor_versions_and_predecessor_recall() {
 }
 
 #[test]
-fn both_counties_must_agree() {
+fn predecessor_and_successor_must_declare_each_other() {
     for (successors, predecessors) in [
         (&[][..], &[UELZEN][..]),
         (&[LUECHOW], &[]),
@@ -168,7 +168,7 @@ fn former_member_has_no_successor() {
 }
 
 #[test]
-fn chains_are_followed_and_cycles_end() {
+fn chains_are_followed_and_cycles_are_detected() {
     let (mut world, old) = merged();
     let middle = world.entry_ref(LUECHOW, "portal");
     world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[CELLE])]);
@@ -199,7 +199,7 @@ fn chains_are_followed_and_cycles_end() {
 }
 
 #[test]
-fn first_named_successor_wins() {
+fn successor_listed_first_takes_precedence() {
     let (mut world, old) = merged();
     world.publish(
         CELLE,
@@ -215,7 +215,7 @@ fn first_named_successor_wins() {
 }
 
 #[test]
-fn merger_adds_no_adopters_or_independence() {
+fn merger_does_not_add_adopters_or_make_evaluations_independent() {
     let (mut world, old) = merged();
     world.publish(UELZEN, vec![evaluation("eigenlob", &[&old], "interim")]);
     let shown = show(&world, "uelzen/kuubu");
@@ -256,7 +256,7 @@ fn references_follow_a_new_identity() {
 }
 
 #[test]
-fn claimed_ags_used_only_for_unknown_publisher() {
+fn claimed_ags_is_used_only_if_the_publisher_is_unknown() {
     let (mut world, old) = adopted(&[UELZEN_RIVAL]);
     for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -274,7 +274,7 @@ fn claimed_ags_used_only_for_unknown_publisher() {
 }
 
 #[test]
-fn disputed_ags_does_not_redirect() {
+fn references_are_not_redirected_if_the_ags_is_disputed() {
     let (mut world, old) = adopted(&[UELZEN, UELZEN_RIVAL]);
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));
@@ -296,7 +296,7 @@ fn disputed_ags_does_not_redirect() {
 }
 
 #[test]
-fn no_vouch_advice_for_replaced_identity() {
+fn vouching_is_not_suggested_for_a_replaced_identity() {
     let members = [UELZEN_RIVAL, COESFELD];
     // In the last case, the local node is the new identity and not yet admitted.
     for (own, members, standing) in [

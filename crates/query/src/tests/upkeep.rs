@@ -104,7 +104,7 @@ fn discontinuation_is_not_a_new_version() {
 }
 
 #[test]
-fn same_version_change_is_revision() {
+fn change_without_new_version_is_reported_as_a_revision() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -118,7 +118,7 @@ fn same_version_change_is_revision() {
 }
 
 #[test]
-fn maintenance_end_is_announced_twice() {
+fn end_of_maintenance_is_announced_twice() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -129,7 +129,7 @@ fn maintenance_end_is_announced_twice() {
 }
 
 #[test]
-fn reports_silence_unless_offline() {
+fn reports_silent_publisher_unless_this_node_was_offline() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);

@@ -143,8 +143,8 @@ impl World {
             .unwrap()
     }
 
-    /// Simulates key theft: receives a head of our own catalog that was signed elsewhere with the
-    /// current key.
+    /// Simulates key theft. The node receives a head for its own catalog, signed on another machine
+    /// with the current key.
     pub(super) fn receive_foreign_head(&mut self, changes: Vec<Change>, issued: Timestamp) {
         let update = self.sign_next(self.own, changes, issued);
         let delta = Delta {
@@ -256,7 +256,7 @@ impl World {
         }
     }
 
-    /// Returns a copy of the home as it would be left by killing the process now.
+    /// Returns a copy of the home in the state that a crash at this moment would leave.
     pub(super) fn crashed_home(&self) -> (TempDir, Home) {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());

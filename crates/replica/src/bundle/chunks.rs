@@ -125,7 +125,8 @@ fn timed_out() -> Failure {
     Failure::new(ErrorCode::Timeout).with("seconds", IDLE_TIMEOUT.as_secs())
 }
 
-/// Extracts the `Failure` wrapped in `error`, or creates an internal error with `context` as context.
+/// Extracts the `Failure` that `error` wraps. If there is none, creates an internal error described
+/// by `context`.
 #[must_use]
 pub fn into_failure(error: io::Error, context: &str) -> Failure {
     match error.downcast::<Failure>() {
@@ -140,7 +141,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn delivers_data_then_error() {
+    async fn reader_gets_the_data_before_the_error() {
         let (sender, chunks) = channel();
         let (mut writer, mut reader) = (ChunkWriter::new(sender), ChunkReader::new(chunks));
         let writing = tokio::task::spawn_blocking(move || {

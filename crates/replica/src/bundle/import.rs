@@ -22,7 +22,7 @@ use crate::derived::{Derived, MembershipView};
 use crate::storage::{ImportOutcome, ImportPart};
 use kreisnetz_home::store::read_failure;
 
-/// Size in entry bytes at which a batch is stored. Each batch is one transaction.
+/// A batch is stored once its entries reach this many bytes. Each batch is one transaction.
 const BATCH_BYTES: u64 = 8 * 1024 * 1024;
 /// Maximum number of catalogs per batch.
 const BATCH_CATALOGS: usize = 64;
@@ -153,7 +153,8 @@ impl<'a> Importer<'a> {
         let mut expected = ImportOutcome::Stored(head.clone());
         if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
             let is_lower = held.rank() > head.rank();
-            // A lower-ranked head of our own in the current epoch may be a fork that needs merging.
+            // A head of our own catalog is not skipped just because it ranks lower. If it is from
+            // the current epoch, it may be a fork that needs merging.
             if !(is_own && is_lower && held.epoch == head.epoch) {
                 if is_lower {
                     let old =

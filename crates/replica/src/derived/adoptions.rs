@@ -31,8 +31,9 @@ pub struct Adoption {
     pub rev: u64,
     /// Modification date stated in the entry. Breaks ties in `rev`, which occur after a recovery.
     pub modified: Option<Date>,
-    /// The adopted entry as named in the reference. After a merger or an identity change, the
-    /// reference resolves to a different entry, and the adoption is indexed under that one.
+    /// The adopted entry, exactly as the reference names it. After a merger or an identity change,
+    /// the reference resolves to a different entry. The adoption is then indexed under the resolved
+    /// entry.
     pub target: Subject,
     /// The AGS given in the reference.
     pub target_ags: Option<Ags>,
@@ -101,8 +102,10 @@ impl Adoption {
     ///
     /// Sequence numbers restart after a recovery and references carry no epoch, so the epoch has to
     /// be inferred. An epoch is the timestamp of the recovery that started it. An adoption must
-    /// refer to an earlier epoch if it was last modified before the recall's epoch began, or if the
-    /// sequence number it refers to is at least that of the recall.
+    /// refer to an earlier epoch than the recall in two cases:
+    ///
+    /// - The adoption was last modified before the recall's epoch began.
+    /// - The adoption refers to a sequence number at or above that of the recall.
     #[must_use]
     pub fn version_order(&self, recall: Position) -> (bool, u64, Digest) {
         let epoch_start = day_of(Timestamp::from_seconds(recall.epoch));
@@ -169,8 +172,8 @@ impl AdoptionIndex {
         })
     }
 
-    /// Returns the adoptions of `subject`, keeping only the most recently changed one per
-    /// publisher.
+    /// Returns the adoptions of `subject`. If a publisher has several, only its most recently
+    /// changed adoption is returned.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
@@ -251,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn current_epoch_versions_sort_last() {
+    fn versions_from_the_current_epoch_are_sorted_last() {
         // Recovered on 23 November 2026.
         let recall = Position {
             epoch: 1_795_438_800,
@@ -275,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn latest_adoption_per_county_wins() {
+    fn only_the_latest_adoption_of_each_county_is_used() {
         let mut index = AdoptionIndex::default();
         index.insert(kuubu(), adoption("a", 3, "rollout"));
         index.insert(kuubu(), adoption("b", 5, "ended"));
@@ -290,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn modified_date_breaks_rev_ties() {
+    fn modification_date_decides_when_revisions_are_equal() {
         let mut index = AdoptionIndex::default();
         for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
             let mut adoption = adoption(slug, 1, "rollout");
@@ -301,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn retargeted_adoption_leaves_old_subject() {
+    fn retargeted_adoption_is_removed_from_its_old_subject() {
         let mut index = AdoptionIndex::default();
         let other = (UELZEN, "marktplatz".parse().unwrap());
         index.insert(kuubu(), adoption("a", 3, "rollout"));

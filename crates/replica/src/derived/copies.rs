@@ -19,7 +19,8 @@ pub struct Audit {
     pub at: Timestamp,
     /// The members that passed the audit. May include our own publisher.
     pub holders: BTreeSet<PublisherId>,
-    /// Time since which all audits have found fewer than [`COPIES_MIN`] holders.
+    /// When the number of holders fell below [`COPIES_MIN`]. Every audit since then has found too
+    /// few.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub low_since: Option<Timestamp>,
 }

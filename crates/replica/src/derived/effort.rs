@@ -23,8 +23,8 @@ pub struct Effort {
 impl Effort {
     /// Sums an entry's cost lines.
     ///
-    /// If an item has several lines, only the most certain ones count, so that a quote and its
-    /// invoice are not added up. Among equally certain recurring lines, only the latest year
+    /// If an item has several lines, only the most certain lines count. This avoids adding a quote
+    /// to its own invoice. If several recurring lines are equally certain, only the latest year
     /// counts.
     #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
@@ -116,7 +116,7 @@ struct CostLine<'a> {
     /// Item name with the year removed, so that "Betrieb 2025" and "Betrieb 2026" match.
     item: String,
     basis: &'a str,
-    /// `None` for one-off costs, which add up over the years.
+    /// `None` for one-off costs, because one-off costs from different years are added up.
     year: Option<u64>,
     amount: Amount,
 }

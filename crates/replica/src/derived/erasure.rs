@@ -24,8 +24,9 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry is erased: either it was withdrawn with an erasure reason, or its county's
-/// current identity has deleted the entry with the same slug.
+/// Whether an entry is erased. This is the case if it was withdrawn with an erasure reason. It is
+/// also the case if the county has a new identity, and that identity has deleted its entry with the
+/// same slug.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -35,8 +36,9 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that replaces a non-member: the only member with the same AGS. Its
-    /// erasures and blocks also apply to the non-member's entries with the same slugs.
+    /// Returns the member that replaces a non-member. This is the only member with the same AGS. If
+    /// one of that member's entries is erased or blocked, so is the non-member's entry with the
+    /// same slug.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;
@@ -50,8 +52,8 @@ impl MembershipView {
         }
     }
 
-    /// Returns the entries blocked by the charter. A block on a member's entry also covers the same
-    /// slug under any identity that the member replaces.
+    /// Returns the entries blocked by the charter. If a member replaces an earlier identity,
+    /// blocking the member's entry also blocks the earlier identity's entry with the same slug.
     pub fn blocked_entries(&self, derived: &Derived) -> BTreeSet<Subject> {
         let named = &self.charter.blocked_entries;
         let mut blocked = named.clone();
@@ -64,9 +66,12 @@ impl MembershipView {
         blocked
     }
 
-    /// Whether an entry is blocked. The charter can block the entry itself, or the same slug under
-    /// the identity that replaces its publisher. All entries of a blocked publisher are blocked
-    /// too, except in our own catalog.
+    /// Whether an entry is blocked. This is the case if any of the following applies:
+    ///
+    /// - The charter blocks the entry itself.
+    /// - Another identity replaces the publisher, and the charter blocks that identity's entry with
+    ///   the same slug.
+    /// - The publisher is blocked, and the entry is not in our own catalog.
     #[must_use]
     pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
         let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);

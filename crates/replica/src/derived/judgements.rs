@@ -59,8 +59,8 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// Extracts the judgement from an entry. Returns `None` for other kinds, and for a service that
-    /// is not in operation or uses none of its author's assets.
+    /// Extracts the judgement from an entry. Returns `None` if the entry's kind is not a judgement.
+    /// A service counts only if it is in operation and uses one of its author's assets.
     #[must_use]
     pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
@@ -95,7 +95,7 @@ impl Judgement {
     }
 }
 
-/// Returns the author's own assets that an operating service uses.
+/// For a service in operation, returns the assets that it uses from its author's own catalog.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -148,8 +148,8 @@ impl Judgements {
         judgement.about
     }
 
-    /// Returns the judgements about `subject`. For feedback, keeps only the most recently changed
-    /// one per publisher and audience.
+    /// Returns the judgements about `subject`. If a publisher has several feedback entries for one
+    /// audience, only the most recently changed entry is returned.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn latest_feedback_per_audience_wins() {
+    fn only_the_latest_feedback_for_each_audience_is_used() {
         let mut judgements = Judgements::default();
         judgements.insert(feedback("a", 3, "volunteers"));
         judgements.insert(feedback("b", 5, "volunteers"));
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn retargeted_judgement_leaves_old_subject() {
+    fn retargeted_judgement_is_removed_from_its_old_subject() {
         let mut judgements = Judgements::default();
         judgements.insert(feedback("a", 3, "volunteers"));
         let other: Subject = (UELZEN, "marktplatz".parse().unwrap());

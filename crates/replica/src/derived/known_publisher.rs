@@ -18,10 +18,10 @@ use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified}
 use super::{ArrivalTimes, Postdated};
 use kreisnetz_home::system::clock::day_of;
 
-/// Maximum number of heads whose dates are kept for one publisher.
+/// Maximum number of head dates kept per publisher.
 pub(super) const ISSUED_MAX: usize = 64;
 
-/// Prefixes of a county name that refer to its administration.
+/// Words that can precede a county's name to refer to the county's administration.
 const OFFICES: [&str; 7] = [
     "kreis",
     "kreistag",
@@ -86,8 +86,8 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict if it belongs to the current epoch and takes precedence over the known
-    /// one.
+    /// Records a conflict if it belongs to the current epoch and takes precedence over the conflict
+    /// already recorded.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
@@ -101,7 +101,8 @@ impl KnownPublisher {
         self.head.as_ref().map(|head| head.epoch)
     }
 
-    /// Returns when the latest head was signed, or when it was received if it was postdated.
+    /// Returns the signing time of the latest head. If that head was postdated, returns the time at
+    /// which it was received.
     #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
@@ -117,7 +118,7 @@ impl KnownPublisher {
         })
     }
 
-    /// Returns the date of the publisher's newest head if that is older than
+    /// Returns the date of the publisher's newest head, if that head is older than
     /// [`SILENT_AFTER_SECONDS`].
     #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
@@ -131,7 +132,8 @@ impl KnownPublisher {
         self.silent_since(now).is_some()
     }
 
-    /// Returns the county in the official list that matches or contains the publisher's AGS.
+    /// Looks up the publisher's county in the official list. For a municipality, this is the county
+    /// that contains it.
     #[must_use]
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
@@ -227,8 +229,8 @@ impl KnownPublisher {
     /// Returns when an entry last changed: the issue time of head `rev`, or else the date stated in
     /// the entry.
     ///
-    /// A recovery resets every entry to `rev` 1 even if it is unchanged, so the stated date takes
-    /// precedence in that case.
+    /// A recovery resets the `rev` of every entry to 1, even if the entry is unchanged. If `rev`
+    /// was reset in this way, the stated date takes precedence.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {

@@ -44,7 +44,8 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether a publisher is a member or our own. Only these catalogs are included in searches.
+    /// Whether a publisher is a member or is our own publisher. Searches include only the catalogs
+    /// of these publishers.
     #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
@@ -70,9 +71,11 @@ impl MembershipView {
         failure.with("publisher", slug)
     }
 
-    /// Returns the members that our own membership depends on: losing any one of them would end it.
-    /// The result is cached, because computing it takes many admission runs and monitoring tools
-    /// poll `status`.
+    /// Returns the members that our own membership depends on. Losing any one of them would end our
+    /// membership.
+    ///
+    /// The result is cached, because computing it takes many admission runs, and because monitoring
+    /// tools poll `status`.
     pub fn sole_supports(&self) -> &[PublisherId] {
         self.sole_supports
             .get_or_init(|| self.register.critical_vouchers(&self.own))

@@ -13,8 +13,9 @@ use super::update::readable_entry;
 use super::{Derived, MembershipView, Repository, Subject};
 use kreisnetz_home::system::clock::day_of;
 
-/// Returns the entry that supersedes `mirror`, choosing the earliest issued if there are several.
-/// Ignores invalid entries and publishers that will be silent by the end of `today`.
+/// Returns the entry that supersedes `mirror`. If there are several, chooses the one that was
+/// issued first. Ignores invalid entries. Also ignores a publisher if it will count as silent by
+/// the end of `today`.
 pub fn superseded_by(
     mirror: &Entry,
     reader: &Reader,
@@ -40,8 +41,8 @@ pub fn superseded_by(
     Ok(originals.into_iter().min().map(|(_, subject)| subject))
 }
 
-/// Whether an entry is a mirror that is superseded or delisted at its source. Searches and exports
-/// omit such mirrors.
+/// Whether an entry is a mirror that has been superseded, or that its source no longer lists.
+/// Searches and exports omit such mirrors.
 pub fn is_retired(
     entry: &Entry,
     reader: &Reader,

@@ -29,8 +29,8 @@ pub enum NamingError {
 }
 
 impl NamingError {
-    /// Builds an `Ambiguous` error that lists the candidates in the shortest form that
-    /// distinguishes them.
+    /// Builds an `Ambiguous` error that lists the candidates. The list uses the shortest names that
+    /// still distinguish them.
     pub fn ambiguous<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
         let forms: [fn(&KnownPublisher) -> String; 2] =
             [KnownPublisher::slug, KnownPublisher::slug_with_id];

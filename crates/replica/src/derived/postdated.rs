@@ -1,7 +1,7 @@
-//! Replaces a head's future timestamp with its time of receipt.
+//! Corrects heads that are dated in the future, by using the time of receipt instead.
 //!
-//! Otherwise its publisher would never count as silent, and its entries would always sort as
-//! newest.
+//! Otherwise the publisher of such a head would never count as silent, and the publisher's entries
+//! would always sort as newest.
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Timestamp};

@@ -52,8 +52,9 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest head from any other member, if even that head is stale. In
-    /// that case this node may have been offline and cannot tell which members are silent.
+    /// Returns the date of the newest head from any other member, but only if that head is stale.
+    /// If even the newest head is stale, this node may have been offline, and cannot tell which
+    /// members are silent.
     #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
@@ -123,7 +124,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns the targets of all `continues` fields, whether or not their publishers agree.
+    /// Returns the targets of all `continues` fields, even if the target's publisher has not agreed
+    /// to the succession.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -145,8 +147,8 @@ impl Derived {
         let continued: BTreeSet<Subject> = continued.collect();
         let changed = continued.symmetric_difference(&self.continued);
         let mut touched: Vec<Subject> = changed.cloned().collect();
-        // An adoption or judgement stops counting once a successor continues it, so the entries it
-        // refers to are affected too.
+        // An adoption or judgement stops counting once a successor continues it. This also affects
+        // the entries that the adoption or judgement refers to.
         let mut about = Vec::new();
         for entry in &touched {
             about.extend(self.adoptions.subject_of(entry).cloned());
@@ -185,9 +187,9 @@ impl Derived {
 
     /// Returns the adoptions of `subject` that count on `today`, one per county.
     ///
-    /// Only members and this node's own county count, and never the entry's provider. A
-    /// municipality counts towards its county. Within a county, the strongest class wins; on a tie,
-    /// the county's own adoption beats a municipality's.
+    /// Only adoptions by members and by this node's own county count. An adoption by the entry's
+    /// provider never counts. A municipality counts towards its county. Within a county, the
+    /// strongest class wins; on a tie, the county's own adoption beats a municipality's.
     #[must_use]
     pub fn counted_adoptions(
         &self,
@@ -255,9 +257,10 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent. It is not independent if its author or client
-    /// publishes one of the evaluated entries, or if its author is in the same county as the
-    /// publisher of one.
+    /// Whether an evaluation is independent. It is not independent in either of these cases:
+    ///
+    /// - Its author or client publishes one of the evaluated entries.
+    /// - Its author is in the same county as the publisher of an evaluated entry.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());
@@ -276,7 +279,8 @@ impl Derived {
                 || is_client(publisher)
                 || own.is_some_and(|own| area(publisher) == Some(own))
         };
-        // A merger does not make an evaluation of the old county's own entry independent.
+        // If a county evaluated its own entry, a later merger does not make that evaluation
+        // independent.
         let named = judgement.pins.iter().map(EntryRef::publisher);
         let resolved = judgement.about.iter().map(|(publisher, _)| *publisher);
         !named

@@ -1,15 +1,14 @@
 //! Resolves references across mergers, splits and identity changes.
 //!
-//! Two rules are applied until neither matches:
+//! Two rules are applied repeatedly, for as long as one of them matches:
 //!
 //! 1. If the publisher is not a member and exactly one member has its AGS, use that member's entry
 //!    with the same slug.
-//!
 //! 2. If the publisher and a successor declare each other, use the successor's entry whose
 //!    `continues` field points to this entry.
 //!
-//! Only statements by members count, because a node that joins later does not have those of
-//! non-members.
+//! Only statements by members count, because a node that joins later never receives the statements
+//! of non-members.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! Builds [`Derived`] from the store at startup, and updates it after each stored change before
-//! that change is announced.
+//! Builds [`Derived`] from the store at startup, and updates it after each stored change. The
+//! update happens before the change is announced.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -84,7 +84,7 @@ fn affects_derived(kind: &str) -> bool {
     )
 }
 
-/// Whether an entry may affect the derived state, or did before this change. Examples are
+/// Whether an entry may affect the derived state, either now or before this change. Examples are
 /// adoptions, judgements and the `county` entry.
 pub(crate) fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
     let is_indexed =
@@ -147,7 +147,7 @@ pub(crate) fn update_statements(
 }
 
 /// Records an entry's `continues` field. The field only has an effect if the publisher declares a
-/// predecessor, so the entry is not read otherwise.
+/// predecessor. If the publisher declares none, the entry is not even read.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -163,11 +163,11 @@ fn update_continues(
     Ok(())
 }
 
-/// Records an entry's repository and whether the entry needs a newer program version. Returns the
+/// Records an entry's repository, and whether the entry needs a newer program version. Returns the
 /// mirrors that the entry may have superseded before this change.
 ///
-/// The entry is read from the store unless it is in `received`. It is validated later, and only in
-/// the rare case that its repository matches a mirror's.
+/// The entry is read from the store unless it is in `received`. Validation is deferred, and only
+/// happens in the rare case that the entry has the same repository as a mirror.
 pub(crate) fn update_repository(
     subject: &Subject,
     leaf: Option<&Leaf>,
@@ -186,7 +186,7 @@ pub(crate) fn update_repository(
         },
         None => None,
     };
-    // Admission accepts vouches of any version, so they are never left out.
+    // Vouches never count as unsupported, because admission accepts vouches of any version.
     if !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
         derived.unsupported.insert(subject.clone());
     } else {
@@ -205,8 +205,8 @@ pub(crate) fn update_repository(
     Ok(released)
 }
 
-/// Whether the entry needs a newer program version. Only parses the rare entries that contain
-/// `crit` or do not begin with `v: 1`.
+/// Whether the entry needs a newer program version. An entry is parsed only if it contains `crit`
+/// or does not begin with `v: 1`, which is rare.
 fn needs_upgrade(bytes: &[u8]) -> bool {
     static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
 

@@ -22,8 +22,8 @@ impl OwnFiles {
         Self { store }
     }
 
-    /// Imports the files of an asset that are not yet stored, from its subfolder of `drafts`.
-    /// Blocking.
+    /// Imports an asset's files from its subfolder of `drafts`. Files that are already stored are
+    /// skipped. Blocking.
     ///
     /// # Errors
     ///
@@ -36,8 +36,8 @@ impl OwnFiles {
         slug: &Slug,
         manifest: &Manifest,
     ) -> Result<(), Failure> {
-        // Register the manifest first, also as `Wanted`, so that the files are not garbage
-        // collected before a signed entry references them.
+        // Register the manifest first, as both `Own` and `Wanted`. Otherwise the files could be
+        // garbage collected before a signed entry references them.
         for reason in [RetentionReason::Own, RetentionReason::Wanted] {
             self.store
                 .retain(own, manifest, reason)

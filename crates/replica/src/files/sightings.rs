@@ -1,9 +1,9 @@
 //! Detects files that may have been published with a stolen key.
 //!
 //! A node cannot tell which versions from an earlier epoch were published by an attacker. Instead,
-//! it records the latest epoch in which it saw each locally used manifest. A manifest is
-//! *unconfirmed* if its publisher has since run a recovery and the manifest has not appeared in the
-//! new epoch.
+//! for each manifest in local use, the node records the latest epoch in which the manifest was
+//! seen. A manifest is *unconfirmed* if its publisher has since run a recovery and the manifest has
+//! not appeared in the new epoch.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,8 +34,8 @@ pub struct Sighting {
     pub version: Option<String>,
     pub manifest: Digest,
     pub publisher: PublisherId,
-    /// Whether a user fetched the files. Such records never expire, since the user's copies outlive
-    /// the blob store's.
+    /// Whether a user fetched the files. Such records never expire, because the user may keep
+    /// copies after the blob store has deleted the files.
     pub is_fetched: bool,
 }
 

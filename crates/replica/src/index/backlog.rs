@@ -16,24 +16,26 @@ use kreisnetz_api::failure::Failure;
 
 use crate::derived::Subject;
 
-/// Indexing starts once nothing has been stored for this long, so that it does not compete with
-/// ingestion.
+/// Indexing starts once nothing has been stored for this long. This keeps indexing from competing
+/// with ingestion.
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Largest batch of changes that can be indexed quickly enough for a search to wait for it.
+/// Maximum size of a small batch of changes. Such a batch is indexed so quickly that a search can
+/// wait for it.
 const SMALL_BATCH_MAX: u64 = 128;
 /// Maximum delay for such a small batch if no search triggers indexing.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
-/// Maximum time that searches wait for a small batch before returning results without it.
+/// Maximum time that a search waits for a small batch to be indexed. After that, the search runs
+/// without those changes.
 const CATCH_UP_MAX: Duration = Duration::from_secs(1);
 /// Lower bounds for the quiet period and the maximum delay, as multiples of the last commit's
 /// duration. A commit costs the same for one change as for thousands, so frequent commits would
 /// slow down ingestion on a busy machine.
 const QUIET_COMMITS: u32 = 9;
 const DELAY_COMMITS: u32 = 20;
-/// Cap on the measured commit duration. Limits the delay to this value times [`DELAY_COMMITS`],
-/// even on a slow disk.
+/// Upper bound on the measured commit duration. Even on a slow disk, the delay therefore never
+/// exceeds this value times [`DELAY_COMMITS`].
 const COMMIT_DURATION_MAX: Duration = Duration::from_secs(15);
 /// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
@@ -69,7 +71,7 @@ struct State {
     /// Pending liveness checks of the index thread.
     pings: Vec<Callback>,
     shutdown_at: Option<Instant>,
-    /// While set, only work that a caller is waiting for is done.
+    /// While this is set, the thread only does work that a caller is waiting for.
     paused: bool,
     /// Whether the index is temporarily unavailable. Callers do not wait while this is set.
     suspended: bool,
@@ -338,7 +340,7 @@ impl State {
     /// Returns when background indexing is due, given the arrival times of the newest and the
     /// oldest pending change.
     fn due_at(&self, last: Instant, first: Instant) -> Instant {
-        // Index the entries in `touched` soon: they are not in the change log, so a crash would
+        // Index the entries in `touched` soon. They are not in the change log, so a crash would
         // lose the pending work.
         if self.has_small_batch() && self.touched.is_empty() && !self.is_filling {
             return first + SMALL_BATCH_DELAY_MAX;
@@ -394,7 +396,7 @@ mod tests {
     }
 
     #[test]
-    fn awaited_entries_take_priority() {
+    fn entries_that_a_caller_waits_for_are_indexed_first() {
         let backlog = Backlog::default();
         backlog.record_stored(900, [subject("radweg")]);
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
@@ -429,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn new_index_fills_without_search() {
+    fn new_index_is_filled_even_if_nobody_searches() {
         let (backlog, now) = (Backlog::default(), Instant::now());
         backlog.record_stored(9, []);
         backlog.set_visible(0, false);
@@ -459,7 +461,7 @@ mod tests {
     }
 
     #[test]
-    fn delay_scales_with_commit_time() {
+    fn delay_grows_with_the_commit_duration() {
         let (mut state, now) = (State::default(), Instant::now());
         assert_eq!(state.due_at(now, now), now + QUIET_PERIOD);
         state.commit_duration = Duration::from_secs(1);
@@ -477,7 +479,7 @@ mod tests {
     }
 
     #[test]
-    fn log_waiters_wake_after_catch_up() {
+    fn waiting_callers_are_woken_when_the_index_has_caught_up() {
         let backlog = Backlog::default();
         backlog.record_stored(9, []);
         backlog.on_caught_up(Box::new(|| {}));
@@ -510,7 +512,7 @@ mod tests {
     }
 
     #[test]
-    fn suspend_wakes_callers_and_keeps_work() {
+    fn suspending_wakes_callers_and_keeps_pending_work() {
         let backlog = Backlog::default();
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
         let Work::Flush {

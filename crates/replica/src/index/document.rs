@@ -246,8 +246,8 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
             .unwrap_or_default()
             .to_owned()
     };
-    // Build an adoption's title from the adopted entry's slug, not from its text. Erasing the
-    // adopted entry then leaves the adoption's document unaffected.
+    // Build an adoption's title from the slug of the adopted entry, not from that entry's text.
+    // This way, the adoption's document need not change when the adopted entry is erased.
     let adoption_title = entry.adoption().map(|adoption| {
         let slug = adoption.about().slug().as_str().replace('-', " ");
         format!("{slug} in {}", publisher.claim().name())

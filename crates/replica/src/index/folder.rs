@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_home::FOLDER_MODE;
 
-/// Maximum number of old index folders that could not be deleted. This limit is reached only if the
-/// warnings in the log have been ignored for a long time.
+/// Maximum number of old index folders that are left behind because they could not be deleted. This
+/// limit is reached only if the warnings in the log have been ignored for a long time.
 const LEFTOVERS_MAX: usize = 16;
 
 /// Replaces whatever is at `folder` with an empty folder.
 ///
-/// The old folder is renamed before it is deleted. Renaming needs no permissions on its contents,
-/// so it also works if another user owns them.
+/// The old folder is renamed before it is deleted. Renaming needs no permissions on the folder's
+/// contents, so it works even if another user owns the files.
 pub fn clear(folder: &Path) -> io::Result<()> {
     // An administrator may have symlinked the index to another disk. Keep it there.
     let target = folder
@@ -54,8 +54,8 @@ fn remove(path: &Path) -> io::Result<()> {
     if !fs::symlink_metadata(path)?.is_dir() {
         return fs::remove_file(path);
     }
-    // The folder must be listable to be emptied. If changing the mode fails, the removal reports
-    // the error.
+    // Emptying the folder requires permission to list it. If changing the mode fails, the removal
+    // reports the error.
     let _ = fs::set_permissions(path, Permissions::from_mode(FOLDER_MODE));
     fs::remove_dir_all(path)
 }
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clear_replaces_any_file_type() {
+    fn clearing_replaces_a_file_of_any_type() {
         let home = tempfile::tempdir().unwrap();
         let path = home.path().join("index");
         let target = tempfile::tempdir().unwrap();

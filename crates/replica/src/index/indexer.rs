@@ -23,8 +23,8 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
 
 const THREAD_NAME: &str = "index";
-/// Number of processed entries after which the index commits even if more are pending. This makes
-/// progress visible early and bounds the commit that a concurrent publish has to wait for.
+/// The index commits after this many processed entries, even if more are pending. This makes
+/// progress visible early. It also limits how long a concurrent publish has to wait for a commit.
 const ENTRIES_PER_COMMIT: u64 = 8_192;
 /// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
@@ -33,8 +33,8 @@ const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
 /// Interval for checking whether a full disk has free space again.
 const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Minimum interval between purges caused by withdrawals, so that a member cannot keep the index
-/// busy. The daily recount ensures that a deferred purge eventually runs.
+/// Minimum interval between two purges that are caused by withdrawals. Prevents a member from
+/// keeping the index busy. The daily recount ensures that a deferred purge eventually runs.
 const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
@@ -173,8 +173,8 @@ impl Indexer {
         Ok(())
     }
 
-    /// Reopens the index after a failure. A single failure may be transient, but after a second one
-    /// without a commit in between, the index is rebuilt.
+    /// Reopens the index after a failure. A single failure may be transient. If the index fails
+    /// twice with no commit in between, it is rebuilt.
     fn open(&self) -> Result<IndexUpdater, IndexError> {
         let sequence = self.reader.sequence().map_err(read_failure)?;
         let open = if self.failures > 1 {
@@ -202,7 +202,7 @@ impl Indexer {
         recount: bool,
     ) -> Result<(), IndexError> {
         // Include a small backlog in this commit, so that the next search does not need another
-        // one.
+        // commit.
         if let Some(upto) = self.backlog.small_batch_end() {
             self.with_context(|context| updater.step(upto, context))?;
         }

@@ -421,8 +421,8 @@ impl IndexUpdater {
         Ok(programmes)
     }
 
-    /// Reindexes the entries that a programme funds. They can be found by the programme's name, but
-    /// may have been indexed before the programme arrived.
+    /// Reindexes the entries that a programme funds. Such entries should be searchable by the
+    /// programme's name, but they may have been indexed before the programme arrived.
     fn index_funded(
         &mut self,
         programme: &Subject,
@@ -497,8 +497,8 @@ impl IndexUpdater {
     }
 }
 
-/// Builds an in-memory index of the entire store, for querying a stopped node whose index is out of
-/// sync.
+/// Builds an in-memory index of the entire store. Used to query a stopped node if its on-disk index
+/// is out of sync.
 ///
 /// `check_cancelled` is called periodically and can abort the build by returning an error.
 pub fn index_in_memory(
@@ -540,8 +540,8 @@ pub fn index_in_memory(
     Ok(updater.searcher())
 }
 
-/// Returns the version of an entry to index, if any. A recalled entry that we adopted stays
-/// searchable in the adopted version, so that our users see the recall.
+/// Returns the version of an entry that should be indexed, if any. If we adopted an entry that was
+/// later recalled, the adopted version stays searchable, so that our users see the recall.
 fn indexable_entry(
     known: &KnownPublisher,
     subject: &Subject,

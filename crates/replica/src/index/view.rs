@@ -32,9 +32,9 @@ pub struct IndexView {
     /// Link to the index thread, which reopens the index if a search fails. `None` for a stopped
     /// node.
     backlog: Option<Backlog>,
-    /// Lazily opened index of a stopped node, since most queries do not need it.
+    /// The index of a stopped node. It is opened lazily, since most queries do not need it.
     on_demand: Option<Arc<OnDemand>>,
-    /// Set by the first search, so that a query that runs many searches waits for the index only
+    /// Set by the first search. A query may run many searches, but should wait for the index only
     /// once.
     caught_up: OnceLock<()>,
 }

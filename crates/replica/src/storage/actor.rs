@@ -36,8 +36,8 @@ impl Storage {
         self.signer.delegation()
     }
 
-    /// Pauses indexing, except for our own entries, to measure its cost. The index catches up on
-    /// the next run.
+    /// Pauses indexing, so that its cost can be measured. Our own entries are still indexed. The
+    /// index catches up on the next run.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
@@ -271,8 +271,8 @@ impl Storage {
         applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 
-    /// Deletes an identity, unless it is ours, has a catalog, or is named by a vouch, the charter
-    /// or the policy.
+    /// Deletes an identity. The identity is kept if it is ours, if it has a catalog, or if a vouch,
+    /// the charter or the policy refers to it.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare =
             |known: &KnownPublisher| known.head.is_none() && *publisher != self.signer.publisher();

@@ -47,8 +47,8 @@ impl Batch {
             || self.bytes >= BYTES_PER_COMMIT
     }
 
-    /// Returns `false` if the batch already has a catalog of this publisher. `put` was verified
-    /// against a store without that catalog, so it must go into the next transaction.
+    /// Returns `false` if the batch already has a catalog of this publisher. The store did not
+    /// contain that catalog when `put` was verified, so `put` must go into the next transaction.
     pub(crate) fn can_accept(&self, put: &Put) -> bool {
         !self
             .publishers
@@ -123,7 +123,8 @@ impl CommittedBatch {
             .map(|(put, _)| Arc::clone(&put.identity))
     }
 
-    /// Whether a catalog replaced one that it does not descend from.
+    /// Whether the batch replaced any catalog with a fork, that is, with a catalog that does not
+    /// descend from it.
     pub(crate) fn has_loser(&self) -> bool {
         let mut outcomes = self.puts.iter().map(|(_, outcome)| outcome);
         outcomes.any(|outcome| {

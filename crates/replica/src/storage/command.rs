@@ -33,8 +33,8 @@ pub(crate) struct PutIdentity {
 #[derive(Debug)]
 pub(crate) enum Command {
     Put(Put),
-    /// A catalog to be verified on the storage thread: either our own, or one so small that handing
-    /// it to another thread would be slower.
+    /// A catalog to be verified on the storage thread. Used for our own catalog, and for catalogs
+    /// so small that handing them to another thread would be slower.
     PutUnverified {
         delta: Box<Delta>,
         reply: oneshot::Sender<StoreOutcome>,

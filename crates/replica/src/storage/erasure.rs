@@ -21,8 +21,8 @@ use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
 use kreisnetz_home::store_copy::{discard_all, require_free};
 
 const DAY: u64 = 24 * 60 * 60;
-/// Retention period for a former member's catalog. Counting in full days means that lapses cause no
-/// more than one rewrite per day.
+/// Retention period for a former member's catalog. It is counted in full days, so these deletions
+/// cause at most one rewrite of the store per day.
 const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
 /// Minimum time between two rewrites.
 const REWRITE_INTERVAL_MIN: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
@@ -73,8 +73,8 @@ impl Storage {
         Ok(!entries.is_empty() || !catalogs.is_empty())
     }
 
-    /// Applies each member's erasures and entry blocks to the identities it replaced. Returns
-    /// `false` if there is not enough disk space.
+    /// Applies each member's erasures and blocked entries to the earlier identities that the member
+    /// replaced. Returns `false` if there is not enough disk space.
     pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
@@ -131,8 +131,9 @@ impl Storage {
         Some(self.derived.borrow().head(publisher)?.rank().digest)
     }
 
-    /// Clears the inherited blocks of a readmitted identity by deleting its catalog, which forces a
-    /// full pull. Waits for a new head first, as proof that the identity has a running node.
+    /// Clears the inherited blocks of a readmitted identity. This is done by deleting its catalog,
+    /// which forces a full pull. The deletion waits for a new head, which proves that the identity
+    /// has a running node.
     fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
         if !is_settled {
             return Ok(());
@@ -178,7 +179,8 @@ impl Storage {
         self.apply_deletion(&subjects, Some(publisher))
     }
 
-    /// Expires quarantines. Returns `false` if one may be due but the disk is too full to proceed.
+    /// Ends the quarantines that have expired. Returns `false` if a quarantine may have expired but
+    /// the disk is too full to proceed.
     fn expire_erasures(&mut self) -> Result<bool, Failure> {
         let now = self.clock.now();
         let sequence = self.store.reader().sequence().map_err(read_failure)?;
@@ -292,10 +294,12 @@ fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPubl
     publishers.filter(|(_, known)| known.head.is_some())
 }
 
-/// Returns lower and upper bounds on the current time that tolerate a wrong local clock.
+/// Returns a lower and an upper bound on the current time. The bounds remain usable even if the
+/// local clock is wrong.
 ///
 /// The lower bound must be confirmed by another member's head. The upper bound uses the
-/// second-newest head among other members, so that a single member cannot inflate it by postdating.
+/// second-newest head among the other members, so that a single member cannot raise the bound by
+/// postdating a head.
 fn time_bounds(
     derived: &Derived,
     membership: &MembershipView,

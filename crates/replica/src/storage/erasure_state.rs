@@ -26,7 +26,8 @@ pub(crate) struct ErasureState {
     /// The store's sequence at the last sweep.
     pub(super) sequence: u64,
     pub(super) former_members: BTreeMap<PublisherId, Timestamp>,
-    /// Deleted catalogs not yet reported to the network.
+    /// Catalogs that have been deleted, but whose deletion has not been reported to the network
+    /// yet.
     pub(super) deleted: Vec<PublisherId>,
     pub(super) rewrite_after: Instant,
     pub(super) replaced: Vec<(Instant, ReplacedFile)>,

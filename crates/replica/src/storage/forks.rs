@@ -12,8 +12,8 @@ use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{read_failure, storage_failure};
 
 impl Storage {
-    /// Merges a version of our catalog from a peer or bundle with the stored one. An error is fatal
-    /// to the thread.
+    /// Merges a received version of our own catalog with the stored version. It may come from a
+    /// peer or from a bundle. An error is fatal to the thread.
     pub(super) fn repair(&mut self, delta: Delta) -> Result<StoreOutcome, Failure> {
         if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
@@ -107,8 +107,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Timestamps new losing catalogs and deletes expired ones. If the disk is full, this is
-    /// deferred to the next day.
+    /// Adds a timestamp to each catalog that has newly lost a fork, and deletes the losing catalogs
+    /// that have expired. If the disk is full, this is deferred to the next day.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store

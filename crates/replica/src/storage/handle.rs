@@ -217,8 +217,8 @@ impl StorageHandle {
             .await
     }
 
-    /// Deletes an identity, unless it has a catalog or is named by a vouch, the charter or the
-    /// policy.
+    /// Deletes an identity. The identity is kept if it has a catalog, or if a vouch, the charter or
+    /// the policy refers to it.
     ///
     /// # Errors
     ///

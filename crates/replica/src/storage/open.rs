@@ -71,8 +71,8 @@ pub fn open_with_lag(
     let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
     let redirected = derived.redirect(&membership);
-    // Restore pins that may be missing after a crash between signing and pinning, or for adoptions
-    // recovered from the network.
+    // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
+    // if the adoption was recovered from the network.
     store
         .set_pinned(&pinned_versions(&derived, own))
         .map_err(|fault| store::storage_failure(&fault))?;
@@ -153,8 +153,8 @@ fn open_index(
     lag_max: u64,
 ) -> Result<IndexUpdater, IndexError> {
     if is_full(folder) {
-        // Fail early if the disk is full. Otherwise the index would be considered unusable and be
-        // replaced, and the new one could not be written either.
+        // Fail early if the disk is full. Otherwise the index would be discarded as unusable, and
+        // its replacement could not be written either.
         return Err(IndexError::Index("the disk is full".to_owned()));
     }
     let sequence = context.reader.sequence().map_err(read_failure)?;
@@ -182,7 +182,7 @@ fn initial_backlog(
     let backlog = Backlog::default();
     // The change log does not show which mirrors lost their originals.
     touched.extend(context.derived.mirrors.subjects());
-    // It also does not show which entries are no longer continued.
+    // Nor does the change log show which entries are no longer continued by a successor.
     let succession = &context.derived.succession;
     touched.extend(context.derived.continuation_targets());
     for old in succession

@@ -1,4 +1,4 @@
-//! Checks that the files this process writes to still exist in the home.
+//! Checks that this process's open files still exist in the home.
 //!
 //! If the home is deleted or replaced while the node runs, writes keep succeeding but are lost.
 

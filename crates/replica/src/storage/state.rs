@@ -94,8 +94,8 @@ impl Storage {
         self.run_daily_tasks()
     }
 
-    /// Updates the derived state after `subjects` were deleted. `catalog` is set if their entire
-    /// catalog was deleted.
+    /// Updates the derived state after `subjects` were deleted. `catalog` is set if the entire
+    /// catalog that contained them was deleted.
     pub(super) fn apply_deletion(
         &mut self,
         subjects: &[Subject],
@@ -158,7 +158,7 @@ impl Storage {
     /// Applies an update to `derived` and returns additional entries to reindex.
     ///
     /// These are the entries whose adopters or originals changed. If the publisher's rural type
-    /// changed, its unchanged entries are included too.
+    /// changed, the result also includes the publisher's unchanged entries.
     fn apply_update(
         &self,
         update: &VerifiedUpdate,

@@ -151,7 +151,7 @@ async fn merges_own_catalog_from_bundle() {
 }
 
 #[tokio::test]
-async fn bare_foreign_head_raises_alarm() {
+async fn foreign_head_raises_alarm_even_without_its_catalog() {
     let node = Node::start().await;
     let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -175,7 +175,7 @@ async fn signs_nothing_after_a_move() {
 }
 
 #[tokio::test]
-async fn max_seq_requires_recovery() {
+async fn recovery_is_required_at_the_maximum_sequence_number() {
     let node = Node::start().await;
     let thief = County::new(UELZEN);
     let mut delta = catalog(thief.clone(), "kuubu");
@@ -194,7 +194,7 @@ async fn max_seq_requires_recovery() {
 }
 
 #[tokio::test]
-async fn postdated_head_uses_receipt_time() {
+async fn postdated_head_is_dated_by_its_time_of_receipt() {
     let node = Node::start().await;
     let coesfeld = County::new(COESFELD);
     let mut delta = catalog(coesfeld.clone(), "kuubu");
@@ -217,7 +217,7 @@ async fn postdated_head_uses_receipt_time() {
 }
 
 #[tokio::test]
-async fn keeps_other_publishers_losers_and_conflicts() {
+async fn losing_catalogs_and_conflicts_of_other_publishers_are_kept() {
     let node = Node::start().await;
     let mut forks = ["kuubu", "mobil"].map(|slug| catalog(County::new(COESFELD), slug));
     forks.sort_by_key(|delta| delta.head.rank());

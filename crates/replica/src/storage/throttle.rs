@@ -8,7 +8,7 @@ const PAUSE_FACTOR: u32 = 19;
 /// Maximum pause.
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
-/// Returns the pause after work that took `elapsed`, but no less than `min`.
+/// Returns how long to pause after work that took `elapsed`. The pause is at least `min`.
 pub fn pause_after(elapsed: Duration, min: Duration) -> Duration {
     (elapsed * PAUSE_FACTOR).min(PAUSE_MAX).max(min)
 }

@@ -29,8 +29,8 @@ pub fn store_witness(
         Err(error) => return Ok(WitnessResult::Invalid(error)),
     };
     let (speaker, subject) = (claimed.author(), claimed.item().publisher);
-    // Accept only members' statements about stored catalogs, so that outsiders cannot fill the
-    // table. Our own statements are generated on demand.
+    // Accept a statement only if it comes from a member and is about a stored catalog. This
+    // prevents outsiders from filling the table. Our own statements are generated on demand.
     if speaker == membership.own
         || !membership.is_member_or_own(&speaker)
         || derived.head(&subject).is_none()

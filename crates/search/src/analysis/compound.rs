@@ -20,16 +20,17 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Pairs of minimum lengths, `(word, preceding text)`. If both minimums of a pair are met, the word
-/// is accepted as the last part of a compound even if the preceding text is unknown.
+/// Pairs of minimum lengths, `(word, preceding text)`. A word can be accepted as the last part of a
+/// compound even if the preceding text is unknown. This requires that both minimums of one pair are
+/// met.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length for a word to be accepted as the first part of a compound even if the text after
-/// it is unknown.
+/// A word of at least this length is accepted as the first part of a compound, even if the text
+/// after it is unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length for a word to be accepted as a middle part of a compound if the text before it is
-/// known but the text after it is not.
+/// A word of at least this length is accepted as a middle part of a compound, even if the text
+/// after it is unknown. The text before it must be known.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
 /// Verb prefixes. These derive a new word rather than forming a compound.

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn filters_by_last_letters() {
+    fn filter_checks_last_letters() {
         let endings: EndingFilter = ["land", "buerger", "amt", "e-akte"].into_iter().collect();
         assert!(
             endings.may_contain("ferienland")

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn drops_only_umlaut_e() {
+    fn drops_e_only_where_it_spells_an_umlaut() {
         for (word, folded) in [
             ("Müll", "mull"),
             ("Muell", "mull"),

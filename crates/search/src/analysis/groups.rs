@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-/// Alphanumeric runs joined by single hyphens, dots or similar, as byte ranges into the text.
+/// Runs of alphanumeric characters that are joined by a single hyphen, dot or similar character.
+/// Each run is stored as a byte range into the text.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Group {
     pub(crate) parts: Vec<Range<usize>>,
@@ -64,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_single_joiner_continues_group() {
+    fn only_a_single_joiner_continues_a_group() {
         let text = "E-Akte, digital.fit -- Rats- und Bürgerbüro";
         let groups: Vec<Vec<&str>> = split(text)
             .map(|group| group.parts.iter().map(|part| &text[part.clone()]).collect())

@@ -148,7 +148,8 @@ fn analyze_form(raw: &str, capitals: Capitalization) -> Option<QueryForm> {
     })
 }
 
-/// Concatenates the parts of a group, unless one is a number, as in years and versions.
+/// Concatenates the parts of a group. Returns `None` if a part is a number, as in years and
+/// versions.
 fn join(text: &str, group: &Group) -> Option<String> {
     let is_number = |part: &std::ops::Range<usize>| {
         text[part.clone()].bytes().all(|byte| byte.is_ascii_digit())
@@ -179,13 +180,13 @@ mod tests {
     }
 
     #[test]
-    fn hyphenated_word_yields_parts_and_whole() {
+    fn hyphenated_word_yields_its_parts_and_their_concatenation() {
         assert_eq!(stems("der Bürger-Bus"), ["burger", "bus", "burgerbus"]);
         assert_eq!(stems("2020-2024"), ["2020", "2024"]);
     }
 
     #[test]
-    fn umlaut_spellings_share_stem() {
+    fn umlaut_spellings_have_the_same_stem() {
         for spelling in [
             "Fördergelder",
             "Foerdergelder",
@@ -213,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn gendered_plurals_share_stem() {
+    fn gendered_plurals_have_the_same_stem() {
         for form in [
             "Bürgerinnen",
             "BürgerInnen",

@@ -6,7 +6,7 @@ use tantivy::tokenizer::{
 
 use super::{Language, Word};
 
-/// Stem overrides for folded words that Snowball over-stems or under-stems.
+/// Replacement stems for folded words from which Snowball removes too much or too little.
 const IRREGULAR: [(&str, &str); 25] = [
     ("arztin", "arzt"),
     ("arztinn", "arzt"),
@@ -71,8 +71,8 @@ pub(crate) fn word(surface: String, language: Language) -> Word {
         })
 }
 
-/// Guesses related forms of a folded German verb that Snowball stems differently, e.g. *gesperrt* →
-/// *sperren*, *angemeldet* → *anmelden*, *bewassern* → *bewasserung*.
+/// Guesses related forms of a folded German verb. Snowball gives these forms a different stem, e.g.
+/// *gesperrt* → *sperren*, *angemeldet* → *anmelden*, *bewassern* → *bewasserung*.
 pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
     let plain = strip_inflection(surface);
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn inflected_forms_share_stem() {
+    fn inflected_forms_have_the_same_stem() {
         for forms in [
             ["Antrag", "Anträge", "Anträgen"],
             ["Ehrenamt", "ehrenamtlich", "Ehrenamtliche"],

@@ -37,19 +37,19 @@ pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     }
 }
 
-/// Whether an unfolded word is a filler used to phrase a question. The verb *sucht* is one, the
-/// noun *Sucht* is not.
+/// Whether an unfolded word is a filler, i.e. a word that only serves to phrase a question. The
+/// verb *sucht* is a filler, but the noun *Sucht* is not.
 pub(crate) fn is_filler(typed: &str) -> bool {
     typed != "Sucht" && FILLER.contains(&fold(typed, Language::German))
 }
 
-/// Whether a word is so generic that it applies to most entries. *Helfer* is exempt, as it merely
-/// shares a stem with such a word.
+/// Whether a word is so generic that it applies to most entries. *Helfer* is not generic, although
+/// it shares a stem with a generic word.
 pub(crate) fn is_generic(word: &Word) -> bool {
     GENERIC_STEMS.contains(&word.stem) && !word.surface.starts_with("helfer")
 }
 
-/// Whether a word is not generic, a filler or a stop word.
+/// Whether a word is specific. Generic words, fillers and stop words are not specific.
 pub(crate) fn is_specific(word: &Word) -> bool {
     !is_generic(word) && !FILLER.contains(&word.surface) && !STOP_GERMAN.contains(&word.surface)
 }
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_folded_and_skip_comments() {
+    fn lists_are_folded_and_their_comments_are_skipped() {
         assert!(is_stop_word("fur", Language::German) && is_stop_word("the", Language::English));
         assert!(PARTS.contains("strasse") && PARTS.contains("burger"));
         assert!(

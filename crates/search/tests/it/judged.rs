@@ -144,8 +144,8 @@ const JUDGMENTS: &[Judgment] = &[
     ("nonsense", "\"\" ()", &[]),
 ];
 
-/// Queries for the held-out set, judged before their first run. That run had recall 0.907 and
-/// precision 1.000.
+/// Queries for the held-out set. They were judged before they were first run. That first run had
+/// recall 0.907 and precision 1.000.
 const HELD_OUT: &[Judgment] = &[
     ("inflection", "Impftermin", &["impftermine"]),
     ("inflection", "Loipen", &["loipen"]),
@@ -209,12 +209,12 @@ fn search_slugs(searcher: &Searcher, text: &str) -> Vec<String> {
 }
 
 #[test]
-fn judged_queries_reach_recall_and_precision() {
+fn judged_queries_meet_recall_and_precision_targets() {
     measure("first set", corpus::ROWS, JUDGMENTS);
 }
 
 #[test]
-fn held_out_set_reaches_recall_and_precision() {
+fn held_out_set_meets_recall_and_precision_targets() {
     measure("second set", corpus::HELD_OUT, HELD_OUT);
 }
 

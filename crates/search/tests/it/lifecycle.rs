@@ -38,7 +38,7 @@ fn populate(index: &Index, watermark: u64) {
 }
 
 #[test]
-fn reopen_keeps_only_committed_state() {
+fn reopening_keeps_only_committed_state() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     assert_eq!(index.watermark().unwrap(), 0);
@@ -278,7 +278,7 @@ fn recovers_from_interrupted_commit() {
 }
 
 #[test]
-fn unusable_directory_is_not_corruption() {
+fn unusable_directory_is_not_reported_as_corruption() {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("file");
     fs::write(&file, "no directory").unwrap();
@@ -289,7 +289,7 @@ fn unusable_directory_is_not_corruption() {
 }
 
 #[test]
-fn searches_concurrently_with_writer() {
+fn searches_can_run_while_writer_is_active() {
     let index = build_index(corpus::documents());
     let mut writer = index.writer().unwrap();
     std::thread::scope(|scope| {

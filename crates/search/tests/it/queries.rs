@@ -92,7 +92,7 @@ fn facet_count_equals_filtered_total() {
 }
 
 #[test]
-fn facet_counts_ignore_own_filter() {
+fn counts_of_a_facet_ignore_its_own_filter() {
     let searcher = build_index(corpus::documents()).searcher();
     let narrowed = Query {
         filters: [
@@ -241,7 +241,7 @@ fn updated_since_is_inclusive() {
 }
 
 #[test]
-fn sorts_by_key_then_reference() {
+fn hits_are_sorted_by_key_and_then_by_reference() {
     let searcher = build_index(corpus::documents()).searcher();
     let fresh = run_query(
         &searcher,
@@ -273,7 +273,7 @@ fn sorts_by_key_then_reference() {
 }
 
 #[test]
-fn title_and_direct_matches_rank_higher() {
+fn title_matches_and_direct_matches_rank_higher() {
     let entry = |slug: &str, title: &str, summary: &str, adopters| Document {
         slug: slug.into(),
         reference: format!("lippe/{slug}"),
@@ -306,7 +306,7 @@ fn title_and_direct_matches_rank_higher() {
 }
 
 #[test]
-fn recency_boosts_equal_hits() {
+fn newer_of_two_equal_hits_ranks_higher() {
     let entry = |slug: &str, updated| Document {
         slug: slug.into(),
         reference: slug.into(),
@@ -379,7 +379,7 @@ fn label_matches_rank_below_text_matches() {
 }
 
 #[test]
-fn uppercase_abbreviation_is_not_stop_word() {
+fn uppercase_abbreviation_is_not_a_stop_word() {
     let documents = vec![
         document("Lippe", "support", "IT für Schulen"),
         document("Lippe", "hilfe", "Notfalldose"),
@@ -448,7 +448,7 @@ fn synonyms_exclude_unrelated_senses() {
 }
 
 #[test]
-fn blank_query_orders_by_boosts() {
+fn hits_of_blank_query_are_ordered_by_boost() {
     let documents = vec![
         document("Lippe", "a", "Karte"),
         Document {
@@ -514,7 +514,7 @@ fn reports_searched_and_unknown_words() {
 }
 
 #[test]
-fn terms_list_searched_stems() {
+fn terms_field_lists_the_searched_stems() {
     let searcher = build_index(corpus::documents()).searcher();
     assert_eq!(
         run_query(&searcher, &text("ehrenamtliche")).terms,
@@ -530,7 +530,7 @@ fn terms_list_searched_stems() {
 }
 
 #[test]
-fn snippet_highlights_matches() {
+fn matches_are_highlighted_in_snippet() {
     let searcher = build_index(corpus::documents()).searcher();
     let results = run_query(&searcher, &text("Ehrenamt"));
     let hit = results

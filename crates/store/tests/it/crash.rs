@@ -35,7 +35,8 @@ fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     acked
 }
 
-/// Returns the file of an empty, closed store, so that power cuts never hit its creation.
+/// Returns the file of an empty, closed store. Tests start from this file, so that a power cut
+/// never interrupts the creation of the store.
 fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());

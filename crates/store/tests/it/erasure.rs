@@ -67,7 +67,8 @@ impl Replica {
         self.store_catalog(catalog(&self.origin, &uelzen()));
     }
 
-    /// Verifies and stores a catalog ignoring blocks, like a pull that started before they arrived.
+    /// Verifies and stores a catalog while ignoring blocks. This simulates a pull that started
+    /// before the blocks arrived.
     fn store_catalog(&mut self, catalog: Delta) {
         let update = catalog.verify(&[], |_| None).unwrap();
         self.store.put(&update).unwrap();
@@ -109,7 +110,7 @@ impl Replica {
 }
 
 #[test]
-fn erasure_hides_now_and_destroys_later() {
+fn erased_entry_is_hidden_at_once_and_destroyed_later() {
     let (mut replica, second) = (Replica::new(), format!("{MARKER} 2"));
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
@@ -137,7 +138,7 @@ fn erasure_hides_now_and_destroys_later() {
 }
 
 #[test]
-fn later_reason_erases_too() {
+fn changing_the_reason_later_also_erases_the_entry() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);
@@ -150,7 +151,7 @@ fn later_reason_erases_too() {
 }
 
 #[test]
-fn erasure_spares_other_publishers() {
+fn erasure_does_not_affect_other_publishers() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", "1")]);
     replica.pin("kuubu", "1");
@@ -165,7 +166,7 @@ fn erasure_spares_other_publishers() {
 }
 
 #[test]
-fn erasure_flood_is_bounded() {
+fn flood_of_erasures_is_bounded() {
     let mut replica = Replica::new();
     let times = (0..40).map(|step| START.plus(step * step * 600));
     let times = Vec::from_iter(times);
@@ -183,7 +184,7 @@ fn erasure_flood_is_bounded() {
 }
 
 #[test]
-fn wrong_receipt_time_restarts_quarantine() {
+fn quarantine_restarts_if_receipt_time_is_wrong() {
     for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
         let mut replica = Replica::new();
         replica.store.set_time(received);
@@ -196,7 +197,7 @@ fn wrong_receipt_time_restarts_quarantine() {
 }
 
 #[test]
-fn loser_omits_erased_entry() {
+fn losing_catalog_omits_erased_entry() {
     let base = put("kuubu", MARKER);
     let lost = store_with(&uelzen(), &[base.clone(), put("bus", "1")]);
     let mut owner = store_with(&uelzen(), &[base, put("rad", "1"), erase("kuubu")]);
@@ -262,7 +263,7 @@ fn blocked_entry_is_destroyed_permanently() {
 }
 
 #[test]
-fn block_ends_a_quarantine() {
+fn blocking_an_entry_ends_its_quarantine() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.receive(vec![erase("kuubu")]);
@@ -295,7 +296,7 @@ fn owner_keeps_publishing_after_block() {
 }
 
 #[test]
-fn reader_hides_unapplied_blocks() {
+fn reader_hides_blocked_data_before_it_is_deleted() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);
@@ -312,7 +313,7 @@ fn reader_hides_unapplied_blocks() {
 }
 
 #[test]
-fn delete_catalog_then_pull_again() {
+fn deleted_catalog_can_be_pulled_again() {
     let mut replica = Replica::new();
     replica.receive(vec![put("a", MARKER), put("b", MARKER), put("c", MARKER)]);
     replica.pin("a", MARKER);

@@ -27,7 +27,7 @@ impl Home {
 }
 
 #[test]
-fn reopens_read_only_after_close() {
+fn closed_store_can_be_reopened_read_only() {
     let home = Home::new();
     let mut store = home.create();
     uelzen()
@@ -82,7 +82,7 @@ fn reports_missing_and_existing_file() {
 }
 
 #[test]
-fn create_replaces_unfinished_file() {
+fn creating_a_store_replaces_an_unfinished_file() {
     let home = Home::new();
     std::fs::write(home.store().with_extension("redb.unfinished"), b"half").unwrap();
     drop(home.create());
@@ -104,7 +104,7 @@ fn file_mode_is_owner_only() {
 }
 
 #[test]
-fn invalid_file_is_rejected_unmodified() {
+fn invalid_file_is_rejected_and_left_unmodified() {
     let home = Home::new();
     for bytes in [&b""[..], b"redb", &[0; 9_000], &[0xa5; 100_000]] {
         std::fs::write(home.store(), bytes).unwrap();
@@ -122,7 +122,7 @@ fn invalid_file_is_rejected_unmodified() {
 }
 
 #[test]
-fn counts_entries_without_stored_total() {
+fn counts_entries_when_no_total_is_stored() {
     let home = Home::new();
     let mut store = home.create();
     uelzen().publish(&mut store, vec![put("a", "1")]).unwrap();
@@ -184,7 +184,7 @@ fn a_victim_publishes_until_it_is_killed() {
 }
 
 #[test]
-fn kill_preserves_acknowledged_heads() {
+fn acknowledged_heads_survive_when_process_is_killed() {
     use std::{
         collections::BTreeMap,
         io::{BufRead, BufReader},

@@ -48,7 +48,7 @@ fn describe(leaves: &[Leaf]) -> Vec<String> {
 }
 
 #[test]
-fn descendant_leaves_no_loser() {
+fn descendant_head_creates_no_losing_catalog() {
     let changes = [
         put("a", "1"),
         put("b", "1"),
@@ -135,7 +135,7 @@ fn clones_converge() {
 }
 
 #[test]
-fn own_earlier_head_raises_no_alarm() {
+fn earlier_head_of_this_node_raises_no_alarm() {
     let (earlier, mut store) = (catalog(&store_with(&[])), store_with(&[put("a", "1")]));
     assert!(
         !inspect_head(&mut store, &uelzen().signer, &earlier.head, START)
@@ -214,7 +214,7 @@ fn recovery_restores_the_trusted_catalog() {
 }
 
 #[test]
-fn higher_epoch_stops_signing() {
+fn node_stops_signing_after_it_sees_a_higher_epoch() {
     let (mut old, mut new) = (store_with(&[put("a", "1")]), memory_store(&[]));
     uelzen()
         .in_epoch(2)
@@ -246,7 +246,7 @@ fn flood_of_foreign_heads_is_bounded() {
 }
 
 #[test]
-fn losers_are_few_and_expire() {
+fn losing_catalogs_are_limited_and_expire() {
     let mut peer = memory_store(&[&uelzen()]);
     for seq in 1..10 {
         peer.put(&uelzen().full_update(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
@@ -297,7 +297,7 @@ fn keeps_highest_conflict_of_current_epoch() {
 }
 
 #[test]
-fn merged_predecessor_cannot_revive_recall() {
+fn replaying_merged_predecessor_cannot_restore_a_recall() {
     let recall = [withdraw("kuubu", "recall")];
     let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = store_with(&[]);
@@ -317,7 +317,7 @@ fn merged_predecessor_cannot_revive_recall() {
 }
 
 #[test]
-fn alarm_lists_first_and_latest_heads() {
+fn alarm_reports_the_first_and_the_latest_heads() {
     let mut store = store_with(&[]);
     for seq in 2..50 {
         let head = uelzen()

@@ -91,7 +91,7 @@ fn selects_newest_and_earliest_witness() {
 }
 
 #[test]
-fn witnesses_stored_head() {
+fn node_provides_a_witness_for_a_stored_head() {
     let mut store = memory_store(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().full_update(&[], vec![put("kuubu", "1")], 1, &[]);

@@ -107,7 +107,7 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
 }
 
 #[test]
-fn new_epoch_omits_unchanged_revs() {
+fn log_omits_rev_of_entries_unchanged_by_new_epoch() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];

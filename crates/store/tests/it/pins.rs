@@ -82,7 +82,7 @@ fn withdrawn_entry_survives_until_unpinned() {
 }
 
 #[test]
-fn unpinning_spares_listed_entry() {
+fn unpinning_keeps_entry_that_is_still_listed() {
     let uelzen = uelzen();
     let (digest, bytes) = kuubu("2.2.0");
     let mut store = store_with_kuubu(&uelzen, true);

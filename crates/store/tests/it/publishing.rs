@@ -77,7 +77,7 @@ fn purges_ordinary_tombstones_after_180_days() {
 }
 
 #[test]
-fn withdrawal_upgrades_to_recall_only() {
+fn withdrawal_can_only_be_upgraded_to_a_recall() {
     let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));

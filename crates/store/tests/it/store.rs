@@ -10,7 +10,7 @@ use kreisnetz_testkit::{entry, put, slug, withdraw};
 use crate::fixtures::{assert_consistent, coesfeld, county, memory_store, uelzen};
 
 #[test]
-fn update_round_trips() {
+fn stored_update_can_be_read_back() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let update = uelzen.full_update(
@@ -261,8 +261,8 @@ fn serves_entries_in_leaf_order() {
                 .collect::<Vec<_>>()
         );
     };
-    // Store Coesfeld's entries first, so that Uelzen's are not contiguous. One entry is shared by
-    // both.
+    // Store Coesfeld's entries first, so that Uelzen's entries are not contiguous. The two counties
+    // share one entry.
     store
         .put(&counties[1].full_update(
             &[],

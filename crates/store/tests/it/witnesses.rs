@@ -9,7 +9,7 @@ use crate::fixtures::{County, coesfeld, county, memory_store};
 
 const UELZEN: PublisherId = PublisherId::from_bytes([7; 32]);
 
-/// Returns a witness, signed by `by` on `day`, for Uelzen's head `seq`.
+/// Returns a witness for Uelzen's head `seq`. The county `by` signs it on `day`.
 fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
     let item = FrontierItem {
         publisher: UELZEN,

@@ -14,7 +14,7 @@ pub(super) struct Page<'a> {
     pub(super) ui: &'a Ui<'a>,
     pub(super) form: &'a Form,
     pub(super) user: &'a str,
-    /// The entry that the proposal refers to.
+    /// The entry that the proposal is about.
     pub(super) about: Option<Link>,
     pub(super) answers: &'a FormValues,
     pub(super) errors: &'a [FieldError],

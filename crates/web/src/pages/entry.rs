@@ -203,8 +203,8 @@ fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     })
 }
 
-/// Returns links to the files. A link to the full file list is appended if there are more files, or
-/// if that list is not stored yet.
+/// Returns links to the files. A link to the full file list is appended if some files were left
+/// out, or if the file list is not stored yet.
 fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let reference = &data.entry.reference;
     let is_partial = data.files.is_empty() || data.files.len() > LISTED_MAX;

@@ -1,4 +1,5 @@
-//! Maps of members, an entry's adopters or a topic, each with an equivalent table.
+//! Maps that show the members, the adopters of an entry, or a topic. Each map comes with an
+//! equivalent table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,8 +17,8 @@ use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::{Ui, county_of};
 
-/// Maximum number of counties that get a number on the map. If there are more, only the local
-/// county gets one.
+/// Maximum number of counties that are numbered on the map. If there are more, only the local
+/// county is numbered.
 const NUMBERED_MAX: usize = 12;
 
 const KILOMETRES_PER_DEGREE: f64 = 111.2;

@@ -138,8 +138,8 @@ fn page_number(ui: &Ui<'_>) -> u64 {
 
 fn tabs(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
-    // With a kind selected, the overall total would need a second search. The per-kind counts do
-    // not sum to it, because services are collapsed into their solution.
+    // If a kind is selected, the overall total would need a second search. Adding up the counts of
+    // all kinds would give the wrong total, because services are collapsed into their solution.
     let total = chosen.map_or_else(|| ui.number(data.total), |_| String::new());
     let mut tabs = vec![
         Link::new(ui.say("web-everything"), ui.with_parameter("kind", ""))

@@ -31,7 +31,8 @@ struct Page<'a> {
     lists: [(String, Vec<Teaser>); 2],
 }
 
-/// Returns the first hits that are neither discontinued nor past the end of their maintenance.
+/// Returns the first hits that are still supported. Skips a hit if it is discontinued or its
+/// maintenance has ended.
 fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
     let mut hits = Vec::new();
     while hits.len() < ROWS && request.offset < HITS_MAX {

@@ -1,9 +1,10 @@
 //! Decides which members to challenge for which assets, and when. Does no I/O.
 //!
-//! A member is challenged as soon as it is expected to hold an asset. Once it has passed, it is
-//! left alone until the daily renewal. If it fails, it is retried until the asset has enough copies.
+//! A member is challenged as soon as it is expected to hold an asset. A member that passes is not
+//! challenged again until the daily renewal. A member that fails is retried until the asset has
+//! enough copies.
 //!
-//! Repeated challenges are limited independently of the number of assets. All retries to a member
+//! The rate of repeated challenges does not grow with the number of assets. All retries to a member
 //! share one exponential back-off, and all renewals share one rate limit.
 
 use std::cmp::Reverse;
@@ -19,25 +20,27 @@ use tokio::time::Instant;
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
 /// Age at which an audit is renewed.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
-/// Average interval between rounds with renewals. Allows 8,640 renewals a day.
+/// Average interval between rounds that contain renewals. Allows 8,640 renewals a day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Number of additional rounds with renewals that may run at once, for example after a restart.
+/// Burst size for renewals: this many extra rounds may run without a pause, for example after a
+/// restart.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 /// Grace period before an unreachable steward is replaced. Long enough to cover a restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// Grace period before a reachable steward that lacks the files is replaced.
+/// Grace period before a steward is replaced if it is reachable but lacks the files.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 
 /// An asset's publisher and manifest digest.
 pub(super) type AssetKey = (PublisherId, Digest);
 pub(super) type Members = BTreeSet<PublisherId>;
-/// Whether each member that was reached passed its challenge.
+/// For each member that was reached, whether it passed its challenge.
 pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
-/// An asset that this node stores or is shortlisted for.
+/// An asset that this node watches, either because it stores the asset or because it is on the
+/// asset's shortlist.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
@@ -208,7 +211,8 @@ impl Schedule {
             }
             reached.extend(results.keys());
         }
-        // The back-off starts over only after a change, so it grows while the network is idle.
+        // Reset the back-off only after a change. While the network is idle, the back-off keeps
+        // growing.
         self.peers.retain(|id, _| !changed.contains(id));
         for (_, peer) in self.peers.iter_mut().filter(|(id, _)| reached.contains(id)) {
             peer.unreachable_since = None;
@@ -252,7 +256,8 @@ impl Schedule {
         self.peers.get(id).is_some_and(PeerState::is_unreachable)
     }
 
-    /// Tracks exactly the targets of the watched assets, and excludes those that keep failing.
+    /// Updates the tracked members to match the targets of the watched assets. Excludes the members
+    /// that keep failing.
     fn synchronize(&mut self, watched: &[WatchedAsset]) {
         let mut before = std::mem::take(&mut self.assets);
         for WatchedAsset {
@@ -292,8 +297,9 @@ impl Schedule {
         oldest.map(|asset| asset.key).collect()
     }
 
-    /// Returns all targets except unreachable ones in back-off. A new asset of our own skips no
-    /// target, because its stewards may depend on the connection to fetch it.
+    /// Returns all targets, except those that are unreachable and in back-off. For a new asset of
+    /// our own, no target is skipped, because the stewards may need our connection to fetch the
+    /// files.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
@@ -411,14 +417,14 @@ mod tests {
     }
 
     #[test]
-    fn retries_skip_confirmed_holders() {
+    fn confirmed_holders_are_not_retried() {
         let [good, lacking, _] = Auditor::with_assets(20).run(HOUR);
         assert_eq!(good, 20);
         assert!(lacking > 20);
     }
 
     #[test]
-    fn retries_decay_regardless_of_asset_count() {
+    fn retries_slow_down_regardless_of_the_number_of_assets() {
         for count in [ROUND_ASSETS_MAX, 200] {
             let mut auditor = Auditor::with_assets(count);
             auditor.run(2 * MINUTE);
@@ -461,7 +467,7 @@ mod tests {
     }
 
     #[test]
-    fn restart_drops_lost_copies() {
+    fn lost_copies_are_no_longer_counted_after_a_restart() {
         let mut auditor = Auditor::with_assets(1);
         auditor.run(MINUTE);
         auditor.schedule = Schedule::default();
@@ -471,7 +477,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_failing_stewards_after_grace() {
+    fn failing_stewards_are_replaced_after_the_grace_period() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         for (duration, expected) in [
@@ -489,7 +495,7 @@ mod tests {
     }
 
     #[test]
-    fn offline_node_replaces_no_steward() {
+    fn stewards_are_not_replaced_while_this_node_is_offline() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         auditor.schedule.set_connected(Members::new());

@@ -1,8 +1,8 @@
 //! Rate-limits repeated log lines. Excess lines are suppressed, and their count is logged once a
 //! minute.
 //!
-//! Anyone who can reach the port can trigger log lines, including in dependencies that have no rate
-//! limit, so the limit applies to all sources.
+//! Anyone who can reach the port can trigger log lines. Some of these come from dependencies that
+//! have no rate limit of their own. The limit therefore applies to all sources.
 
 use std::collections::HashMap;
 use std::fmt::{Debug, Write};
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_depend_on_reason_and_source() {
+    fn limit_depends_on_the_reason_and_the_source() {
         let limiter = LogLimiter::default();
         let written = lines(&limiter, || {
             for reason in ["malformed", "bad_signature"] {

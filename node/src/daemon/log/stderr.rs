@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn leaves_lookalikes_unmasked() {
+    fn text_that_only_resembles_an_address_is_not_masked() {
         for line in [
             "kreisnetz_net::add",
             "at 12:30:45.123",

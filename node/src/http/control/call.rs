@@ -97,7 +97,8 @@ impl Call {
         match key.to_str() {
             Ok(key) if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) => {
                 let condition = self.headers.get(header::IF_MATCH);
-                // A header cannot contain NUL, so an absent one differs from an empty one.
+                // Use NUL for an absent header. A header cannot contain NUL, so this distinguishes
+                // an absent header from an empty one.
                 let condition = condition.map_or(&b"\0"[..], |value| value.as_bytes());
                 Ok(Some(Key {
                     header: key.to_owned(),
@@ -156,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn if_match_overrides_expect() {
+    fn if_match_header_overrides_the_expect_field() {
         let call = with_if_match("\"7.2\"", r#"{"expect": 1}"#);
         assert_eq!(
             call.parse::<WithdrawRequest>().unwrap().expect,
@@ -168,7 +169,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn limits_body() {
+    async fn body_size_is_limited() {
         assert_eq!(read_body("1234".into(), 4).await.unwrap(), "1234");
         let failure = read_body("12345".into(), 4).await.unwrap_err();
         assert_eq!(failure.code(), ErrorCode::TooLarge);

@@ -23,7 +23,7 @@ pub(super) struct ResponseCache(Mutex<VecDeque<Cached>>);
 #[derive(Debug)]
 pub(super) struct Key {
     pub(super) header: String,
-    /// Digest of the request, to detect a key that is reused for a different one.
+    /// Digest of the request. Used to detect when a key is reused for a different request.
     pub(super) fingerprint: Digest,
 }
 
@@ -87,7 +87,8 @@ mod tests {
         }
     }
 
-    /// Sends a request whose own response would be `body`, and returns the body received.
+    /// Sends a request and returns the body of the response. Unless a cached response is replayed,
+    /// that body is `body`.
     async fn post(cache: &ResponseCache, key: &str, body: &'static str) -> Bytes {
         let request = async { Ok(Reply::new(body.into())) };
         let reply = cache.get_or_run("/", key_of(key, ""), request).await;
@@ -95,7 +96,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn replays_media_type() {
+    async fn replayed_response_keeps_its_media_type() {
         let cache = ResponseCache::default();
         for media_type in ["application/jsonl", "application/json"] {
             let request = async { Ok(with_type(StatusCode::OK, media_type, Vec::new())) };
@@ -108,7 +109,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn rejects_key_of_another_request() {
+    async fn rejects_key_already_used_for_another_request() {
         let cache = ResponseCache::default();
         post(&cache, "key", "first").await;
         let request = async { Ok(Reply::default()) };
@@ -130,7 +131,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn reused_key_counts_as_new() {
+    async fn key_reused_after_expiry_is_cached_as_a_new_entry() {
         let cache = ResponseCache::default();
         post(&cache, "key", "first").await;
         cache.0.lock().await[0].stored_at -= LIFETIME;

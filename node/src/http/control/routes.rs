@@ -150,7 +150,7 @@ impl Socket {
     }
 }
 
-/// Serves an OpenAPI document without the endpoints that a read-only socket lacks.
+/// Serves an OpenAPI document that lists only the endpoints of a read-only socket.
 async fn read_only_openapi(call: Call) -> Result<Reply, Failure> {
     call.parse::<OpenApiRequest>()?;
     Ok(openapi::json(&[endpoint::Method::Get]).into_reply())

@@ -58,8 +58,8 @@ impl Serve<Stream> for ImportRequest {
     }
 }
 
-/// Drains the body even if the import ends early, because a client that is still sending does not
-/// read the response.
+/// Drains the body even if the import ends early. A client does not read the response while it is
+/// still sending.
 async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     let (mut body, mut size) = (body.into_data_stream(), 0);
     while let Some(chunk) = body.next().await {

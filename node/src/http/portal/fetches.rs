@@ -14,8 +14,9 @@ use crate::service::Node;
 
 /// Maximum number of concurrent fetches. Half the node's limit, so that `adopt` always gets a slot.
 const FETCHES_MAX: usize = 2;
-/// Timeout applied separately to the manifest and the file, so that the total stays below the usual
-/// web server timeout of one minute. Partial data is kept, and the next request resumes from it.
+/// Timeout for fetching the manifest, and again for fetching the file. The two together stay below
+/// the usual web server timeout of one minute. Partial data is kept, so the next request resumes
+/// the fetch.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(25);
 /// Maximum total size of assets fetched for portal users per day. An asset counts with its full
 /// size, as it does for storage quotas.
@@ -26,7 +27,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 #[derive(Debug)]
 pub(crate) struct Fetches {
     permits: Semaphore,
-    /// Time of the first request and size of each asset, by manifest digest.
+    /// For each asset, the time of its first request and its size. Keyed by manifest digest.
     recent: Mutex<BTreeMap<String, (Instant, u64)>>,
 }
 
@@ -108,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn asset_counts_once_per_day() {
+    fn asset_is_charged_only_once_per_day() {
         let (fetches, now) = (Fetches::default(), Instant::now());
         let try_charge =
             |name: &str, at| fetches.try_charge(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);

@@ -20,13 +20,13 @@ use kreisnetz_query::page;
 
 /// Alias for the node's own publisher.
 const OWN: &str = "self";
-/// Extension of an entry's proof, which its RDF record links to.
+/// File extension of an entry's proof. The entry's RDF record links to the proof.
 const PROOF: &str = "proof";
 
 /// Serves the catalog of datasets or of services.
 ///
-/// The extension selects the format. A URL without one identifies the catalog itself and uses
-/// content negotiation.
+/// The extension selects the format. A URL without an extension identifies the catalog itself, and
+/// uses content negotiation.
 pub(super) async fn catalogue(
     State(shared): SharedState,
     Path(document): Path<String>,

@@ -54,8 +54,8 @@ impl Asset {
         self.requests.load(Ordering::Relaxed)
     }
 
-    /// Requests the manifest and the file as a guest, and returns how many of the two the node
-    /// serves.
+    /// Connects as a guest and requests the manifest and the file. Returns how many of the two the
+    /// node serves.
     pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
         let connection = Connection::open(target, guest, sync::empty_node(target)).await?;
         let mut served = 0;

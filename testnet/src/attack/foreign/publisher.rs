@@ -65,8 +65,8 @@ impl Publisher {
         }
     }
 
-    /// Creates a publisher that claims to be `id`, with a delegation signed by keys derived from
-    /// `name`.
+    /// Creates a publisher that claims to be `id`. Its delegation is signed by keys that are
+    /// derived from `name`.
     pub(crate) fn impersonating(network: Id, id: Id, name: &str) -> Self {
         let [root, signer] = ["root", "signer"].map(|role| key(&format!("{name}: {role}")));
         let payload = delegation(&id, &signer.verifying_key());
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn heads_and_conflicts_verify() {
+    fn signed_heads_and_conflicts_pass_verification() {
         let (publisher, identity) = mallory();
         let head = publisher.head(1, None, Summary::empty());
         verify_head(parse_head(&head).unwrap(), &identity).unwrap();
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn invented_heads_parse_and_differ() {
+    fn invented_heads_are_well_formed_and_distinct() {
         let heads = [1, 2].map(|number| invented_head(&[7; 32], number));
         assert_ne!(heads[0], heads[1]);
         assert!(heads.iter().all(|head| parse_head(head).is_ok()));

@@ -39,8 +39,8 @@ impl Equivocator {
         }
     }
 
-    /// Creates two branches of three heads each, splitting the network by node index as a partition
-    /// does.
+    /// Creates two branches of three heads each. The network is split by node index, in the same
+    /// way as by a partition.
     pub(super) fn several_heads(nodes: usize) -> Self {
         Self {
             branches: [Vec::new(), Vec::new()],

@@ -60,7 +60,7 @@ pub(crate) struct Forger {
     /// Attacks that remain in this round.
     planned: Vec<Attack>,
     next: Micros,
-    /// The highest forged catalog served for each victim.
+    /// For each victim, the highest forged catalog that the forger serves.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
     /// The advertised frontier: the last forgery for each victim, whether served or not.
     claimed: BTreeMap<PublisherId, FrontierItem>,

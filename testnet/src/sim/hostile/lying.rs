@@ -15,7 +15,7 @@ const AHEAD: u64 = 1_000;
 pub(super) struct LyingFrontier;
 
 impl Adversary for LyingFrontier {
-    /// Sends a greeting whose fingerprint matches no peer's, so that every peer requests the
+    /// Sends a greeting with a fingerprint that no peer has, so that every peer requests the
     /// frontier.
     fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
         if context.rng.below(120) > 0 {

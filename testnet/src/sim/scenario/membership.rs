@@ -42,16 +42,17 @@ pub(crate) struct DecadePlan {
     pub(crate) silent: u64,
     pub(crate) mergers: u64,
     pub(crate) lost_sheets: u64,
-    /// Rate of nodes that are down for one period and then restart from a snapshot.
+    /// Rate of restores. In a restore, a node is down for one period and then restarts from a
+    /// snapshot.
     pub(crate) restores: u64,
     /// Rate of signing key thefts, affecting both running and silent counties.
     pub(crate) thefts: u64,
     /// Maximum number of incidents of each kind (mergers, lost sheets, restores and thefts) per
     /// period. Each incident makes all nodes reconcile with their peers.
     pub(crate) incidents_max: usize,
-    /// Rate of counties that publish a new file.
+    /// Rate at which counties publish a new file.
     pub(crate) publications: u64,
-    /// Rate of counties that request an additional vouch when `status` recommends it.
+    /// Rate at which counties request an additional vouch when `status` recommends one.
     pub(crate) follow_advice: u64,
     /// Number of stewarded files that fit into one pledged GiB. Counties pledge 1 to 4 GiB.
     pub(crate) files_per_gib: u64,

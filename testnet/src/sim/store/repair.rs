@@ -23,8 +23,8 @@ impl Store {
         self.merged.insert(head);
     }
 
-    /// Returns whether a head uses the signer's delegation but was neither signed nor merged by
-    /// this machine.
+    /// Returns whether a head still has to be merged. This is the case if it uses the signer's
+    /// delegation, but this machine did not sign it and has not merged it.
     pub(crate) fn is_unmerged(&self, signer: &Signer, head: &Verified<Head>) -> bool {
         head.has_delegation(signer.delegation()) && !self.merged.contains(&head.digest())
     }

@@ -185,8 +185,9 @@ impl World {
         }
     }
 
-    /// Returns a running node that has not converged. Such a node has work pending, or differs from
-    /// the first running node in its charter, members or members' catalogs.
+    /// Returns a running node that has not converged. Such a node either has work pending or
+    /// differs from the first running node. The comparison covers the charter, the members and the
+    /// members' catalogs.
     pub(super) fn disagreement(&self) -> Option<(NodeId, String)> {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;

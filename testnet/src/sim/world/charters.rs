@@ -10,7 +10,7 @@ use crate::sim::cast::NodeId;
 use crate::sim::event::Event;
 
 impl World {
-    /// Schedules storing the charter versions received from a peer.
+    /// Schedules a write of the charter versions that a peer has sent.
     pub(super) fn store_charter(&mut self, node: NodeId, chain: Arc<Chain>) {
         #[cfg(test)]
         if self.injected_bug == Some(super::InjectedBug::DropsCharters) {

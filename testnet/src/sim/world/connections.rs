@@ -96,8 +96,8 @@ impl World {
     /// Returns extra peers for a hostile node to dial.
     ///
     /// Guests dial all honest nodes. An equivocator dials two neighbours at each end of the
-    /// network, so that both branches are seen. If it dialled only random peers, they would all be
-    /// on the same side about once in several hundred seeds.
+    /// network, so that both branches are seen. With only random peers, about one seed in several
+    /// hundred would put all its peers on the same side.
     fn audiences(&self, node: NodeId) -> Vec<NodeId> {
         if self.cast.is_guest(node) {
             return self.honest().collect();

@@ -156,8 +156,8 @@ impl Decade<'_> {
         self.operators.converge()
     }
 
-    /// Stores a new file on a node and returns its entry, which is either a new version or a second
-    /// asset.
+    /// Stores a new file on a node and returns the entry for that file. The entry is either a new
+    /// version or a second asset.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
         let rng = &mut self.operators.rng;
         let (slug, title) = (entries::slug(rng.below(2))?, rng.number().to_string());
@@ -201,8 +201,8 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Replaces trustees that are silent, have lost their recovery sheet or are resigning. Prefers
-    /// counties from Länder that have no trustee yet.
+    /// Replaces each trustee that is silent, has lost its recovery sheet or is resigning. As
+    /// replacements, prefers counties whose Land has no trustee yet.
     fn change_trustees(&mut self) -> Result<(), Violation> {
         let (cast, observer) = (Arc::clone(&self.cast), self.operators.observer()?);
         let chain = self.operators.charter(observer)?;
@@ -329,8 +329,8 @@ impl Decade<'_> {
         trustees
     }
 
-    /// A thief publishes an entry and withdraws all vouches. A running county sees the alarm and
-    /// recovers; a silent one is blocked.
+    /// A thief publishes an entry and withdraws all vouches. If the county is running, it sees the
+    /// alarm and recovers. If it is silent, it is blocked.
     fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
         let mut others = self.operators.running();
         others.retain(|it| *it != victim);
@@ -361,8 +361,8 @@ impl Decade<'_> {
         self.operators.readmit()
     }
 
-    /// Blocks two kinds of publisher: silent counties whose key was stolen, and replaced identities
-    /// whose AGS is still disputed.
+    /// Blocks two kinds of publisher. The first is a silent county whose key was stolen. The second
+    /// is a replaced identity whose AGS is still disputed.
     fn block_publishers(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let admission = self.operators.world.admission(observer);
@@ -404,8 +404,8 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Redistributes files, deletes the catalogs of publishers that lapsed at least a year ago, and
-    /// stops merged counties.
+    /// Redistributes files and stops merged counties. Also deletes the catalogs of publishers whose
+    /// membership lapsed at least a year ago.
     fn clean_up(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
         let (now, running) = (self.operators.wall(observer), self.operators.running());
@@ -440,7 +440,7 @@ impl Decade<'_> {
     }
 
     /// Starts one last county and runs the closing checks. That county starts from the first
-    /// charter, provided that one of its trustees is still running.
+    /// charter, provided that a trustee of the first charter is still running.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
         let late = NodeId::of(self.operators.world.scenario.publishers - 1);

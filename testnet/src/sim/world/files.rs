@@ -1,6 +1,7 @@
 //! Models asset files as sets of digests, which stewards copy from running nodes.
 //!
-//! This runs only after convergence, so any one node's view is representative.
+//! This model runs only after the network has converged, so the view of any single node is
+//! representative.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -138,8 +138,8 @@ impl World {
         }
     }
 
-    /// Checks that a node shows no catalog signed with a former key. Newcomers get a grace period,
-    /// except for their own catalog.
+    /// Checks that a node does not show any catalog that was signed with a former key. Newcomers
+    /// get a grace period, which does not apply to their own catalog.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

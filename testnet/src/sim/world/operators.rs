@@ -1,7 +1,7 @@
 //! Operator actions in scripted scenarios.
 //!
-//! Operators decide based on what a running node shows. They act one at a time, each after the
-//! network has converged. Silent counties take no action.
+//! Operators base their decisions on what a running node shows. They act one at a time, and the
+//! network converges before each action. Silent counties take no action.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -55,7 +55,8 @@ impl<'a> Operators<'a> {
         counties.filter(|it| self.world.node(*it).is_up()).collect()
     }
 
-    /// Returns a running county's node. After [`Self::converge`], all of them have the same state.
+    /// Returns a running county's node. After [`Self::converge`], all running nodes have the same
+    /// state.
     pub(super) fn observer(&self) -> Result<NodeId, Violation> {
         let first = self.running().first().copied();
         first.ok_or_else(|| self.impossible(NodeId(0), "no node is left"))

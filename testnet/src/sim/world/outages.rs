@@ -21,7 +21,8 @@ impl World {
         } else {
             self.end(node);
         }
-        // If the node is idle and has still not crashed when `Back` fires, that event crashes it.
+        // An idle node may still not have crashed when `Back` fires. In that case, `Back` crashes
+        // it.
         self.plan(self.now + away, Event::Back { node });
     }
 

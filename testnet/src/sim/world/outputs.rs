@@ -123,7 +123,7 @@ impl World {
         self.send_frames(node, stream, &shared(frames), more, 0);
     }
 
-    /// Returns a delta if it fits into `bytes_max` with its entries counted at their nominal size.
+    /// Returns a delta if it fits into `bytes_max`. Its entries are counted at their nominal size.
     pub(super) fn small_delta(
         &self,
         held: &SignedCatalog,

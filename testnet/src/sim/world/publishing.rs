@@ -17,7 +17,7 @@ use crate::sim::event::Event;
 use crate::sim::rng::SimRng;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// Retry delay for a change whose county has no catalog yet.
+/// Delay before a change is retried because its county has no catalog yet.
 const WAIT: Micros = SECOND;
 /// First publication number used by [`World::plan_change`]. It is higher than any number that the
 /// scenario uses.

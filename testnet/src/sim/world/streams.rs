@@ -197,7 +197,7 @@ impl World {
         }
     }
 
-    /// Fails a stream, at random either with an error or by stalling silently.
+    /// Fails a stream. Chooses at random whether the stream reports an error or stalls silently.
     fn break_stream(&mut self, to: NodeId, requester: Requester, at: Micros) {
         if self.rngs.links.below(2) == 0 {
             let wait = self.rngs.links.below(FAILURE_DETECTION_MAX);

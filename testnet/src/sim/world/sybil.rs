@@ -78,9 +78,9 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Forges vouches in a victim's name, for up to `count` false identities and for the false
-    /// municipalities in the victim's county. A forged vouch never replaces a genuine one for the
-    /// same AGS.
+    /// Forges vouches in a victim's name. The vouches go to up to `count` false identities, and to
+    /// the false municipalities in the victim's county. A forged vouch never replaces a genuine
+    /// vouch for the same AGS.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
         own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
@@ -107,8 +107,8 @@ impl Attack<'_> {
         }
     }
 
-    /// Attacks with keys stolen from a single Land. The genuine vouches are kept, so that all
-    /// victims stay members.
+    /// Runs the attack in which all stolen keys come from a single Land. The genuine vouches are
+    /// kept, so that all victims stay members.
     fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
         let mut victims: Vec<NodeId> = self.cast.initial().collect();
         victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));

@@ -94,8 +94,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Builds the error for a missing required field. Uses the last problem in `left_out`, which
-/// explains why a field was dropped, or `fallback` if no field was dropped.
+/// Builds the error for a missing required field. If any field was dropped, uses the last problem
+/// in `left_out`, which gives the reason. Otherwise uses `fallback`.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,
@@ -118,7 +118,7 @@ fn parse_error(file: &str, refused: &ParseError) -> Problem {
     .at(Some(refused.line), Some(refused.column))
 }
 
-/// Strips the comments of an imported draft, which are instructions for completing it by hand.
+/// Strips the comments from an imported draft. They only explain how to complete the draft by hand.
 fn without_comments(draft: &str) -> Result<DocumentMut, toml_edit::TomlError> {
     let mut draft: DocumentMut = draft.parse()?;
     draft.as_table_mut().fmt();

@@ -106,7 +106,8 @@ impl Collection {
         Ok(())
     }
 
-    /// Reads `entry` if it is a YAML file, or returns its path if it is a folder to descend into.
+    /// Reads `entry` if it is a YAML file. If it is a folder that should be scanned, returns its
+    /// path.
     fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
         self.count_member()?;
         let (kind, path) = (entry.file_type()?, entry.path());

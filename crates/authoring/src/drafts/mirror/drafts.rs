@@ -180,8 +180,8 @@ pub(super) fn read_erased(folder: &Path) -> Result<BTreeMap<String, String>, Fai
         .collect())
 }
 
-/// Deletes the saved import text of any mirrors among `slugs` and prevents later imports from
-/// recreating them. Must be called before the drafts are removed.
+/// Erases the mirrors among `slugs`: deletes their saved import text, and prevents later imports
+/// from recreating them. Must be called before the drafts are removed.
 pub(crate) fn record_erased(folder: &Path, slugs: &BTreeSet<Slug>) -> Result<(), Failure> {
     let repository_of = |slug: &Slug| {
         let text = folder::read_draft(&folder.join(format!("{slug}.toml"))).ok()?;

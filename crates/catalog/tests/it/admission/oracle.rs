@@ -23,8 +23,9 @@ struct Statements {
 }
 
 impl Statements {
-    /// The smallest set that contains the starting points and every publisher with enough vouches
-    /// from members, excluding blocked publishers.
+    /// Returns the smallest set that satisfies the membership rule. Starting points are members,
+    /// and so is every publisher with enough vouches from members. Blocked publishers are never
+    /// members.
     fn members(&self) -> BTreeSet<PublisherId> {
         let mut members = BTreeSet::new();
         loop {
@@ -60,8 +61,8 @@ impl Statements {
         }
     }
 
-    /// Keeps one vouch per AGS or partner: up to 300 for the author's own municipalities and 24
-    /// others.
+    /// Keeps one vouch per AGS or partner. Keeps up to 300 vouches for the author's own
+    /// municipalities, and up to 24 other vouches.
     fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {
@@ -123,7 +124,7 @@ fn statements() -> impl Strategy<Value = Statements> {
         1 => (name(), name().prop_map(profile))
             .prop_map(|(name, other)| Vouch::new(id_of(name), other.class(), other.ags())),
     ];
-    // Vouches for invented partners bring an author close to its limit.
+    // The author also vouches for invented partners, which brings it close to its limit.
     let given =
         (prop_oneof![3 => Just(0), 1 => 18..26], vec(vouch, 0..20)).prop_map(|(count, real)| {
             let invented = (0..count).map(|number: i32| vouch_for(&format!("partner {number}")));

@@ -1,5 +1,5 @@
-//! Renders the facets below search results, with the hit count per value and the flag that selects
-//! it.
+//! Renders the facets below the search results. Shows the hit count of each value, and the flag for
+//! filtering by it.
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::i18n::args;

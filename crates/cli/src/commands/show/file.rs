@@ -61,7 +61,8 @@ pub(super) async fn run(
         .first()
         .map(|file| file.sha256.clone())
         .ok_or_else(missing)?;
-    // Adopters keep the files of a recalled entry, so warn about the recall when extracting one.
+    // Adopters keep the files of a recalled entry, so warn about the recall when such a file is
+    // extracted.
     let usage = AdoptersRequest {
         reference: fetched.reference.clone(),
         all: false,

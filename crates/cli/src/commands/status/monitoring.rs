@@ -29,7 +29,8 @@ enum State {
     Unknown,
 }
 
-/// Returns the output line and exit code for a status, or for the error from requesting it.
+/// Returns the output line and exit code. Accepts either a status or the error of a failed status
+/// request.
 pub(crate) fn line(
     monitor: Monitor,
     status: Result<&StatusData, &Failure>,
@@ -85,8 +86,8 @@ const fn service_state(state: NodeState) -> State {
     }
 }
 
-/// Distinguishes an unavailable node (critical) from a bad invocation, e.g. by the wrong user
-/// (unknown).
+/// Chooses the state when no status is available: critical if the node is unavailable, and unknown
+/// if the invocation was wrong (for example, by the wrong user).
 fn state_without_status(failure: &Failure) -> State {
     // Not running, starting, busy, timed out, disk full or damaged store.
     if matches!(failure.exit_code(), 1 | 11 | 12 | 32 | 40 | 41) {

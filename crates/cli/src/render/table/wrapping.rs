@@ -18,7 +18,7 @@ impl Table<'_> {
         if self.screen.layout() != Layout::Terminal || self.rows.is_empty() {
             return self.render();
         }
-        // Prefer splitting references in the headings to giving up the side-by-side layout.
+        // Split the references in the headings if that preserves the side-by-side layout.
         match self
             .column_widths(UnicodeWidthStr::width)
             .or_else(|| self.column_widths(widest_part))

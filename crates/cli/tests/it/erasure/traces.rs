@@ -1,4 +1,4 @@
-//! Helpers that search a home for a word and request files from a node as a peer.
+//! Helpers that search a home for a word, and that act as a peer to request files from a node.
 
 use std::fs;
 use std::future::poll_fn;

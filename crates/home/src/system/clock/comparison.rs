@@ -8,7 +8,7 @@ use super::local_time;
 /// Clock skew tolerated without a warning.
 const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
-/// Start of 2026, before which this program did not exist.
+/// The start of 2026. This program did not exist before then.
 pub const EARLIEST_PLAUSIBLE: Timestamp = Timestamp::from_seconds(1_767_225_600);
 
 /// The local time and the time according to other members' nodes.
@@ -21,8 +21,8 @@ pub struct ClockComparison {
 impl ClockComparison {
     /// Compares `own` with other members' clocks, if `difference` is known.
     ///
-    /// Otherwise, only a time before `EARLIEST_PLAUSIBLE` counts as wrong. This catches machines without a clock
-    /// battery, which boot in 1970.
+    /// Otherwise, only a time before `EARLIEST_PLAUSIBLE` counts as wrong. This catches machines
+    /// without a clock battery, which boot in 1970.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {
@@ -37,8 +37,8 @@ impl ClockComparison {
         Self { own, others }
     }
 
-    /// Returns the time according to other members. Without their data, this is the local time, but
-    /// no earlier than 2026.
+    /// Returns the time according to other members. If their time is unknown, returns the local
+    /// time or the start of 2026, whichever is later.
     #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn detects_1970_without_peers() {
+    fn detects_clock_set_to_1970_without_peers() {
         assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_skewed());
         assert!(!ClockComparison::new(NOON, None).is_skewed());
     }

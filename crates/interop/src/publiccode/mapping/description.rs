@@ -67,7 +67,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
     }
 }
 
-/// Whether a section has a real description, as opposed to an empty template left by an editor.
+/// Whether a section has a real description. An editor may have left an empty template instead.
 fn has_description(section: &Entry<'_>) -> bool {
     ["shortDescription", "longDescription"]
         .iter()

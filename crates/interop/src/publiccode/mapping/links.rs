@@ -5,7 +5,7 @@ use super::super::reader::{Entry, Reader};
 
 const LINKS_MAX: usize = 12;
 
-/// Adds a link, skipping duplicates such as those from other languages.
+/// Adds a link unless it is a duplicate, e.g. from the section for another language.
 pub(crate) fn link(
     reader: &mut Reader<'_>,
     draft: &mut Draft,

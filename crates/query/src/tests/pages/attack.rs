@@ -8,8 +8,8 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 pub(super) const MARKUP: &str =
     "=evil\"'><script>alert(1)</script>;@A1,&lt;<img src=//evil.example onerror=x>]]><!--";
 
-/// Validation rejects HTML and invisible characters, but not entities that Markdown would decode
-/// into them.
+/// Validation rejects HTML and invisible characters. However, it accepts entities, which Markdown
+/// would decode into exactly those.
 const MARKDOWN: &str = "# evil &lt;script&gt; &#x202E;&#0;&#27;\n\n\
     [a](javascript:evil()) [b](//evil.example) [https://uelzen.example](https://evil.example)\n\
     [c](https://uelzen.example&#64;evil.example) [](https://evil.example/\"onclick=\"x)\n\n\

@@ -1,4 +1,5 @@
-//! Members publishing hostile content, about themselves and about others' entries.
+//! Tests in which members publish hostile content, both about themselves and about other members'
+//! entries.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::county;
@@ -107,7 +108,8 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     addresses
 }
 
-/// Publishes an asset, an adoption of kuubu and feedback as the municipality with the hostile name.
+/// Publishes an asset, an adoption of kuubu, and feedback. The publisher is the municipality that
+/// has a hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -137,7 +139,8 @@ fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
     entries
 }
 
-/// Visits every page on which an attack can appear, and asserts that an unrelated one is unchanged.
+/// Visits every page on which an attack can appear, and asserts that an unrelated page is
+/// unchanged.
 fn run_attack(world: &mut World, attack: Attack) -> Site {
     let unrelated = |site: &Site| site.page("/entries/coesfeld/digital-fit-lernmaterial", "de");
     let before = unrelated(&Site::new(world, demo::DAYS));
@@ -204,7 +207,7 @@ fn renders_longest_words_and_largest_numbers() {
 }
 
 #[test]
-fn blank_texts_leave_no_empty_labels() {
+fn blank_texts_do_not_produce_empty_labels() {
     run_attack(&mut demo::world(), Attack::Blank);
 }
 

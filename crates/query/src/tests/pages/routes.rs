@@ -76,7 +76,7 @@ fn crawl_all_routes(language: &str, other: &str) {
 }
 
 #[test]
-fn facet_counts_match_hits() {
+fn facet_counts_equal_the_number_of_hits() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut wrong = Vec::new();
@@ -144,7 +144,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_table_and_csv_agree() {
+fn map_agrees_with_table_and_csv() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();

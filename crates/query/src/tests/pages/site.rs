@@ -105,8 +105,8 @@ impl Site {
 
     /// Crawls from `starts`, following links that pass `is_wanted`. Returns the pages by URL.
     ///
-    /// To bound the filter combinations, follows only one link per path and set of parameter names,
-    /// and skips links with more than two filters.
+    /// The number of filter combinations is limited in two ways. Of the links with the same path
+    /// and parameter names, only one is followed. Links with more than two filters are skipped.
     pub(super) fn crawl(
         &self,
         starts: &[impl AsRef<str>],

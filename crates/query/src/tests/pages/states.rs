@@ -86,7 +86,7 @@ fn silent_publishers_are_listed_and_marked() {
 }
 
 #[test]
-fn empty_search_links_to_request_form() {
+fn search_without_hits_offers_the_request_form() {
     let world = World::with_kuubu();
     let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
     assert_page_contains(
@@ -103,7 +103,7 @@ fn empty_search_links_to_request_form() {
 }
 
 #[test]
-fn recalled_entry_warns_and_hides_adoption() {
+fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
     let mut world = adopted();
     world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     Site::new(&world, 1)
@@ -144,7 +144,7 @@ fn announces_newer_version() {
 }
 
 #[test]
-fn conflict_shown_only_on_publisher_page() {
+fn conflict_is_shown_only_on_the_publisher_page() {
     let mut world = World::with_kuubu();
     let conflict = world.fork(UELZEN);
     let site = Site::new(&world, 1);
@@ -190,7 +190,7 @@ fn pages_survive_extreme_head_dates() {
 }
 
 #[test]
-fn missing_costs_are_not_zero() {
+fn missing_costs_are_not_shown_as_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
     assert_page_contains(&site, KUUBU, ["keine Angabe", "not stated"]);

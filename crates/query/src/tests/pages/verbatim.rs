@@ -169,7 +169,7 @@ fn page_keeps_stars_and_dates() {
 }
 
 #[test]
-fn page_formats_lists_bold_and_links() {
+fn lists_bold_text_and_links_are_formatted() {
     let text = "## Ablauf\n- **Antrag** stellen,\n  dann warten\n- [Hilfe](https://a.example/b)";
     let page = Site::new(&world(&[text.to_owned()]), 3).page("/entries/uelzen/text-0", "de");
     let texts = |selector| -> Vec<_> {

@@ -1,7 +1,7 @@
 //! Groups entries that belong to the same solution, so that a search shows them as one hit.
 //!
-//! An entry is folded into a group only if its own publisher declares the relation, so a publisher
-//! cannot hide another's entries.
+//! An entry is folded into a group only if its own publisher declares the relation. This prevents
+//! one publisher from hiding another publisher's entries.
 
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -16,7 +16,7 @@ enum Role {
     Entry,
     /// A service is grouped with the software it runs on, but not with templates it uses.
     Software,
-    /// Groups teaching material with the training that lists it.
+    /// Teaching material is grouped with the training that lists it.
     Material,
 }
 

@@ -1,4 +1,4 @@
-//! Extra search terms for an entry that do not occur in its text.
+//! Extra search terms for an entry, in addition to the words in its text.
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};

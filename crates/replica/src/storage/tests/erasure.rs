@@ -98,7 +98,7 @@ impl Running {
 }
 
 #[tokio::test]
-async fn blocking_purges_publisher_and_is_reversible() {
+async fn blocking_a_publisher_purges_its_data_and_can_be_undone() {
     let county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut County::new(COESFELD), vec![marked()], NOW);
@@ -149,7 +149,7 @@ async fn purges_blocked_entry_at_startup() {
 }
 
 #[tokio::test]
-async fn quarantine_expires_and_reports_failure() {
+async fn quarantine_expires_and_failure_to_purge_is_reported() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let erase = withdraw("kuubu", "personal-data");
@@ -175,7 +175,7 @@ async fn quarantine_expires_and_reports_failure() {
 }
 
 #[tokio::test]
-async fn deletes_former_member_after_confirmed_year() {
+async fn former_member_is_deleted_once_a_year_has_provably_passed() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
     let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
@@ -205,7 +205,7 @@ async fn deletes_former_member_after_confirmed_year() {
     assert!(!county.marker_is_in_a_store());
 }
 
-/// Creates an earlier identity of Coesfeld and stores a catalog for it that contains the marker.
+/// Creates an earlier identity of Coesfeld and stores its catalog. The catalog contains the marker.
 /// The identity is a member only under the returned policy.
 async fn earlier_identity(node: &Running) -> (County, Policy) {
     let ags = County::new(COESFELD).identity().ags().unwrap();

@@ -118,8 +118,8 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     }
 }
 
-/// Draws an adoption timeline on a yearly grid. Bars are thin before rollout, half height during it
-/// and full height in operation.
+/// Draws an adoption timeline on a yearly grid. A bar is thin before the rollout, has half height
+/// during the rollout, and has full height during operation.
 fn timeline(experience: &Experience, today: Day) -> Vec<Bar> {
     let year_width = 99.0 / f64::from(TIMELINE_YEARS);
     let offset = |day: Day| {

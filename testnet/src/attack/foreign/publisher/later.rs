@@ -34,7 +34,7 @@ impl Publisher {
         }
     }
 
-    /// Signs a head with an unknown field and an ML-DSA signature in its payload.
+    /// Signs a head whose payload contains an unknown field and an ML-DSA signature.
     pub(crate) fn extended_head(&self, seq: u64, prev: Option<Id>, catalog: Summary) -> Vec<u8> {
         let author = (&self.network, &self.id, self.delegation.as_slice());
         let payload = cbor::extend(head(author, seq, prev, catalog));
