@@ -8,6 +8,7 @@ mod api;
 mod copies;
 mod erasure;
 mod fetch;
+mod handover;
 mod holders;
 mod housekeeping;
 mod manifest;
@@ -18,6 +19,7 @@ mod stewardship;
 mod withheld;
 
 pub(crate) use fetch::FileSelection;
+pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -52,6 +54,8 @@ pub(crate) struct Assets {
     rejected: Arc<Notify>,
     /// Notified when files of a blocked entry are on disk.
     blocked: Arc<Notify>,
+    /// State of the housekeeping rounds that [`Self::tidy`] runs.
+    rounds: Arc<Mutex<housekeeping::State>>,
     /// Start time of the node.
     started: Instant,
 }
@@ -79,6 +83,7 @@ impl Assets {
             withheld,
             rejected: Arc::default(),
             blocked: Arc::default(),
+            rounds: Arc::default(),
             started: Instant::now(),
         }
     }
@@ -102,4 +107,11 @@ pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         () = erasure::withhold_removed(assets.clone()) => {}
         () = housekeeping::run(assets, is_steward, stop) => {}
     }
+}
+
+/// Like [`run`], for an embedded node: serves the stored files, but neither fetches nor audits.
+pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
+    // Files are withheld until the first round.
+    assets.tidy(is_steward).await;
+    erasure::withhold_removed(assets).await;
 }

@@ -9,6 +9,7 @@ mod admission;
 mod advertise;
 mod copy_expiry;
 mod disk;
+mod embedded;
 mod erasure;
 mod forks;
 mod isolation;
@@ -24,6 +25,8 @@ pub mod storing;
 mod sweeping;
 mod watchdog;
 
+pub use embedded::Embedded;
+pub use kreisnetz_net::peer_address::Contact;
 pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
 
@@ -36,8 +39,8 @@ use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::Component;
 use kreisnetz_authoring::drafts::schema_files;
-use kreisnetz_catalog::Chain;
 use kreisnetz_entries::LocalNode;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Delegation, KeyRole, PublisherId, Signed};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, DriverSettings};
@@ -45,19 +48,17 @@ use kreisnetz_net::gossip;
 use kreisnetz_net::https::WebServers;
 use kreisnetz_net::limits::MEMORY_BYTES_MAX;
 use kreisnetz_net::listening::{ListenError, ListenReason};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError, dial_rules};
 use kreisnetz_protocol::{Config as EngineConfig, Knowledge};
 use rand_core::Rng;
 use tokio::net::TcpListener;
 use tokio::sync::{Notify, mpsc, watch};
-use tokio_util::sync::CancellationToken;
 
 use crate::assets::{self, Assets, FileServer};
 use crate::http::control::{self, Sockets};
 use crate::http::metrics;
-use crate::http::portal::{self, Hosts};
+use crate::http::portal::{self, Hosts, public};
 use crate::http::socket;
 use crate::network_memory;
 use crate::service::{Announcer, Node};
@@ -71,15 +72,14 @@ use kreisnetz_home::proposals::ProposalFolder;
 use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::system::entropy::Entropy;
-use kreisnetz_home::{
-    DiskSpace, Home, HomeLock, charter_file, io_failure, peer_id, read_key, read_text,
-};
-use kreisnetz_replica::address_book::{AddressBook, forward_silent_peers};
+use kreisnetz_home::{DiskSpace, Home, charter_file, io_failure, peer_id, read_key, read_text};
+use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG, forward_silent_peers};
+use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{self, StorageHandle, StoreView};
 use log::LogControl;
 use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
-use readers::{open_after_readers, retry_while_in_use};
+use readers::{lock_after_commands, open_after_readers, retry_while_in_use};
 use signals::Signals;
 
 /// Maximum size of the metrics token file.
@@ -116,18 +116,29 @@ pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     home.require_initialised()?;
     let notifier = Notifier::new(loaded.variables());
     let starting = notifier.starting();
-    let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
+    let _lock = lock_after_commands(&home)?;
     // Opening the store writes to disk. If the disk is full, release the reserve so that the node
     // can start.
     DiskSpace::new(&home).make_space();
+    let role = Role::Service(log);
+    block_on(serve(loaded, home, proxy, role, notifier, starting))
+}
+
+fn block_on(node: impl Future<Output = Result<(), Failure>>) -> Result<(), Failure> {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(WORKER_THREADS)
         .enable_all()
         .build()
         .map_err(Failure::internal)?;
-    let result = runtime.block_on(serve(loaded, home, proxy, log, notifier, starting));
+    let result = runtime.block_on(node);
     runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
     result
+}
+
+/// Whether the node owns its process.
+enum Role {
+    Service(LogControl),
+    Embedded(embedded::Link),
 }
 
 /// The storage thread and its handles.
@@ -138,32 +149,50 @@ struct StorageThread {
 }
 
 async fn serve(
-    loaded: LoadedConfig,
+    configured: LoadedConfig,
     home: Home,
     proxy: Proxy,
-    log: LogControl,
+    role: Role,
     notifier: Notifier,
     starting: StartupGuard,
 ) -> Result<(), Failure> {
-    let (stop, reload) = (CancellationToken::new(), Arc::new(Notify::new()));
-    // These two tasks are not supervised by `Supervisor`: signals must also be handled during
-    // startup and shutdown.
-    drop(tokio::spawn(
-        Signals::install()?.run(stop.clone(), Arc::clone(&reload)),
-    ));
-    drop(tokio::spawn(signals::enforce_shutdown_timeout(
-        stop.clone(),
-    )));
+    let link = match &role {
+        Role::Embedded(link) => Some(link),
+        Role::Service(_) => None,
+    };
+    let stop = link.map(|link| link.stop.clone()).unwrap_or_default();
+    let (reload, is_reader) = (Arc::new(Notify::new()), home.is_reader());
+    let mut loaded = configured.clone();
+    if let Some(link) = link {
+        embedded::close_listeners(&mut loaded.config, link.has_web);
+    } else {
+        // These two tasks are not supervised by `Supervisor`: signals must also be handled during
+        // startup and shutdown.
+        drop(tokio::spawn(
+            Signals::install()?.run(stop.clone(), Arc::clone(&reload)),
+        ));
+        drop(tokio::spawn(signals::enforce_shutdown_timeout(
+            stop.clone(),
+        )));
+    }
+    // Nobody knows a reader's address or key.
+    loaded.config.network.inbound &= !is_reader;
     let clock = Clock::from_env()?;
     let charter = charter_file::load(&home)?;
     let policy = policy::read(&policy::path(&home, &loaded.config))?;
     let open = || storage::open(&home, Arc::clone(&charter), policy.clone(), clock);
-    let Some((storage, store_view)) = open_after_readers(&home, &stop, open)? else {
+    let opened = match link {
+        Some(_) => Some(retry_while_in_use(open)?),
+        None => open_after_readers(&home, &stop, open)?,
+    };
+    let Some((storage, store_view)) = opened else {
         return Ok(());
     };
-    home.update_credential_marker();
-    let identity = Arc::clone(storage.identity());
-    let delegation = storage.delegation().clone();
+    if link.is_none() {
+        home.update_credential_marker();
+    }
+    let identity = storage.identity().cloned();
+    let delegation = storage.delegation().cloned();
     let (handle, thread) = storage.start()?;
     let storage_thread = StorageThread {
         handle,
@@ -184,22 +213,28 @@ async fn serve(
         (jobs, file_server),
     )?;
     engine.network.proxy = proxy;
+    if let Some(link) = link {
+        let contacts = engine.contacts.entry(AddressSource::Settings).or_default();
+        contacts.extend(link.contacts.iter().cloned());
+    }
     let rules = dial_rules(&engine.network);
     let (net, driver) = driver::start(engine).map_err(start_failure)?;
-    let isolation = IsolationMonitor {
-        identity: Arc::clone(&identity),
+    let isolation = identity.clone().map(|identity| IsolationMonitor {
+        identity,
         rules,
         net: net.clone(),
         book: book.clone(),
         store_view: storage_thread.store_view.clone(),
         storage: storage_thread.handle.clone(),
-    };
+    });
     let sockets = Sockets::open(&loaded).await?;
     let web = bind_web(&loaded.config.web).await?;
+    let web_address = web.as_ref().and_then(|web| web.local_addr().ok());
     let web_socket = match loaded.web_socket() {
         Some(path) => Some(socket::open(path, "web.socket", socket::GROUP_MODE).await?),
         None => None,
     };
+    let (public, public_socket) = bind_public(&loaded).await?;
     let proposals_socket = match loaded.proposals_socket() {
         Some(path) => Some(socket::open(path, "web.proposals", socket::GROUP_MODE).await?),
         None => None,
@@ -207,11 +242,18 @@ async fn serve(
     let drafts = home.resolve(&loaded.config.node.drafts);
     let proposals = ProposalFolder::new(&drafts);
     // An upgrade or a restore leaves the schemas outdated or missing.
-    let folder = drafts.clone();
-    tokio::task::spawn_blocking(move || schema_files::refresh(&folder));
-    let hosts = Hosts::new(&loaded.config.web.allowed_hosts);
+    if !is_reader {
+        let folder = drafts.clone();
+        tokio::task::spawn_blocking(move || schema_files::refresh(&folder));
+    }
     let metrics_listener = bind_metrics(&loaded.config, &home).await?;
-    tracing::info!(event = "started", publisher = %identity.publisher(), network = charter.name, "node started");
+    let own = identity.map(|identity| identity.publisher());
+    tracing::info!(
+        event = "started",
+        publisher = own.map(tracing::field::display),
+        network = charter.name,
+        "node started"
+    );
 
     let assets = Assets::new(
         files,
@@ -227,8 +269,14 @@ async fn serve(
         storage_thread.store_view.clone(),
         stop.clone(),
     );
-    let is_steward = loaded.config.assets.steward;
-    let reach = advertised_addresses(&loaded.config, &home, &identity.publisher())?;
+    let is_steward = loaded.config.assets.steward && !is_reader;
+    let reach = match &own {
+        Some(own) => advertised_addresses(&loaded.config, &home, own)?,
+        None => None,
+    };
+    if let (Some((_, known)), Some(_)) = (&reach, link) {
+        known.send_modify(|node| keep_published_addresses(node, &storage_thread.store_view));
+    }
     let this_node = reach.as_ref().map(|(_, known)| known.subscribe());
     let handles = (
         net.clone(),
@@ -237,7 +285,8 @@ async fn serve(
         book.clone(),
         this_node,
     );
-    let (supervisor, settings) = (Supervisor::new(stop.clone()), settings::channel(loaded));
+    let supervisor = Supervisor::new(stop.clone());
+    let settings = settings::channel(configured);
     let node = Node::new(
         Arc::clone(&settings),
         home.clone(),
@@ -249,6 +298,9 @@ async fn serve(
         clock,
         supervisor.clone(),
     );
+    if link.is_some() {
+        node.mark_embedded();
+    }
 
     let (storage, shutdown) = (storage_thread.handle.clone(), stop.clone());
     supervisor.spawn_critical("network", async move {
@@ -273,7 +325,11 @@ async fn serve(
         "silence",
         forward_silent_peers(book.clone(), net.clone(), clock),
     );
-    supervisor.spawn_critical_until_stop("isolation", isolation.run());
+    if let Some(isolation) = isolation {
+        supervisor.spawn_critical_until_stop("isolation", isolation.run());
+    } else if link.is_none_or(|link| link.has_web) {
+        supervisor.spawn_critical_until_stop("sync", node.clone().keep_synced());
+    }
     supervisor.spawn_critical_until_stop(
         "losers",
         forks::offer_losers(storage_thread.store_view.clone(), net.clone()),
@@ -308,7 +364,7 @@ async fn serve(
     if let Some(socket) = proposals_socket {
         supervisor.spawn_critical(
             "proposals",
-            portal::proposals::serve(socket, node.clone(), hosts.clone(), stop.clone()),
+            portal::proposals::serve(socket, node.clone(), stop.clone()),
         );
     }
     supervisor.spawn_critical(
@@ -331,20 +387,23 @@ async fn serve(
     if let Some(socket) = web_socket {
         supervisor.spawn_critical(
             "web_socket",
-            portal::serve(
-                socket,
-                node.clone(),
-                hosts.clone(),
-                Arc::clone(&fetches),
-                stop.clone(),
-            ),
+            portal::serve(socket, node.clone(), Arc::clone(&fetches), stop.clone()),
         );
     }
     if let Some(listener) = web {
         supervisor.spawn_critical(
             "web",
-            portal::serve(listener, node.clone(), hosts, fetches, stop.clone()),
+            portal::serve(listener, node.clone(), fetches, stop.clone()),
         );
+    }
+    if let Some(listener) = public {
+        supervisor.spawn_critical(
+            "public",
+            public::serve(listener, node.clone(), stop.clone()),
+        );
+    }
+    if let Some(socket) = public_socket {
+        supervisor.spawn_critical("public", public::serve(socket, node.clone(), stop.clone()));
     }
 
     if let Some(limit) = notifier.watchdog() {
@@ -363,9 +422,15 @@ async fn serve(
         supervisor.spawn_critical_until_stop("status_line", line);
     }
 
-    supervisor.spawn_restartable(Component::Files, assets, move |assets, stop| {
-        assets::run(assets, is_steward, stop)
-    });
+    match link {
+        None => supervisor.spawn_restartable(Component::Files, assets, move |assets, stop| {
+            assets::run(assets, is_steward, stop)
+        }),
+        Some(_) if is_reader => drop(assets),
+        Some(_) => {
+            supervisor.spawn_critical_until_stop("files", assets::serve_only(assets, is_steward));
+        }
+    }
     supervisor.spawn_restartable(
         Component::Addresses,
         (book, net.clone(), charter),
@@ -389,6 +454,16 @@ async fn serve(
         (admission_handles, rules),
         |(admission_handles, rules), stop| admission::run(admission_handles, rules, stop),
     );
+    let log = match role {
+        Role::Service(log) => log,
+        Role::Embedded(link) => {
+            // The storage thread ends once all its handles are gone.
+            drop(node);
+            let _ = link.ready.send(web_address);
+            stop.cancelled().await;
+            return shut_down(&supervisor, storage_thread).await;
+        }
+    };
     supervisor.spawn_restartable(
         Component::PeerMemory,
         (net.clone(), storage_thread.handle.clone()),
@@ -402,11 +477,15 @@ async fn serve(
             |(node, net, reach), stop| advertise::run(node, net, reach, stop),
         );
     }
-    supervisor.spawn_restartable(
-        Component::Renewal,
-        (node, net.clone()),
-        |(node, net), stop| renewal::run(node, net, stop),
-    );
+    if is_reader {
+        drop(node);
+    } else {
+        supervisor.spawn_restartable(
+            Component::Renewal,
+            (node, net.clone()),
+            |(node, net), stop| renewal::run(node, net, stop),
+        );
+    }
     supervisor.spawn_restartable(Component::Log, log.limiter.clone(), LogLimiter::run);
     supervisor.spawn_restartable(
         Component::Storage,
@@ -449,23 +528,43 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
+/// Copies this node's addresses from the published `node` entry. An embedded node listens on none,
+/// but must not withdraw those of a service that is merely stopped.
+fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
+    let (reader, own) = (&store_view.reader, store_view.membership().own);
+    let published = || {
+        let leaf = reader.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
+        let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+        let view = entry.node()?;
+        let listed = (view.nodes()).find(|listed| listed.peer_id() == Some(&node.peer_id))?;
+        Some(listed.addresses().into_iter().map(str::to_owned).collect())
+    };
+    node.addresses = published().unwrap_or_default();
+}
+
 /// Binds the portal's listener, if enabled.
 async fn bind_web(web: &Web) -> Result<Option<TcpListener>, Failure> {
     if !web.enabled {
         return Ok(None);
     }
-    let listener = bind("web.listen", &web.listen).await?;
-    let is_loopback = listener
-        .local_addr()
-        .is_ok_and(|address| address.ip().is_loopback());
-    if !is_loopback || !web.allowed_hosts.is_empty() {
-        tracing::warn!(
-            event = "web_exposed",
-            listen = web.listen,
-            "this port serves the pages for the staff without a login; pass only /dcat/ and /api/ on to the internet"
-        );
-    }
-    Ok(Some(listener))
+    bind("web.listen", &web.listen).await.map(Some)
+}
+
+/// Binds the port or the socket of the public page, if it is enabled.
+async fn bind_public(
+    loaded: &LoadedConfig,
+) -> Result<(Option<TcpListener>, Option<socket::SocketListener>), Failure> {
+    const KEY: &str = "web.public_listen";
+    loaded.require_public_links()?;
+    let web = &loaded.config.web;
+    Ok(match loaded.public_socket() {
+        Some(path) => (
+            None,
+            Some(socket::open(path, KEY, socket::GROUP_MODE).await?),
+        ),
+        None if web.public.is_empty() => (None, None),
+        None => (Some(bind(KEY, &web.public_listen).await?), None),
+    })
 }
 
 /// Binds the metrics listener and reads its token, if enabled.
@@ -550,7 +649,7 @@ fn driver_settings(
     config: &Config,
     home: &Home,
     (store_view, book): (&StoreView, &AddressBook),
-    (clock, delegation): (Clock, Signed<Delegation>),
+    (clock, delegation): (Clock, Option<Signed<Delegation>>),
     (store, files): (mpsc::Sender<kreisnetz_net::storing::StoreJob>, FileServer),
 ) -> Result<DriverSettings, Failure> {
     let mut entropy = Entropy::system()?;
@@ -571,8 +670,11 @@ fn driver_settings(
         .values()
         .filter_map(|known| known.conflict.as_deref().cloned());
     let knowledge = Knowledge::new(network, identities, heads, conflicts);
-    let key = read_key(&home.transport_key(), KeyRole::Transport)?;
-    let mut engine = EngineConfig::new(network, Some(delegation), entropy.next_u64());
+    let key = match delegation {
+        Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
+        None => entropy.secret_key(),
+    };
+    let mut engine = EngineConfig::new(network, delegation, entropy.next_u64());
     engine.reconcile_every_ms =
         u64::try_from(config.replication.reconcile_every.duration().as_millis())
             .unwrap_or(engine.reconcile_every_ms);
@@ -598,7 +700,7 @@ fn driver_settings(
         charter: Arc::clone(&membership.charter),
         owners: book.owners(&membership),
         knowledge,
-        contacts: contacts(config, &membership.charter, book)?,
+        contacts: contacts(config, &membership, book)?,
         memory: network_memory::read(store_view),
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
@@ -632,7 +734,7 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
 /// Returns peer addresses by source: the settings, stored `node` entries and the charter.
 fn contacts(
     config: &Config,
-    charter: &Chain,
+    membership: &MembershipView,
     book: &AddressBook,
 ) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
     let read = |key: &str, address: &String| {
@@ -656,7 +758,7 @@ fn contacts(
         (AddressSource::Entry, book.contacts()),
         (
             AddressSource::Charter,
-            AddressBook::charter_contacts(charter),
+            AddressBook::dialable_charter_contacts(membership),
         ),
     ]))
 }

@@ -9,6 +9,7 @@ pub mod portal;
 pub(crate) mod reply;
 pub(crate) mod socket;
 
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,7 +19,9 @@ use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use axum::serve::Listener;
 use http_body_util::BodyExt;
+use hyper::body::Incoming;
 use hyper::server::conn::http1;
+use hyper::service::{Service, service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::graceful::GracefulShutdown;
 use hyper_util::service::TowerToHyperService;
@@ -34,11 +37,32 @@ const HEADER_BYTES_MAX: usize = 64 * 1024;
 /// Write timeout for clients that stop reading a response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Request extension with the address of the other end of the connection. `None` on a Unix socket.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Peer(Option<IpAddr>);
+
+impl From<SocketAddr> for Peer {
+    fn from(address: SocketAddr) -> Self {
+        Self(Some(address.ip().to_canonical()))
+    }
+}
+
+impl From<()> for Peer {
+    fn from((): ()) -> Self {
+        Self(None)
+    }
+}
+
+/// A TCP listener or a Unix socket.
+pub(crate) trait PeerListener: Listener<Addr: Into<Peer>> {}
+
+impl<L: Listener<Addr: Into<Peer>>> PeerListener for L {}
+
 /// Serves until `stop` is cancelled, then completes in-flight responses.
 ///
 /// Once `connections` connections are open, new ones wait for a free slot.
 pub(crate) async fn serve(
-    mut listener: impl Listener,
+    mut listener: impl PeerListener,
     router: Router,
     connections: usize,
     stop: CancellationToken,
@@ -54,15 +78,19 @@ pub(crate) async fn serve(
     loop {
         let accepted = async {
             let permit = Arc::clone(&permits).acquire_owned().await;
-            (permit, listener.accept().await.0)
+            (permit, listener.accept().await)
         };
-        let (permit, stream) = tokio::select! {
+        let (permit, (stream, address)) = tokio::select! {
             () = stop.cancelled() => break,
             accepted = accepted => accepted,
         };
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(WRITE_TIMEOUT));
-        let service = TowerToHyperService::new(router.clone());
+        let (peer, routes): (Peer, _) = (address.into(), TowerToHyperService::new(router.clone()));
+        let service = service_fn(move |mut request: hyper::Request<Incoming>| {
+            request.extensions_mut().insert(peer);
+            routes.call(request)
+        });
         let connection =
             graceful.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
         tokio::spawn(async move {

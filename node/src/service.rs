@@ -8,6 +8,7 @@ mod announcer;
 mod bundles;
 mod dial_back;
 mod files;
+mod handover;
 mod lookups;
 mod membership;
 mod operations;
@@ -16,6 +17,7 @@ mod peers;
 mod publish_from;
 mod publishing;
 mod status;
+mod sync;
 
 pub(crate) use announcer::Announcer;
 pub(crate) use lookups::Lookups;
@@ -55,6 +57,8 @@ const EXPORTS_MAX: usize = 2;
 /// state.
 const IMPORTS_MAX: usize = 1;
 
+/// Age at which the own head is signed again, as a sign of life.
+pub(crate) const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 /// Maximum number of concurrent user-requested fetches.
 const FETCHES_MAX: usize = 4;
 /// Timeout for fetching the identity of an unknown publisher by id.
@@ -109,6 +113,8 @@ pub(crate) struct NodeState {
     storage: StorageHandle,
     supervisor: Supervisor,
     lookups: Lookups,
+    sync: sync::SyncState,
+    handover: tokio::sync::Mutex<Option<handover::Handover>>,
 }
 
 impl Node {
@@ -187,12 +193,30 @@ impl Node {
             storage,
             supervisor,
             lookups: Lookups::default(),
+            sync: sync::SyncState::default(),
+            handover: tokio::sync::Mutex::default(),
         }))
     }
 
     /// Returns the publishers that local users looked up by id.
     pub(crate) fn lookups(&self) -> Lookups {
         self.lookups.clone()
+    }
+
+    /// Stores a hex-encoded inception that the operator supplied, as if it had been looked up.
+    async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
+        let network = self.store_view.membership().charter.network();
+        let bytes = hex::decode(inception).unwrap_or_default();
+        let identity = kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| {
+            let failure = Failure::new(ErrorCode::ImportInvalid);
+            failure.detail("application").hint("application")
+        })?;
+        let identity = Arc::new(identity);
+        self.lookups.add(identity.publisher());
+        let stored = self.storage.put_identity(Arc::clone(&identity)).await;
+        stored.map_err(Failure::internal)??;
+        let known = self.net.imported(Vec::new(), vec![identity]).await;
+        known.map_err(Failure::internal)
     }
 
     /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly

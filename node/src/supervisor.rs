@@ -143,6 +143,11 @@ impl Supervisor {
         self.stop.cancel();
     }
 
+    /// Waits until shutdown is requested.
+    pub(crate) async fn stopping(&self) {
+        self.stop.cancelled().await;
+    }
+
     /// Marks a part as working or failed.
     pub(crate) fn set_health(&self, part: Component, is_healthy: bool) {
         let failed = &mut self.lock().failed;

@@ -1,5 +1,6 @@
 # Prometheus rules for a scrape job named "kreisnetz". They follow the checks of `kreisnetz status`,
 # so the thresholds for peers, lag, disk and backups are those under [health] in the node's settings.
+# With several nodes on a machine, give each target the label `node` with the NAME of its instance.
 groups:
   - name: kreisnetz
     rules:
@@ -8,38 +9,38 @@ groups:
         for: 10m
         labels: { severity: critical }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }} is not responding"
-          description: "See: journalctl -u kreisnetz -p warning"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} is not responding"
+          description: "See: journalctl -u kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} -p warning"
       - alert: KreisnetzNotReady
         expr: kreisnetz_ready == 0
         for: 10m
         labels: { severity: critical }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }} is not ready"
-          description: "See: kreisnetz status"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} is not ready"
+          description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status"
       - alert: KreisnetzError
         expr: kreisnetz_check{id!~"foreign_head|moved"} == 2
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }}: {{ $labels.id }}"
-          description: "See: kreisnetz status; kreisnetz help {{ $labels.id }}"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }}: {{ $labels.id }}"
+          description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status; kreisnetz help {{ $labels.id }}"
       - alert: KreisnetzWarning
         expr: kreisnetz_check{id!~"foreign_head|moved"} == 1
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }}: {{ $labels.id }}"
-          description: "See: kreisnetz status; kreisnetz help {{ $labels.id }}"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }}: {{ $labels.id }}"
+          description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status; kreisnetz help {{ $labels.id }}"
       - alert: KreisnetzForeignHead
         expr: kreisnetz_check{id="foreign_head"} > 0
         labels: { severity: critical }
         annotations:
-          summary: "Another machine has signed with the key of {{ $labels.instance }}"
-          description: "Unless the machine was restored or cloned, the key is stolen. See: kreisnetz status; kreisnetz help foreign_head"
+          summary: "Another machine has signed with the key of kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }}"
+          description: "Unless the machine was restored or cloned, the key is stolen. See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status; kreisnetz help foreign_head"
       - alert: KreisnetzMoved
         expr: kreisnetz_check{id="moved"} > 0
         labels: { severity: critical }
         annotations:
-          summary: "kreisnetz on {{ $labels.instance }} no longer signs: the county was recovered on another machine"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} no longer signs: the county was recovered on another machine"
           description: "If nobody in the county did that, the recovery sheet is stolen. See: kreisnetz help moved"

@@ -24,7 +24,7 @@ def prepare():
     for name, port in FOUNDERS.items():
         sh(f"""
             mkdir -p /srv/{name}
-            {founder(name)} init --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
+            {founder(name)} init --found --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
             cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}/home/drafts

@@ -17,7 +17,7 @@ INSTALLATION = ["Installing", "Joining the network", "Users, files and settings"
 def follow(section):
     BY_HEADING.get(section.heading, manual.Section.run)(section)
     assert not section.commands, f"not run: {section.commands}"
-    foreign = sh(f"if [ -d {HOME} ]; then find {HOME} /run/kreisnetz* /var/backups/kreisnetz ! -user kreisnetz; fi")
+    foreign = sh(f"if [ -d {HOME} ]; then find {HOME} /run/kreisnetz /run/kreisnetz-web /var/backups/kreisnetz ! -user kreisnetz; fi")
     assert not foreign, f"not the service user's: {foreign}"
 
 

@@ -14,6 +14,10 @@ PLACEHOLDERS = {
     "REF REF": "coesfeld/kuubu celle/kuubu", "REF…": "coesfeld/kuubu", "REF": "coesfeld/kuubu",
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt",
 }
+# Sentences name these commands without asking the administrator to run them.
+MENTIONED = {"sudo kreisnetz connect INVITATION"}
+# Sections that are not about the package. The process tests in crates/cli cover them.
+ELSEWHERE = {"Without a server", "Publishing each release from CI"}
 
 
 @dataclass
@@ -50,7 +54,9 @@ def sections():
         elif part["language"] == "":
             lines = re.sub(r"\\\n *| +# .*", "", part["block"]).splitlines()
             found[-1].commands += filter(None, map(str.strip, lines))
+        elif inline in MENTIONED:
+            continue
         # Without sudo, a sentence may just be naming a command that a block shows in full.
         elif inline.startswith("sudo ") or re.match("(kreisnetz|systemctl|journalctl) ", inline) and inline not in blocks:
             found[-1].commands.append(inline)
-    return found
+    return [section for section in found if section.heading not in ELSEWHERE]

@@ -5,9 +5,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 
+import centre
 from county import FOUNDERS, HOST, founder
 from service import pid, restart
-from shell import expect, sh, sheet
+from shell import ANSWERS, ASKS_COUNTY, expect, sh, sheet
 
 HOME = "/var/lib/kreisnetz"
 CURL = "curl --silent --show-error --include"
@@ -127,6 +128,15 @@ def upgrade(text):
     publishes()
 
 
+@section("Several counties on one machine")
+def several_counties(text):
+    with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
+        assert "sudo systemctl start kreisnetz@harburg" in text.run(until="init")
+    assert "kreisnetz@harburg" in text.run(until="status")
+    text.run()
+    centre.run()
+
+
 @section("Everyday work")
 def everyday(text):
     text.run(until="draft new", SLUG="termine")
@@ -161,6 +171,14 @@ def proposals(text):
     text.run(until="take", SLUG="nginx")
     text.run(SLUG="apache")
     sh(f"rm {HOME}/drafts/nginx.toml; ! ls {HOME}/drafts/proposals/*")
+
+
+@section("A public page")
+def public_page(text):
+    with settings_put_back(), nginx(text.nginx) as address:
+        text.run()
+        for path, status in ("", 200), ("sitemap.xml", 200), ("status", 404):
+            expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")
 
 
 @section("Without a network")
@@ -248,14 +266,20 @@ def still_publishes(text):
 
 @section("Removing")
 def removing(text):
-    sh("systemctl start kreisnetz-backup")
+    sh("""
+        systemctl start kreisnetz-backup; kreisnetz-instance add leer
+        kreisnetz --home @leer --yes init --county leer --contact it@leer.example --sheet /run/sheet-leer/sheet.txt
+        systemctl start kreisnetz@leer; pgrep --uid kreisnetz-leer
+    """)
     text.run(until="remove")
+    sh("pgrep --uid kreisnetz-leer", exits=(1,))
     sh(f"ls {HOME}/store.redb /etc/kreisnetz/config.toml; ! pgrep --uid kreisnetz")
     output = text.run()
     assert f"Deleting {HOME}" in output and "Keeping /var/backups/kreisnetz" in output, output
     left = sh("""
         systemctl list-units --all --no-legend 'kreisnetz*'
-        find /etc/systemd /lib/systemd /var/lib/systemd /usr/share -name 'kreisnetz*'
+        find /etc/systemd /etc/tmpfiles.d /lib/systemd /var/lib/systemd /usr/share -name 'kreisnetz*'
+        find /var/lib /run -maxdepth 1 -name 'kreisnetz*'
         find /etc /var /run/kreisnetz* -path /etc/kreisnetz -print -o -user kreisnetz -prune -print 2>/dev/null || true
     """)
     assert left == "/var/backups/kreisnetz", left

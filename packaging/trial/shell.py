@@ -7,8 +7,9 @@ import time
 import pexpect
 
 ADMIN = "anna"
+ASKS_COUNTY = r"County \(name or AGS\):"
 ANSWERS = {
-    r"County \(name or AGS\):": "Uelzen",
+    ASKS_COUNTY: "Uelzen",
     r"Role mailbox:": "it@kreis.example",
     r"none: no proxy\):": "",
     r"\[[yY]/[nN]\]": "y",
@@ -39,7 +40,7 @@ def expect(text, script, seconds=30):
 def type_in(command):
     print(f"  $ {command}")
     child = pexpect.spawn(
-        "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=600, dimensions=(500, 500),
+        "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=120, dimensions=(500, 500),
         env={"PATH": "/usr/bin:/usr/sbin", "TERM": "dumb", "LANG": "C.UTF-8", "PAGER": "cat"},
     )
     patterns = [pexpect.EOF, SHOWS_KEY, ASKS_GROUP, ASKS_KEY, *ANSWERS]

@@ -16,7 +16,10 @@ mod responses;
 mod scheduling;
 mod serving;
 mod stored;
+mod syncing;
 mod unknown_identities;
+
+pub use syncing::{PeerOffer, SyncStatus};
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -100,6 +103,7 @@ pub struct Engine<P> {
     offers: Offers,
     loser_pulls: LoserPulls<P>,
     startup: Startup,
+    syncing: syncing::Syncing<P>,
     /// Whether pulling catalogs is enabled.
     is_pulling_enabled: bool,
     requests: Requests<P>,
@@ -149,6 +153,7 @@ impl<P: Clone + Ord> Engine<P> {
             offers: Offers::default(),
             loser_pulls: LoserPulls::new(),
             startup: Startup::Comparing,
+            syncing: syncing::Syncing::new(),
             is_pulling_enabled: true,
             requests: Requests::new(),
             entropy: ChaCha8Rng::seed_from_u64(config.seed),
@@ -198,6 +203,7 @@ impl<P: Clone + Ord> Engine<P> {
             Input::WitnessesWanted { publisher } => self.seek_witnesses(publisher),
             Input::Followed { nodes } => self.follow(nodes),
             Input::ReconcileNow { peer } => self.reconciles.plan(&peer, ReconcileStep::List),
+            Input::Sync(command) => self.sync(command),
             Input::Unannounced => self.greet_all(),
             Input::Intake { is_open } => self.is_pulling_enabled = is_open,
             Input::ReconcileEvery { millis } => {
@@ -297,6 +303,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.offers.restart(*owner, self.now.millis);
         }
         if outbound {
+            self.syncing.dialled.insert(peer.clone());
             self.sessions.set_owes_greeting(peer, true, self.now.millis);
             self.reconciles.plan(peer, ReconcileStep::Greet);
         }
@@ -321,6 +328,8 @@ impl<P: Clone + Ord> Engine<P> {
     fn disconnected(&mut self, peer: &P) {
         self.sessions.disconnected(peer, self.now.millis);
         self.drop_requests(peer);
+        self.syncing.dialled.remove(peer);
+        self.syncing.failed(peer);
         self.reconciles.forget(peer);
         self.fetches.forget(peer);
         self.unknown_identities.forget(peer);
@@ -367,7 +376,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.newcomers
             .admitted(|publisher| admission.membership(publisher).is_member());
         let lapsed = self.admission.lapsed_in(&admission);
-        self.admission = admission;
+        let before = std::mem::replace(&mut self.admission, admission);
         for publisher in &lapsed {
             if !self.validator().accepts(publisher) {
                 self.cancel_fetch(publisher);
@@ -375,6 +384,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.count_members();
         if is_grown {
+            self.want_offered(|_, publisher| !before.membership(publisher).is_member());
             // Peers may have the catalogs of the new members, or lack ours.
             self.greet_all();
         }

@@ -211,6 +211,11 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.get(publisher).map(|want| want.target)
     }
 
+    /// Returns the number of failed attempts to fetch the wanted head of a publisher.
+    pub(crate) fn tries(&self, publisher: &PublisherId) -> u32 {
+        self.wants.get(publisher).map_or(0, |want| want.tries)
+    }
+
     /// Makes the next attempt fetch the inception first.
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {

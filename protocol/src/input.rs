@@ -126,6 +126,8 @@ pub enum Input<P> {
     /// New data was stored, but gossip could not announce it. Prompts all connected peers to
     /// reconcile with us.
     Unannounced,
+    /// Controls a sync, whose state is [`Engine::sync_status`](crate::Engine::sync_status).
+    Sync(SyncCommand),
     /// Pauses or resumes pulling, e.g. while the store is full. Wanted catalogs stay queued.
     Intake {
         /// Whether pulling is enabled.
@@ -169,4 +171,14 @@ pub enum StoreOutcome {
     Incomplete,
     /// A local error, reported to the driver separately.
     Failed,
+}
+
+/// A step of a sync.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum SyncCommand {
+    /// Compares with the connected peers, and from now on records what they offer.
+    Start,
+    /// Repeats the requests that the engine would leave to its next round.
+    Retry,
+    End,
 }

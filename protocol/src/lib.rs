@@ -83,9 +83,9 @@ pub use buckets::Buckets;
 pub use check::{HeadCheck, UncachedHeadCheck};
 pub use clocks::ClockDifference;
 pub use config::Config;
-pub use engine::Engine;
+pub use engine::{Engine, PeerOffer, SyncStatus};
 pub use frontier::Frontier;
-pub use input::{Failure, Input, RequestId, StoreOutcome, StreamToken};
+pub use input::{Failure, Input, RequestId, StoreOutcome, StreamToken, SyncCommand};
 pub use knowledge::Knowledge;
 pub use message::{
     Announcement, BatchPart, DialBackResult, Hello, MessageError, Request, Response,

@@ -315,3 +315,8 @@ pub const CHARTER_MEMBER_PAUSE_MS: u64 = 2_000;
 /// After a guest has sent useless versions, we send no charter request to any guest for this long.
 /// Verifying a full frame can take a few hundred milliseconds.
 pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
+
+/// Maximum number of peers whose lists are kept during a sync.
+pub const SYNC_PEERS_MAX: usize = 16;
+/// After this many failed pulls of a catalog, a sync counts the peers that offer it as failed.
+pub const SYNC_TRIES_MAX: u32 = 3;

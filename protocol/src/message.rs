@@ -96,9 +96,13 @@ messages! {
         17 => Batch(wanted: Vec<(PublisherId, Option<Rank>)>),
             if (1..=BATCH_CATALOGS_MAX).contains(&wanted.len()),
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests the charter versions that follow those with the given digests.
+        /// Requests the charter versions that follow those with the given digests. An empty list
+        /// requests the chain from its start.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
+        /// Submits the inception of a publisher that asks for a vouch.
+        21 => Introduce(inception: Vec<u8>), if inception.len() <= HEAD_BYTES_MAX,
+            policy = (RateClass::Inquiry, Access::Anyone);
     }
 }
 
@@ -400,6 +404,7 @@ mod tests {
             Request::Witness { publisher },
             Request::Clock,
             Request::DialBack,
+            Request::Introduce(vec![3; HEAD_BYTES_MAX]),
             Request::Charter(vec![Digest::of(b""); CHARTER_DIGESTS_MAX]),
         ];
         for request in requests {

@@ -1,7 +1,8 @@
 //! `init`: creates an identity, its keys and its recovery sheet.
 //!
 //! Everything is prepared in memory first. A journal lists the files until all are durable, so an
-//! interrupted `init` can be run again. No head is signed; the first publication does that.
+//! interrupted `init` can be run again. A reader keeps its charter, store, index and settings. No
+//! head is signed; the first publication does that.
 
 mod holder;
 mod journal;
@@ -12,6 +13,7 @@ mod settings;
 mod tests;
 
 pub use journal::Journal;
+pub use plan::no_network;
 pub use request::{InitRequest, RootKeys, RootKeysError};
 #[cfg(test)]
 pub(crate) use tests::test_home;
@@ -25,6 +27,7 @@ use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
 
+use crate::founding;
 use crate::sheet::NewSheet;
 use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_authoring::initial_drafts as draft;
@@ -32,7 +35,7 @@ use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{
     FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
-    peer_id, read_key, store, write_key, write_new,
+    peer_id, read_key, replace, store, write_key, write_new,
 };
 use plan::Plan;
 
@@ -72,6 +75,7 @@ impl SheetPresenter for NonInteractive {
 /// # Errors
 ///
 /// `not_found` or `ambiguous` for the county; `usage` for other invalid input; `network_mismatch`;
+/// `missing_input` if no network is chosen;
 /// `already_initialised` if the home has a different identity; `exists` if a file would be
 /// overwritten; `home_in_use`; `permission_denied`; `disk_full`; or an error from the
 /// [`SheetPresenter`].
@@ -95,12 +99,12 @@ pub fn init_with(
     presenter: &mut dyn SheetPresenter,
 ) -> Result<InitOutcome, Failure> {
     let home = Home::new(&request.home);
-    if !request.dry_run && home.init_journal().exists() {
+    if !request.dry_run && Journal::exists(&home) {
         let _lock = HomeLock::acquire(&home)?;
         Journal::roll_back(&home)?;
     }
     let plan = Plan::from_request(request)?;
-    if home.is_initialised() {
+    if home.is_initialised() && !home.is_reader() {
         return check_existing(&plan, &home, request);
     }
     if let Some(sheet) = &request.sheet {
@@ -142,30 +146,64 @@ fn create(
 
     create_folder(home.root(), FOLDER_MODE)?;
     let _lock = HomeLock::acquire(home)?;
-    let (files, sheet_files) = (files(plan, home), sheet_files(request));
+    let (mut files, sheet_files) = (files(plan, home), sheet_files(request));
+    let founder_file = founding::file_path(home, identity);
+    files.extend((request.found.is_some()).then(|| (founder_file.clone(), "founder")));
     let paths = files.iter().map(|(path, _)| path).chain(&sheet_files);
-    Journal::begin(
-        home,
-        &paths.cloned().chain([home.store()]).collect::<Vec<_>>(),
-    )?;
-    for (index, sheet) in sheets.enumerate() {
-        match sheet_files.get(index) {
-            Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
-            None => presenter.show(&sheet)?,
-        }
-    }
+    let new_store = (!home.is_reader()).then(|| home.store());
+    Journal::begin(home, &paths.cloned().chain(new_store).collect::<Vec<_>>())?;
     let peer = peer_id(&transport);
-    write_plain_files(plan, home, request, identity, &peer)?;
-    store::create(home, identity)?;
-    write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
-    home.write_signer(&signer)?;
-    Journal::commit(home)?;
+    let write = || {
+        for (index, sheet) in sheets.enumerate() {
+            match sheet_files.get(index) {
+                Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
+                None => presenter.show(&sheet)?,
+            }
+        }
+        write_plain_files(plan, home, request, identity, &peer)?;
+        if let Some(founder) = &request.found {
+            let text = founder.file(identity, &peer);
+            write_new(&founder_file, PLAIN_MODE, text.as_bytes())?;
+        }
+        write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
+        home.write_signer(&signer)?;
+        settings::write(home, &settings::render(plan, home, request)?)?;
+        store_identity(home, identity)
+    };
+    if let Err(failure) = write() {
+        // If this fails too, the journal stays for the next run.
+        let _ = Journal::roll_back(home);
+        return Err(failure);
+    }
+    if home.is_reader() {
+        Journal::promote(home)?;
+    } else {
+        Journal::commit(home)?;
+    }
     schema_files::refresh(&home.drafts());
     Ok(InitData {
         files: describe_files(home, files),
         sheets: display_paths(&sheet_files),
         ..init_data(plan, home, &identity.publisher(), peer)
     })
+}
+
+/// Records `identity` as the own one, in a new store or in that of a reader.
+fn store_identity(home: &Home, identity: &Identity) -> Result<(), Failure> {
+    if !home.is_reader() {
+        return store::create(home, identity).map(drop);
+    }
+    let failed = |fault| store::storage_failure(&fault);
+    let mut opened = store::open(home)?;
+    let abandoned = opened.reader().own_publisher();
+    let abandoned = abandoned.map_err(store::read_failure)?;
+    opened.put_identity(identity).map_err(failed)?;
+    (opened.set_own_publisher(&identity.publisher())).map_err(failed)?;
+    // The identity of an interrupted run would look like a rival for the same AGS.
+    if let Some(abandoned) = abandoned.filter(|id| *id != identity.publisher()) {
+        opened.remove_identity(&abandoned).map_err(failed)?;
+    }
+    Ok(())
 }
 
 fn first_signer(
@@ -202,7 +240,6 @@ fn write_plain_files(
     }
     let profile = draft::profile(&plan.holder, &request.contact);
     let texts = [
-        (home.config(), settings::render(plan, request)),
         (drafts.join("county.toml"), profile),
         (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
     ];
@@ -217,15 +254,15 @@ fn write_plain_files(
 
 /// Lists the files that `init` writes to the home, except the store, with their roles.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
-    let mut files = vec![
-        (home.config(), "config"),
+    let mut files = Vec::from_iter((!home.is_reader()).then(|| (home.config(), "config")));
+    files.extend([
         (home.drafts().join("county.toml"), "draft"),
         (home.drafts().join("node.toml"), "draft"),
         (home.identity(), "identity"),
         (home.transport_key(), "transport"),
         (home.signing_key(), "signing"),
         (home.delegation(), "delegation"),
-    ];
+    ]);
     files.extend((!plan.has_charter).then(|| (home.charter(), "charter")));
     files
 }
@@ -287,9 +324,22 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
         return Err(differs("contact"));
     }
     let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
+    let mut data = init_data(plan, home, &identity.publisher(), peer_id(&transport));
+    // A founder can correct its address until the network is founded.
+    if let Some(founder) = &request.found
+        && !founder.addresses.is_empty()
+        && !charter_file::is_founded(&plan.charter)
+        && !request.dry_run
+    {
+        let path = founding::file_path(home, &identity);
+        settings::write(home, &settings::render(plan, home, request)?)?;
+        let text = founder.file(&identity, &data.peer_id);
+        replace(&path, PLAIN_MODE, text.as_bytes())?;
+        data.files = describe_files(home, vec![(path, "founder")]);
+    }
     Ok(InitOutcome {
-        data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
-        unchanged: true,
+        unchanged: data.files.is_empty(),
+        data,
     })
 }
 
@@ -332,20 +382,25 @@ fn init_data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String)
         home: home.root().display().to_string(),
         files: Vec::new(),
         sheets: Vec::new(),
+        application: None,
         undo: None,
         next: next_steps(plan, home),
     }
 }
 
 fn next_steps(plan: &Plan, home: &Home) -> Vec<String> {
-    let needs_charter = plan.is_file_unused || !charter_file::is_founded(&plan.charter);
-    let take = needs_charter.then_some("kreisnetz charter take FILE");
-    let rest = [
-        home.start_command(),
-        "kreisnetz publish",
-        "kreisnetz draft new",
-    ];
-    take.into_iter().chain(rest).map(str::to_owned).collect()
+    let steps: &[&str] = if plan.is_file_unused {
+        &["kreisnetz charter take FILE", home.start_command()]
+    } else if charter_file::is_founded(&plan.charter) {
+        match home.start_command() {
+            // A home without a service needs no running node.
+            "kreisnetz run" => &["kreisnetz sync", "kreisnetz draft new", "kreisnetz publish"],
+            start => &[start, "kreisnetz draft new", "kreisnetz publish"],
+        }
+    } else {
+        &["kreisnetz charter found FILE…", home.start_command()]
+    };
+    steps.iter().map(ToString::to_string).collect()
 }
 
 fn describe_network(plan: &Plan) -> InitNetwork {

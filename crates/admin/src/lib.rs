@@ -6,8 +6,11 @@
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
+pub mod application;
 pub mod backup;
 pub mod charter;
+pub mod connect;
+pub mod founding;
 pub mod init;
 pub mod migrate;
 pub mod recover;

@@ -117,6 +117,11 @@ pub fn run(
         .exists()
         .then(|| HomeLock::acquire(&home))
         .transpose()?;
+    if home.is_reader() {
+        return Err(Failure::new(ErrorCode::NotInitialised)
+            .detail("reader_recover")
+            .hint("reader_recover"));
+    }
     let local_state = LocalState::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {

@@ -21,6 +21,8 @@ use crate::i18n::Language;
 const DETAIL: &str = "detail";
 /// Context key that selects the hint variant.
 const HINT: &str = "hint";
+/// Context key for corrected command lines, one per line.
+const COMMANDS: &str = "commands";
 /// Context key for the original message of an unknown error code.
 const MESSAGE: &str = "message";
 
@@ -72,6 +74,12 @@ impl Failure {
     #[must_use]
     pub fn hint(self, hint: &str) -> Self {
         self.with(HINT, hint)
+    }
+
+    /// Replaces the hints with up to three corrected command lines.
+    #[must_use]
+    pub fn with_commands(self, lines: impl Iterator<Item = String>) -> Self {
+        self.with(COMMANDS, lines.take(3).collect::<Vec<_>>().join("\n"))
     }
 
     /// Attaches validation problems.

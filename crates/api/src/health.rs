@@ -104,6 +104,29 @@ checks! {
     EntriesOld "entries_old" Warning;
 }
 
+impl CheckId {
+    /// Whether the check is about the local publisher, so that it does not apply to a reader.
+    #[must_use]
+    pub const fn needs_identity(self) -> bool {
+        matches!(
+            self,
+            Self::KeyMissing
+                | Self::Moved
+                | Self::ForeignHead
+                | Self::Silent
+                | Self::BackupOld
+                | Self::NotAdmitted
+                | Self::Disputed
+                | Self::EntryBlocked
+                | Self::Recalled
+                | Self::FilesUnconfirmed
+                | Self::FewCopies
+                | Self::SupportEnding
+                | Self::EntriesOld
+        )
+    }
+}
+
 /// A node component that can fail independently.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Component {

@@ -18,9 +18,10 @@ use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
-    CharterOperation, CharterRequest, CompareData, EventsData, FetchData, ImportData, InboxData,
-    MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData,
-    ReachData, SearchData, ShowData, StatusData, TrustData, VersionData, VouchData,
+    CharterOperation, CharterRequest, CompareData, EventsData, FetchData, HandoverData, ImportData,
+    InboxData, MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData,
+    PublisherData, ReachData, SearchData, ShowData, StatusData, SyncData, TrustData, VersionData,
+    VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -59,6 +60,8 @@ endpoints! {
         PendingRequest => ApiResponse<PendingData>, Route::get("/v1/pending");
         /// Explains why a publisher is or is not a member.
         TrustRequest => ApiResponse<TrustData>, Route::get("/v1/trust/{county}");
+        /// Returns an invitation for `kreisnetz connect`.
+        InvitationRequest => ApiResponse<crate::InvitationData>, Route::get("/v1/invitation");
         /// Describes the current charter.
         CharterRequest => ApiResponse<CharterData>, Route::get("/v1/charter");
         /// Describes a publisher and its heads.
@@ -118,6 +121,13 @@ endpoints! {
         DialRequest => ApiResponse<PeersData>, Route::post("/v1/peers/dial");
         /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
         ReachRequest => ApiResponse<ReachData>, Route::post("/v1/reach").body(Body::None);
+        /// Offers the own catalog and files to other members, and reports who holds them so far.
+        HandoverRequest => ApiResponse<HandoverData>, Route::post("/v1/handover").body(Body::None);
+        /// Compares catalogs with peers, fetches what is missing and indexes it. Fails if no peer
+        /// responds, or after 30 seconds without progress.
+        SyncRequest => ApiResponse<SyncData>, Route::post("/v1/sync").body(Body::None).long();
+        /// Reports the progress of the current sync, or the result of the last one.
+        SyncProgressRequest => ApiResponse<SyncData>, Route::get("/v1/sync");
         /// Shuts the node down gracefully.
         StopRequest => (), Route::post("/v1/stop").body(Body::None);
     }
@@ -133,6 +143,14 @@ endpoints! {
     }
 }
 
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct SyncRequest {}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct SyncProgressRequest {}
+
 fn unless_dry_run(dry_run: bool, command: &[&str]) -> Option<Vec<String>> {
     (!dry_run).then(|| command.iter().map(|word| (*word).to_owned()).collect())
 }
@@ -143,7 +161,7 @@ pub struct SearchRequest {
     /// Search words; empty matches everything.
     #[schemars(length(max = 512))]
     pub q: String,
-    /// Matches any of these kinds.
+    /// Matches any of these kinds. Defaults to all except `node` and `vouch`.
     #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
     /// Matches any of these topics.
@@ -291,6 +309,10 @@ impl StatusRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PeersRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct InvitationRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -606,6 +628,8 @@ pub struct VouchesRequest {}
 pub struct VouchRequest {
     /// Slug, AGS, name or id of the publisher to vouch for.
     pub county: String,
+    /// The publisher's signed inception, in hex. The node stores it first, even in a dry run.
+    pub identity: Option<String>,
     /// How the check digits were compared: any of `phone`, `letter` and `meeting`. Defaults to
     /// `phone`.
     #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
@@ -668,6 +692,10 @@ pub struct DialRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ReachRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct HandoverRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

@@ -19,8 +19,10 @@ pub(super) mod draft;
 pub(super) mod events;
 pub(super) mod fact;
 pub(super) mod fetch;
+pub(super) mod handover;
 pub(super) mod inbox;
 pub(super) mod init;
+pub(super) mod invitation;
 pub(super) mod migrate;
 pub(super) mod mirror;
 pub(super) mod overview;
@@ -36,6 +38,7 @@ pub(super) mod reported;
 pub(super) mod search;
 pub(super) mod show;
 pub(super) mod status;
+pub(super) mod sync;
 pub(super) mod version;
 pub(super) mod web;
 

@@ -41,7 +41,7 @@ pub fn acknowledge_stopped(
     request: AcknowledgeRequest,
     now: Timestamp,
 ) -> Result<ApiResponse<AcknowledgeData>, Failure> {
-    home.require_initialised()?;
+    home.require_publisher()?;
     let _lock = HomeLock::acquire(home)?;
     let mut store = store::open(home)?;
     let data = plan(store.reader(), request)?;

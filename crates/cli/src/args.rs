@@ -50,7 +50,7 @@ impl Global {
     }
 }
 
-fn reject(is_set: bool, flag: &str, command: &str) -> Result<(), Failure> {
+pub(crate) fn reject(is_set: bool, flag: &str, command: &str) -> Result<(), Failure> {
     if !is_set {
         return Ok(());
     }

@@ -10,7 +10,10 @@ use std::time::Duration;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Unit};
+use kreisnetz_api::{
+    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Unit,
+    Warning,
+};
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_replica::bundle::chunks::into_failure;
@@ -48,6 +51,23 @@ pub(crate) async fn fetch(
         bar.finish(&mut session.output, fetched.is_ok());
     }
     fetched
+}
+
+/// Returns a warning if the entry was recalled. Its adopters keep the files and can still save them.
+pub(crate) async fn recall_warnings(
+    session: &Session<'_>,
+    client: &Client,
+    reference: &str,
+) -> Vec<Warning> {
+    let usage = AdoptersRequest {
+        reference: reference.to_owned(),
+        all: false,
+        lang: session.lang(),
+    };
+    let warnings = client.call(&usage).await.map(|usage| usage.warnings);
+    let mut warnings = warnings.unwrap_or_default();
+    warnings.retain(|warning| warning.slug == "recalled");
+    warnings
 }
 
 /// Writes any missing files to `to`, along with a checksum list for `sha256sum -c`.

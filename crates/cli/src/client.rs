@@ -50,6 +50,14 @@ impl Client {
         }
     }
 
+    #[must_use]
+    pub fn without_timeout(self) -> Self {
+        Self {
+            timeout: None,
+            ..self
+        }
+    }
+
     /// Returns whether the read socket accepts connections.
     pub async fn is_running(&self) -> bool {
         UnixStream::connect(&self.read).await.is_ok()

@@ -13,15 +13,19 @@ mod adoptions;
 mod backup;
 mod charter;
 pub mod compare;
-mod completions;
+pub(crate) mod completions;
 mod config;
+mod connect;
 mod doctor;
+mod download;
 mod draft;
 mod export;
 pub(crate) mod help;
 mod import;
 mod inbox;
 mod init;
+mod invite;
+pub(crate) mod list;
 mod man;
 mod migrate;
 mod paper;
@@ -35,6 +39,8 @@ mod run;
 pub mod search;
 pub mod show;
 mod status;
+mod sync;
+pub(crate) mod synonyms;
 #[cfg(test)]
 mod tests;
 mod trust;
@@ -59,6 +65,9 @@ use crate::session::Session;
 
 static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
     vec![
+        Command::custom(connect::main),
+        Command::new(sync::run),
+        Command::new(invite::run),
         Command::custom(init::main),
         Command::custom(run::main),
         Command::custom(status::main),
@@ -67,8 +76,10 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(withdraw::run),
         Command::new(acknowledge::run),
         Command::new(draft::run),
+        Command::new(list::run),
         Command::new(search::run),
         Command::new(show::run),
+        Command::new(download::run),
         Command::new(adopt::run),
         Command::new(adoptions::run),
         Command::new(adopters::run),
@@ -183,21 +194,43 @@ pub(crate) fn dispatch(process: &mut Process<'_>, matches: &ArgMatches) -> Resul
 
 /// Returns the English name of the command in `words`.
 pub(crate) fn find_command(words: &[String]) -> Option<&'static str> {
-    let mut words = words.iter().take_while(|word| *word != "--");
-    while let Some(word) = words.next() {
+    let word = &words[*positionals(words).first()?];
+    GRAMMAR
+        .find_subcommand(slugify(word))
+        .map(clap::Command::get_name)
+}
+
+/// Returns the indices of the words before `--` that are neither flags nor their values.
+pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
+    let mut found = Vec::new();
+    let mut command = None;
+    let mut words = words.iter().take_while(|word| *word != "--").enumerate();
+    while let Some((index, word)) = words.next() {
         if !word.starts_with('-') {
-            return GRAMMAR
-                .find_subcommand(slugify(word))
-                .map(clap::Command::get_name);
-        }
-        let takes_value = |flag: &clap::Arg| {
-            flag.get_long() == word.strip_prefix("--") && flag.get_action().takes_values()
-        };
-        if GRAMMAR.get_arguments().any(takes_value) {
+            if found.is_empty() {
+                command = GRAMMAR.find_subcommand(slugify(word));
+            }
+            found.push(index);
+        } else if (command.into_iter().chain([&*GRAMMAR]))
+            .any(|command| flag_with_value(command, word).is_some())
+        {
             words.next();
         }
     }
-    None
+    found
+}
+
+/// Returns the flag of `command` that is spelled `word`, if it takes a value.
+fn flag_with_value<'a>(command: &'a clap::Command, word: &str) -> Option<&'a clap::Arg> {
+    command.get_arguments().find(|flag| {
+        let aliases = flag.get_all_aliases().unwrap_or_default();
+        let mut longs = flag.get_long().into_iter().chain(aliases);
+        let is_named = longs.any(|long| word.strip_prefix("--") == Some(long))
+            || flag
+                .get_short()
+                .is_some_and(|short| word == format!("-{short}"));
+        is_named && flag.get_action().takes_values()
+    })
 }
 
 /// Returns the names of all commands.

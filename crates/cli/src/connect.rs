@@ -1,20 +1,139 @@
 //! Connects a command to the running node, or to the store if no node is running.
 
+use std::ops::Deref;
+use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ExportRequest, ProofContents, Source};
-use kreisnetz_home::Home;
+use kreisnetz_api::{
+    ApiResult, ExportRequest, ProofContents, Source, SyncData, SyncProgressRequest, SyncRequest,
+};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{Home, HomeLock};
+use kreisnetz_node::daemon::Contact;
 use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
 
 use crate::client::{Client, FromBody};
+use crate::embedded::{Guard, is_running};
 use crate::session::Session;
 
 /// Polling interval while waiting for the node to start.
 const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+/// Polling interval for the progress of a sync, and for the end of another command's node.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// A client of a running node. If the node was started for this command, it stops with this value.
+pub(super) struct Node {
+    client: Client,
+    /// The lock must outlive the node.
+    embedded: Option<(Guard, Option<HomeLock>)>,
+}
+
+impl Deref for Node {
+    type Target = Client;
+
+    fn deref(&self) -> &Client {
+        &self.client
+    }
+}
+
+impl Node {
+    const fn running(client: Client) -> Self {
+        Self {
+            client,
+            embedded: None,
+        }
+    }
+
+    pub(super) const fn is_embedded(&self) -> bool {
+        self.embedded.is_some()
+    }
+
+    /// Stops an embedded node, and returns the failure that ended it early, if any.
+    pub(super) fn stop(self) -> Result<(), Failure> {
+        self.embedded.map_or(Ok(()), |(node, _lock)| node.stop())
+    }
+
+    /// Brings the catalogs up to date. The node limits the time, so `--timeout` does not apply.
+    pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
+        let (client, request) = (self.client.clone().without_timeout(), SyncRequest {});
+        let mut sync = pin!(client.call(&request));
+        loop {
+            let progress = async {
+                tokio::time::sleep(POLL_INTERVAL).await;
+                client.call(&SyncProgressRequest {}).await
+            };
+            tokio::select! {
+                result = &mut sync => return result.map_err(|failure| self.cause_of(failure)),
+                // If the node has failed, the sync reports it.
+                progress = progress => if let Ok(progress) = progress {
+                    on_progress(&progress.data);
+                },
+            }
+        }
+    }
+
+    /// If an embedded node has ended, replaces a request's failure with the reason.
+    fn cause_of(&self, failure: Failure) -> Failure {
+        use ErrorCode::{NodeNotRunning, NodeStarting, OutcomeUnknown};
+        match (&self.embedded, failure.code()) {
+            (Some((node, _)), NodeNotRunning | NodeStarting | OutcomeUnknown) => {
+                node.stop().err().unwrap_or(failure)
+            }
+            _ => failure,
+        }
+    }
+}
+
+/// Connects to the node, or starts one for the duration of the command.
+///
+/// Waits up to `--timeout` for another command that has started one, since that node may stop at
+/// any moment.
+pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Failure> {
+    let (home, client) = (Home::new(session.home()), session.client());
+    if is_running(home.root()) {
+        return Ok(Node::running(client));
+    }
+    // Members of the node's group can query the node but not access its home.
+    if !home.is_own() || !home.is_initialised() {
+        return require_node(session).await.map(Node::running);
+    }
+    let start = Instant::now();
+    loop {
+        let attempt = match HomeLock::try_acquire_for_command(&home)? {
+            Some(_) if client.is_running().await => return Ok(Node::running(client)),
+            // Without this check, a service that is starting would delay the attempt.
+            Some(lock) => HomeLock::require_no_writer(&home)
+                .and_then(|()| Ok((Guard::start(session.loaded, Vec::new())?, Some(lock)))),
+            None => Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display())),
+        };
+        let has_time = (session.timeout()).is_none_or(|limit| start.elapsed() < limit);
+        match attempt {
+            Err(failure) if failure.code() == ErrorCode::HomeInUse && has_time => {}
+            attempt => {
+                let embedded = Some(attempt?);
+                return Ok(Node { client, embedded });
+            }
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Starts a node with settings other than the session's. It also dials `contacts`.
+pub(super) fn embedded(
+    loaded: &LoadedConfig,
+    contacts: Vec<Contact>,
+    timeout: Option<Duration>,
+) -> Result<Node, Failure> {
+    let lock = HomeLock::try_acquire_for_command(&Home::new(loaded.home()))?;
+    Ok(Node {
+        client: Client::new(loaded.read_socket(), loaded.control_socket(), timeout),
+        embedded: Some((Guard::start(loaded, contacts)?, lock)),
+    })
+}
 
 /// The running node, or the store of a stopped one.
 pub(super) enum Backend {

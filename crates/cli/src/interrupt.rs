@@ -24,7 +24,13 @@ use crate::process::Process;
 /// Deadline for the cleanup, since a write to a full pipe could block forever.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 
+/// Deadline for stopping an embedded node, which indexes for up to two seconds.
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
+
+static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
+static IS_HOME_NEW: AtomicBool = AtomicBool::new(false);
 static SECRET_VISIBLE: AtomicBool = AtomicBool::new(false);
+static LEFT_TO_CHILD: AtomicBool = AtomicBool::new(false);
 
 /// Spawns a thread that handles Ctrl-C.
 pub(crate) fn install_handler(
@@ -35,25 +41,21 @@ pub(crate) fn install_handler(
     if !process.owns_signals || is_ignored() {
         return Ok(());
     }
-    let failure = Failure::new(ErrorCode::Interrupted);
-    let message = failure.message(language);
-    let document = match (global.json, global.jsonl) {
-        (true, _) => Some(serde_json::to_string(&failure)?),
-        (_, true) => Some(serde_json::to_string(&Event::Error {
-            at: process.now,
-            failure,
-        })?),
-        _ => None,
-    };
+    let (json, jsonl, now) = (global.json, global.jsonl, process.now);
     let terminal = File::options().write(true).open(&process.tty_path).ok();
     let mut signals = Signals::new([SIGINT])?;
     std::thread::Builder::new().spawn(move || {
-        signals.forever().next();
+        (signals.forever()).find(|_| !LEFT_TO_CHILD.load(Ordering::SeqCst));
+        IS_INTERRUPTED.store(true, Ordering::SeqCst);
         let die = || drop(low_level::emulate_default_handler(SIGINT));
+        let (stopping, stopped) = std::sync::mpsc::channel::<()>();
         let _ = std::thread::Builder::new().spawn(move || {
+            let _ = stopped.recv_timeout(STOP_TIMEOUT);
             std::thread::sleep(CLEANUP_TIMEOUT);
             die();
         });
+        crate::embedded::stop_all();
+        drop(stopping);
         // A background job would be stopped if it accessed the terminal.
         if let Some(mut file) = terminal
             && SECRET_VISIBLE.load(Ordering::SeqCst)
@@ -62,6 +64,16 @@ pub(crate) fn install_handler(
             let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
         }
         Scratch::remove_all();
+        let mut failure = Failure::new(ErrorCode::Interrupted);
+        if IS_HOME_NEW.load(Ordering::SeqCst) {
+            failure = failure.detail("connect");
+        }
+        let message = failure.message(language);
+        let document = match (json, jsonl) {
+            (true, _) => serde_json::to_string(&failure).ok(),
+            (_, true) => serde_json::to_string(&Event::Error { at: now, failure }).ok(),
+            _ => None,
+        };
         let _ = match document {
             Some(document) => writeln!(io::stdout(), "{document}"),
             None => writeln!(io::stderr(), "\n{message}"),
@@ -71,10 +83,31 @@ pub(crate) fn install_handler(
     Ok(())
 }
 
-/// Records whether the alternate screen shows a secret. If it does, Ctrl-C clears the alternate
-/// screen and switches back to the normal one.
+/// After Ctrl-C, blocks until the handler ends the process. Stopping an embedded node makes the
+/// command fail, and that error must not replace the report of the interruption.
+pub(crate) fn yield_to_handler() {
+    while IS_INTERRUPTED.load(Ordering::SeqCst) {
+        std::thread::park();
+    }
+}
+
+/// Records whether Ctrl-C removes the home, so that its message does not claim that work is kept.
+pub(crate) fn set_home_new(is_new: bool) {
+    IS_HOME_NEW.store(is_new, Ordering::SeqCst);
+}
+
+/// Records whether the alternate screen shows a secret. If so, Ctrl-C clears and leaves that
+/// screen.
 pub(crate) fn set_secret_visible(visible: bool) {
     SECRET_VISIBLE.store(visible, Ordering::SeqCst);
+}
+
+/// Ignores Ctrl-C from now on, because a pager or editor takes over the terminal.
+pub(crate) fn leave_to_child() {
+    LEFT_TO_CHILD.store(true, Ordering::SeqCst);
+    // Replaces the default action if no handler is installed. Unlike `SIG_IGN`, a handler is not
+    // inherited by the child.
+    let _ = signal_hook::flag::register(SIGINT, std::sync::Arc::default());
 }
 
 /// Returns whether SIGINT is ignored, as it is for a script's background jobs.

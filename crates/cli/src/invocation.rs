@@ -15,7 +15,7 @@ use crate::output::{Output, is_broken_pipe};
 use crate::process::Process;
 use crate::render::screen::Screen;
 use crate::session::Session;
-use crate::{interrupt, style};
+use crate::{corrections, interrupt, style};
 
 /// Maximum size of a county list. The embedded one is about 60,000 bytes.
 const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
@@ -82,11 +82,15 @@ impl Invocation<'_, '_> {
         // Install the handler after dropping root, so that its thread runs as the home's owner. The
         // command still works if this fails.
         let _ = interrupt::install_handler(self.process, &self.global, screen.language);
+        let words = self.process.args.clone();
         let mut session = self.session(loaded, &screen);
-        match command(&mut session) {
+        let result = command(&mut session);
+        interrupt::yield_to_handler();
+        match result {
             Err(failure) if !is_broken_pipe(&failure) => {
                 let failure = Home::new(loaded.home()).add_permission_hint(failure);
                 let failure = DraftPaths::new(loaded, session.global).expand_failure(failure);
+                let failure = corrections::add(failure, &words, screen.language);
                 session.output.failure(&failure);
                 Ok(failure.exit_code())
             }

@@ -16,13 +16,18 @@ mod bundle_file;
 pub mod client;
 pub mod commands;
 mod connect;
+mod corrections;
 mod draft_paths;
+mod embedded;
 mod fields;
 mod fit;
+mod handover;
 mod interrupt;
 mod invocation;
 mod output;
 mod output_file;
+mod page_url;
+mod pager;
 mod parse_errors;
 mod process;
 mod progress;
@@ -89,15 +94,31 @@ pub fn run_process(process: &mut Process<'_>) -> u8 {
 }
 
 fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
-    if process.has_arg(&["-h", "--help", "--hilfe"]) {
-        let topic = commands::find_command(&process.args);
-        return commands::help::print(process, topic);
+    if process
+        .args
+        .first()
+        .is_some_and(|word| word == commands::completions::REQUEST)
+    {
+        return commands::completions::complete(process);
     }
-    if let Some(word) = process.args.first_mut().filter(|word| *word == "--version") {
-        *word = "version".to_owned();
+    let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
+    // `publisher` alone lists the counties, but `publisher --help` is about `publisher`.
+    if !wants_help || commands::find_command(&process.args).is_none() {
+        process.args = commands::synonyms::resolve(&process.args)
+            .inspect_err(|_| invocation::try_drop_root(process))?;
+    }
+    let command = commands::find_command(&process.args);
+    if wants_help {
+        return pager::run(process, Some("help"), |process| {
+            commands::help::print(process, command)
+        });
     }
     let error = match commands::parse(&process.args) {
-        Ok(matches) => return commands::dispatch(process, &matches),
+        Ok(matches) => {
+            return pager::run(process, command, |process| {
+                commands::dispatch(process, &matches)
+            });
+        }
         Err(error) => error,
     };
     invocation::try_drop_root(process);

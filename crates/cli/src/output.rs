@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::io::{self, ErrorKind, Write};
+use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
@@ -9,6 +10,7 @@ use kreisnetz_api::{
     ApiResponse, Document, Event, Moment, Problem, ProblemLevel, Source, Warning, terminal,
 };
 use kreisnetz_entries::text::slugify;
+use kreisnetz_home::Instance;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -37,6 +39,9 @@ impl OutputFormat {
     }
 }
 
+/// Age from which a reader's responses say how old their data is.
+const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
+
 pub(super) struct Output<'a> {
     pub(super) stdout: &'a mut dyn Write,
     pub(super) stderr: &'a mut dyn Write,
@@ -53,6 +58,8 @@ pub(super) struct Output<'a> {
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
+    /// Whether the home is a reader's, for which a stopped node is the normal state.
+    pub(super) is_reader: bool,
     pub(super) now: Moment,
 }
 
@@ -63,16 +70,19 @@ impl<'a> Output<'a> {
         let accessible = process
             .env_var("ACCESSIBLE")
             .is_some_and(|value| value != "0");
+        let flag = style::flag_value("--home", process);
+        let home = home_flag(flag, &process.sources(flag.map(Path::new)).location.home);
         Self {
             format: OutputFormat::new(process.has_arg(&["--json"]), process.has_arg(&["--jsonl"])),
             language: style::fallback_language(process),
             is_terminal: process.terminals.stdout,
-            home: style::flag_value("--home", process).map(shell_quote),
+            home,
             grammar,
             quiet: false,
             widths: style::widths(process, accessible),
             accessible,
             show_progress_bars: false,
+            is_reader: false,
             now: process.now,
             stdout: process.stdout,
             stderr: process.stderr,
@@ -121,6 +131,14 @@ impl<'a> Output<'a> {
         } else {
             write_out(self.stdout, content)
         }
+    }
+
+    /// Writes text unchanged, except for control sequences.
+    pub(super) fn verbatim(&mut self, text: &str) -> WriteResult {
+        write_out(
+            self.stdout,
+            &format!("{}\n", terminal::block(text).trim_end()),
+        )
     }
 
     /// Writes raw bytes. Fails if stdout is a terminal, which would interpret control sequences.
@@ -230,9 +248,15 @@ impl<'a> Output<'a> {
     }
 
     pub(super) fn print_warnings(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {
-        if source == Source::Store {
+        let is_fresh = self.is_reader && self.now.unix() - as_of.unix() < OLD_AFTER_SECONDS;
+        if source == Source::Store && !is_fresh {
+            let key = if self.is_reader {
+                "note-old"
+            } else {
+                "note-store"
+            };
             let as_of = kreisnetz_api::i18n::instant(self.language, as_of, self.now);
-            let note = self.language.text("note-store", &args!["as_of" => as_of]);
+            let note = self.language.text(key, &args!["as_of" => as_of]);
             self.note(&note);
         }
         for warning in warnings {
@@ -244,8 +268,39 @@ impl<'a> Output<'a> {
     }
 }
 
+/// Returns the value of `--home` for suggested commands. An instance is always named, because `sudo`
+/// drops `KREISNETZ_HOME`.
+pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
+    let instance = Instance::of_home(home).map(|instance| instance.to_string());
+    instance.as_deref().or(flag).map(shell_quote)
+}
+
+/// Replaces the unit names and the credential's path in suggested commands by those of an instance.
+fn name_instance(text: &str, name: &str) -> String {
+    let mut result = String::with_capacity(text.len());
+    let mut in_arguments = false;
+    for word in text.split_inclusive(char::is_whitespace) {
+        let unit = ["kreisnetz-backup", "kreisnetz"]
+            .into_iter()
+            .find_map(|unit| Some((unit, word.strip_prefix(unit)?)))
+            .filter(|(_, rest)| in_arguments && !rest.starts_with('@'));
+        match unit {
+            Some((unit, rest)) => result.extend([unit, "@", name, rest]),
+            None => result.push_str(word),
+        }
+        in_arguments = match word.trim() {
+            "systemctl" | "journalctl" => true,
+            "" | "-u" | "start" | "stop" | "restart" | "reload" | "status" => in_arguments,
+            // Only the timer is followed by another unit.
+            word => in_arguments && word.ends_with(".timer"),
+        };
+    }
+    let credential = format!("/etc/kreisnetz/instances/{name}/signing.key.cred");
+    result.replace("/etc/kreisnetz/signing.key.cred", &credential)
+}
+
 /// Inserts `--home` into each `kreisnetz` command in `text`, except `help`.
-fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) -> String {
+pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) -> String {
     const PROGRAM: &str = "kreisnetz ";
     let mut result = String::with_capacity(text.len());
     let mut rest = text;
@@ -259,12 +314,17 @@ fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) -> String {
         if grammar
             .find_subcommand(slugify(word))
             .is_some_and(|command| command.get_name() != "help")
+            && !command.starts_with("status --all")
         {
             result.push_str(&format!("--home {home} "));
         }
         rest = command;
     }
-    result + rest
+    result.push_str(rest);
+    match home.strip_prefix('@') {
+        Some(name) if !name.contains('/') => name_instance(&result, name),
+        _ => result,
+    }
 }
 
 /// Result of writing output. A broken pipe is an error that makes the program exit silently.
@@ -288,7 +348,7 @@ fn write_failure(error: &io::Error) -> Failure {
     }
 }
 
-fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
+pub(super) fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
     stdout
         .write_all(text.as_bytes())
         .and_then(|()| stdout.flush())
@@ -365,6 +425,28 @@ pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bo
 #[cfg(test)]
 mod tests {
     use super::insert_home_flag;
+
+    #[test]
+    fn suggested_commands_name_the_instance() {
+        for (text, expected) in [
+            (
+                "sudo systemctl start kreisnetz\nkreisnetz peers",
+                "sudo systemctl start kreisnetz@u\nkreisnetz --home @u peers",
+            ),
+            (
+                "journalctl -u\n  kreisnetz -p warning",
+                "journalctl -u\n  kreisnetz@u -p warning",
+            ),
+            (
+                "systemctl status kreisnetz-backup.timer kreisnetz-backup.service",
+                "systemctl status kreisnetz-backup@u.timer kreisnetz-backup@u.service",
+            ),
+            ("kreisnetz status --all", "kreisnetz status --all"),
+        ] {
+            let grammar = &crate::commands::GRAMMAR;
+            assert_eq!(insert_home_flag(text, "@u", grammar), expected);
+        }
+    }
 
     #[test]
     fn adds_home_to_suggested_commands() {

@@ -6,13 +6,22 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::nearest;
 
-use crate::commands::{GRAMMAR, find_command};
+use crate::commands::list::View;
+use crate::commands::{GRAMMAR, find_command, positionals, synonyms};
+use crate::shell::shell_quote;
 
 /// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     let command = find_command(words);
     let failure = match error.kind() {
         ErrorKind::InvalidSubcommand => {
+            let first = positionals(words).first().map(|index| &words[*index]);
+            if let Some(reference) = first.filter(|word| command.is_none() && word.contains('/')) {
+                return Failure::new(ErrorCode::UnknownCommand)
+                    .with("command", reference)
+                    .hint("use")
+                    .with("instead", format!("show {}", shell_quote(reference)));
+            }
             return unknown_command(&invalid_command(error, words), command);
         }
         ErrorKind::UnknownArgument => {
@@ -80,14 +89,51 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
             Some(command) if !actions(command).is_empty() => {
                 unknown_command(argument, Some(command))
             }
-            _ => with_command(usage("extra").with("value", argument), command),
+            _ => extra_argument(argument, command),
         };
     }
     let failure = usage("unknown_flag").with("flag", name);
-    match nearest(name, flags(command).into_iter()) {
+    let word = name.trim_start_matches('-');
+    let is_list = View::by_name(word).is_some() || ["installed", "upgradable"].contains(&word);
+    if is_list && matches!(command, Some("list" | "search" | "show")) {
+        return failure
+            .hint("nearest")
+            .with("nearest", format!("kreisnetz list {word}"));
+    }
+    let has_output = |command: &clap::Command| {
+        command
+            .get_arguments()
+            .any(|flag| flag.get_short() == Some('o'))
+    };
+    if word == "output"
+        && command
+            .and_then(|name| GRAMMAR.find_subcommand(name))
+            .is_some_and(has_output)
+    {
+        return failure.hint("nearest").with("nearest", "-o");
+    }
+    let flags = flags(command);
+    let synonym =
+        synonyms::flag(name).and_then(|own| flags.iter().find(|flag| *flag == own).cloned());
+    match synonym.or_else(|| nearest(name, flags.into_iter())) {
         Some(nearest) => failure.hint("nearest").with("nearest", nearest),
         None => with_command(failure, command),
     }
+}
+
+fn extra_argument(argument: &str, command: Option<&str>) -> Failure {
+    let failure = usage("extra").with("value", argument);
+    let word = shell_quote(argument);
+    let meant = match command {
+        Some("init") if argument.contains(':') => format!("connect {word}"),
+        Some("init") => format!("init --county {word}"),
+        Some("status") => format!("show {word}"),
+        Some("invite") => "invite".to_owned(),
+        _ => return with_command(failure, command),
+    };
+    failure
+        .hint("nearest")
+        .with("nearest", format!("kreisnetz {meant}"))
 }
 
 fn with_command(failure: Failure, command: Option<&str>) -> Failure {

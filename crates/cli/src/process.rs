@@ -54,6 +54,24 @@ impl Terminals {
 }
 
 impl Process<'_> {
+    /// Returns the same process with another stdout.
+    pub(super) fn with_stdout<'b>(&'b mut self, stdout: &'b mut dyn Write) -> Process<'b> {
+        Process {
+            args: self.args.clone(),
+            env: self.env.clone(),
+            system_dir: self.system_dir.clone(),
+            stdin: &mut *self.stdin,
+            stdout,
+            stderr: &mut *self.stderr,
+            tty_path: self.tty_path.clone(),
+            terminals: self.terminals,
+            columns: self.columns,
+            rows: self.rows,
+            owns_signals: self.owns_signals,
+            now: self.now,
+        }
+    }
+
     pub(super) fn sources(&self, home: Option<&Path>) -> Sources {
         let location: HomeLocation = find_home(home, &self.env, &self.system_dir);
         Sources {

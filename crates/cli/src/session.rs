@@ -19,8 +19,7 @@ use crate::output::{Output, OutputFormat, WriteResult};
 use crate::process::Process;
 use crate::render::command_names;
 use crate::render::screen::Screen;
-use crate::shell::shell_quote;
-use crate::{row_numbers, style};
+use crate::{page_url, row_numbers, style};
 
 /// Default response timeout, overridden by `--timeout`.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -53,15 +52,16 @@ impl<'a> Session<'a> {
             format: OutputFormat::new(global.json, global.jsonl),
             language: screen.language,
             is_terminal: process.terminals.stdout,
-            home: global
-                .home
-                .as_ref()
-                .map(|home| shell_quote(&home.display().to_string())),
+            home: crate::output::home_flag(
+                global.home.as_deref().map(Path::to_string_lossy).as_deref(),
+                loaded.home(),
+            ),
             grammar,
             quiet: global.quiet,
             widths: style::widths(process, screen.accessible),
             accessible: screen.accessible,
             show_progress_bars,
+            is_reader: kreisnetz_home::Home::new(loaded.home()).is_reader(),
             now: process.now,
             stdout: process.stdout,
             stderr: process.stderr,
@@ -87,6 +87,15 @@ impl<'a> Session<'a> {
         let screen = self.screen;
         self.output
             .write_response(response, &self.global.fields, || render(response, screen))
+    }
+
+    /// Appends text that is meant for another machine to the text form of a response. It is not
+    /// wrapped, and its commands get no `--home`.
+    pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
+        if self.output.format != OutputFormat::Text || !self.global.fields.is_empty() {
+            return Ok(());
+        }
+        self.output.verbatim(text)
     }
 
     /// Reads a file, or stdin for `-`. Reads up to `limit + 1` bytes, so that the caller can detect
@@ -153,7 +162,11 @@ impl<'a> Session<'a> {
         }
     }
 
+    /// Resolves a row number or a page's URL, and returns any other text unchanged.
     pub(super) fn reference(&mut self, text: &str) -> Result<String, Failure> {
+        if let Some(reference) = page_url::reference(text)? {
+            return Ok(reference);
+        }
         let resolved =
             row_numbers::resolve(self.home(), self.output.now, self.output.is_terminal, text)?;
         if let Some(list) = &resolved.list {
@@ -168,7 +181,11 @@ impl<'a> Session<'a> {
 
     /// Resolves a list of references, which may contain commas and conjunctions: `1,2 und 3`.
     pub(super) fn references(&mut self, words: &[String]) -> Result<Vec<String>, Failure> {
-        row_numbers::split_references(words)
+        let mut expanded = Vec::new();
+        for word in words {
+            expanded.extend(page_url::references(word)?.unwrap_or_else(|| vec![word.clone()]));
+        }
+        row_numbers::split_references(&expanded)
             .map(|name| self.reference(name))
             .collect()
     }

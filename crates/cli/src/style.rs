@@ -75,6 +75,13 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
     }
 }
 
+/// Returns whether output is meant for a screen reader, without needing a session.
+pub(super) fn is_accessible(process: &Process<'_>) -> bool {
+    let sources = process.sources(flag_value("--home", process).map(Path::new));
+    is_enabled(process.env_var("ACCESSIBLE"))
+        || config::load(sources).is_ok_and(|loaded| loaded.config.ui.accessible)
+}
+
 /// Returns the wrap widths of stdout and stderr. Output for pipes and screen readers is not
 /// wrapped.
 pub(super) fn widths(process: &Process<'_>, accessible: bool) -> Widths {

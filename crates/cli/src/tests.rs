@@ -28,6 +28,7 @@ fn stopped_home() -> TempDir {
     let sheet = format!("--sheet={}", media.path().join("sheet.txt").display());
     let words = [
         "init",
+        "--found",
         "--county=03360",
         "--contact=digital@x.example",
         &sheet,
@@ -329,7 +330,7 @@ fn invalid_values_are_usage_errors() {
         &["search", "--min-adopters", "many"],
         &["publish", "--expect"],
         &["show"],
-        &["publisher"],
+        &["export"],
         &["publisher", "show"],
         &["show", "a/b", "c/d"],
         &["--timeout", "30", "status"],
@@ -474,8 +475,8 @@ fn no_hits_fails_only_with_fail_empty() {
 #[test]
 fn missing_input_names_its_flag() {
     for (words, flag) in [
-        (vec!["init"], "--county"),
-        (vec!["init", "--county", "03360"], "--contact"),
+        (vec!["init", "--found"], "--county"),
+        (vec!["init", "--found", "--county", "03360"], "--contact"),
         (vec!["withdraw", "kuubu"], "--reason"),
     ] {
         let output = invoke(&[&words[..], &["--no-input"]].concat(), &[], "", true);
@@ -494,8 +495,8 @@ fn init_asks_for_missing_answers() {
     let media = tempfile::tempdir().unwrap();
     let sheet = media.path().join("sheet.html").display().to_string();
     let answered = |consent: &str| {
-        let input = format!("Uelzen\ndigital@x.example\n\n{consent}\n");
-        invoke(&["init", "--sheet", &sheet], &[], &input, true)
+        let input = format!("Uelzen\ndigital@x.example\n\n\n{consent}\n");
+        invoke(&["init", "--found", "--sheet", &sheet], &[], &input, true)
     };
     assert_eq!(answered("n").exit, 6);
     let done = answered("y");
@@ -754,10 +755,10 @@ fn empty_inbox_counts_read_messages() {
 }
 
 #[test]
-fn only_inbox_listing_works_without_node() {
+fn inbox_works_without_node() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["inbox"]).exit, 0);
-    assert_eq!(piped_in(&home, &["inbox", "read", "0123abcd"]).exit, 11);
+    assert_eq!(piped_in(&home, &["inbox", "clear"]).exit, 0);
     assert_eq!(piped_in(&home, &["watch"]).exit, 11);
 }
 

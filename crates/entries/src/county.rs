@@ -187,6 +187,22 @@ impl County {
         (&self.row.lat, &self.row.lon)
     }
 
+    /// Returns the distance between the positions of two counties in whole kilometres.
+    #[must_use]
+    pub fn distance_km(&self, other: &Self) -> Option<u64> {
+        const KILOMETRES_PER_DEGREE: f64 = 111.2;
+        let degrees = |county: &Self| {
+            let (latitude, longitude) = county.position();
+            latitude
+                .parse::<f64>()
+                .ok()
+                .zip(longitude.parse::<f64>().ok())
+        };
+        let (one, other) = (degrees(self)?, degrees(other)?);
+        let east = (one.1 - other.1) * one.0.midpoint(other.0).to_radians().cos();
+        Some(((one.0 - other.0).hypot(east) * KILOMETRES_PER_DEGREE) as u64)
+    }
+
     /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string if it
     /// did not take part.
     #[must_use]

@@ -99,11 +99,36 @@ impl Reference {
     }
 }
 
+/// Extracts `county/slug` from the URL of an entry's page, its files or its API resource. Scheme,
+/// host, sub-path, query and fragment are ignored.
+#[must_use]
+pub fn from_page_url(url: &str) -> Option<String> {
+    let path = url.split(['?', '#']).next()?.trim_end_matches('/');
+    let segments: Vec<&str> = path.split('/').collect();
+    (0..segments.len()).find_map(|start| match &segments[start..] {
+        ["entries", county, slug]
+        | [
+            "entries",
+            county,
+            slug,
+            "adopters" | "manifest" | "proof" | "publiccode",
+        ]
+        | ["entries", county, slug, "files", ..] => {
+            let stem = [".json", ".proof"]
+                .iter()
+                .find_map(|extension| slug.strip_suffix(extension));
+            Some(format!("{county}/{}", stem.unwrap_or(slug)))
+        }
+        _ => None,
+    })
+}
+
 impl FromStr for Reference {
     type Err = ReferenceError;
 
     fn from_str(text: &str) -> Result<Self, ReferenceError> {
-        let (rest, part) = split_suffix(text, '#');
+        let from_url = from_page_url(text);
+        let (rest, part) = split_suffix(from_url.as_deref().unwrap_or(text), '#');
         let (rest, pin) = split_suffix(rest, '@');
         let (publisher, slug) = rest
             .rsplit_once('/')
@@ -164,7 +189,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reference_survives_parsing_and_formatting() {
+    fn parses_page_url() {
+        let url = "https://kreis.example/katalog/entries/uelzen/kuubu?lang=de#kosten";
+        assert_eq!(url.parse::<Reference>(), "uelzen/kuubu".parse());
+    }
+
+    #[test]
+    fn roundtrip() {
         for text in [
             "kuubu",
             "uelzen/kuubu",

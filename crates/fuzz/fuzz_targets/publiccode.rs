@@ -6,11 +6,7 @@ use kreisnetz_interop::publiccode::{Context, Origin, import, lint};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = lint(bytes);
-    if let Ok(imported) = import(
-        bytes,
-        &Origin::new("publiccode.yml"),
-        &Context::default(),
-    ) {
+    if let Ok(imported) = import(bytes, &Origin::new("publiccode.yml"), &Context::default()) {
         let draft = Draft::parse(&format!("drafts/{}.toml", imported.slug), &imported.draft);
         assert!(
             draft.is_ok(),

@@ -1,8 +1,8 @@
 //! Fuzzes the parsing of recovery sheets and manually entered recovery keys.
 #![no_main]
 
-use kreisnetz_identity::RecoveryKey;
 use kreisnetz_admin::sheet::Sheet;
+use kreisnetz_identity::RecoveryKey;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let _ = Sheet::parse("sheet.txt", text);

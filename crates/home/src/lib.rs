@@ -13,12 +13,14 @@ mod credential;
 pub mod disk_space;
 pub mod failpoint;
 pub mod identity_file;
+mod instance;
 mod key;
 mod lock;
 mod owner;
 pub mod policy;
 pub mod proposals;
 mod read;
+pub mod reader;
 mod scratch;
 mod signer;
 pub mod store;
@@ -29,9 +31,10 @@ mod write;
 
 pub use atomic_file::AtomicFile;
 pub use disk_space::{DiskSpace, SpaceLevel};
+pub use instance::Instance;
 pub use key::write_key;
 pub use key::{peer_id, read_key};
-pub use lock::HomeLock;
+pub use lock::{EmbeddedMark, HomeLock};
 pub(crate) use owner::SYSTEM_HOME;
 pub use read::{is_absent, open_file, read_file, read_prefix, read_text};
 pub use scratch::Scratch;
@@ -181,13 +184,43 @@ impl Home {
         self.root.join("run")
     }
 
-    /// Whether the home has an identity. After `backup restore` it has no keys yet.
+    /// Path of the empty file that marks a reader's home.
+    #[must_use]
+    pub fn reader_marker(&self) -> PathBuf {
+        self.root.join("reader")
+    }
+
+    /// Path of the file with the time of the last successful sync.
+    #[must_use]
+    pub fn sync_record(&self) -> PathBuf {
+        self.root.join("synced")
+    }
+
+    /// Whether the home has a charter and a store, but no identity.
+    #[must_use]
+    pub fn is_reader(&self) -> bool {
+        self.reader_marker().exists() && self.store().exists()
+    }
+
+    /// Checks that the home has an identity.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::require_initialised`], which a reader passes.
+    pub fn require_publisher(&self) -> Result<(), Failure> {
+        if self.is_reader() {
+            return Err(store::needs_identity());
+        }
+        self.require_initialised()
+    }
+
+    /// Whether the home is a reader's or has an identity. After `backup restore` it has no keys yet.
     #[must_use]
     pub fn is_initialised(&self) -> bool {
         (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
     }
 
-    /// Checks that the home has an identity.
+    /// Checks that the home is a reader's or has an identity.
     ///
     /// # Errors
     ///

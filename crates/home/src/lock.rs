@@ -6,6 +6,7 @@
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -48,6 +49,17 @@ impl HomeLock {
         Ok(Self { _file: file })
     }
 
+    /// Takes the lock that serialises the commands which start a node of their own. Returns `None`
+    /// if another command has it.
+    ///
+    /// # Errors
+    ///
+    /// `permission_denied` if the lock file cannot be opened.
+    pub fn try_acquire_for_command(home: &Home) -> Result<Option<Self>, Failure> {
+        let file = open_or_create(home, &home.run_dir().join("command.lock"))?;
+        Ok(is_acquired(home, file.try_lock())?.then_some(Self { _file: file }))
+    }
+
     /// Takes a shared lock, for a reader that must repair the store first. Fails like
     /// [`Self::acquire`].
     pub(crate) fn acquire_shared(home: &Home) -> Result<Self, Failure> {
@@ -70,17 +82,51 @@ impl HomeLock {
     }
 }
 
+/// Marks the holder of the [`HomeLock`] as a node that runs only for the duration of a command. A
+/// permanent node waits for such a holder instead of failing to start.
+#[derive(Debug)]
+pub struct EmbeddedMark {
+    /// Closing the file removes the mark.
+    _file: File,
+}
+
+impl EmbeddedMark {
+    /// # Errors
+    ///
+    /// `permission_denied` if the file cannot be opened.
+    pub fn set(home: &Home) -> Result<Self, Failure> {
+        let path = Self::path(home);
+        let file = open_or_create(home, &path)?;
+        file.lock_shared()
+            .map_err(|error| io_failure(&path, &error))?;
+        Ok(Self { _file: file })
+    }
+
+    #[must_use]
+    pub fn is_set(home: &Home) -> bool {
+        open_file(&Self::path(home))
+            .is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock)))
+    }
+
+    fn path(home: &Home) -> PathBuf {
+        home.run_dir().join("embedded.lock")
+    }
+}
+
 fn open(home: &Home) -> Result<File, Failure> {
+    open_or_create(home, &home.lock_file())
+}
+
+fn open_or_create(home: &Home, path: &Path) -> Result<File, Failure> {
     create_folder(&home.run_dir(), FOLDER_MODE)?;
-    let path = home.lock_file();
     OpenOptions::new()
         .create(true)
         .truncate(false)
         .read(true)
         .write(true)
         .mode(SECRET_MODE)
-        .open(&path)
-        .map_err(|error| io_failure(&path, &error))
+        .open(path)
+        .map_err(|error| io_failure(path, &error))
 }
 
 fn is_acquired(home: &Home, attempt: Result<(), TryLockError>) -> Result<bool, Failure> {

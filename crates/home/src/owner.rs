@@ -11,7 +11,7 @@ use std::process::Command;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use rustix::process::geteuid;
 
-use super::{FOLDER_MODE, Home, create_folder, io_failure};
+use super::{FOLDER_MODE, Home, Instance, create_folder, io_failure};
 
 /// Home of the system-wide node.
 pub(crate) const SYSTEM_HOME: &str = "/var/lib/kreisnetz";
@@ -41,12 +41,14 @@ impl Owner {
 }
 
 impl Home {
-    /// Returns the service user, if it exists and this is the system-wide home.
+    /// Returns the service user, if it exists and this is the home of a system-wide node.
     fn service_user(&self) -> Option<Owner> {
-        if self.root() != Path::new(SYSTEM_HOME) {
-            return None;
-        }
-        uzers::get_user_by_name(SERVICE_USER).map(|user| Owner {
+        let name = match Instance::of_home(self.root()) {
+            Some(instance) => instance.user(),
+            None if self.root() == Path::new(SYSTEM_HOME) => SERVICE_USER.to_owned(),
+            None => return None,
+        };
+        uzers::get_user_by_name(&name).map(|user| Owner {
             user: user.uid(),
             group: user.primary_group_id(),
         })
@@ -61,16 +63,31 @@ impl Home {
         }
     }
 
-    /// Makes the service user the owner of the system-wide home, if that home does not exist yet or
-    /// is a freshly mounted disk.
+    /// Checks that a home named as an instance was set up, so that a typing error creates nothing.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`.
+    pub fn require_known_instance(&self) -> Result<(), Failure> {
+        match Instance::of_home(self.root()) {
+            Some(instance) if self.service_user().is_none() && self.owner().is_none() => {
+                let failure = Failure::new(ErrorCode::NotFound).detail("instance");
+                Err(failure.hint("instance").with("name", instance.name()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Assigns the system-wide home to the service user if it is missing or a freshly mounted disk.
     ///
     /// Root would otherwise fill the home with files that the service cannot read. Does nothing for
     /// other homes or non-root callers.
     ///
     /// # Errors
     ///
-    /// See [`io_failure`].
+    /// See [`io_failure`] and [`Self::require_known_instance`].
     pub fn chown_to_service_user(&self) -> Result<(), Failure> {
+        self.require_known_instance()?;
         let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
         match self.service_user() {
             Some(user) if is_unused && geteuid().is_root() => {

@@ -78,7 +78,16 @@ pub fn query_store<T>(
 ///
 /// Same as [`open_reader`].
 pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
+    home.require_publisher()?;
     query_store(home, || read_own_identity(&open_reader(home)?))
+}
+
+/// Returns the error for a request that a reader cannot make.
+#[must_use]
+pub fn needs_identity() -> Failure {
+    Failure::new(ErrorCode::NotInitialised)
+        .detail("reader")
+        .hint("reader")
 }
 
 /// Reads the node's own identity from the store.
@@ -90,7 +99,7 @@ pub fn read_own_identity(reader: &Reader) -> Result<Identity, Failure> {
     let own = reader
         .own_publisher()
         .map_err(read_failure)?
-        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+        .ok_or_else(needs_identity)?;
     reader
         .identity(&own)
         .map_err(read_failure)?
@@ -100,6 +109,11 @@ pub fn read_own_identity(reader: &Reader) -> Result<Identity, Failure> {
 /// Creates the store and records `identity` as the node's own.
 pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
     let path = home.store();
+    // An interrupted `connect` may have left the marker behind.
+    let marker = home.reader_marker();
+    if marker.exists() && !path.exists() {
+        std::fs::remove_file(&marker).map_err(|error| crate::io_failure(&marker, &error))?;
+    }
     let mut store =
         Store::create(&path, identity.network()).map_err(|error| open_failure(&path, &error))?;
     store

@@ -9,15 +9,15 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// Rate for unknown blocks. Allows a burst of 20 connections.
+/// Rate for unknown blocks. Allows a burst of 40, so that twenty nodes can start and restart.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Rate for blocks in which a member was seen. Allows a burst of 120, because counties share data
+/// Rate for blocks in which a member was seen. Allows a burst of 240, because counties share data
 /// centres.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
 /// Burst tolerance: how far a block may run ahead of the steady rate.
-const ARRIVAL_BURST: Duration = Duration::from_secs(60);
+const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
 /// How long a block keeps the higher rate after a member was seen in it.
 const MEMBER_REMEMBERED: Duration = Duration::from_secs(24 * 3600);
@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn allows_burst_then_steady_rate() {
         let mut arrivals = AcceptRate::default();
-        for (second, expected) in [(100, 20), (102, 0), (103, 1), (112, 3), (1000, 20)] {
+        for (second, expected) in [(100, 40), (102, 0), (103, 1), (112, 3), (1000, 40)] {
             assert_eq!(arrived(&mut arrivals, at(second), Carrier::Tcp), expected);
         }
     }
@@ -122,18 +122,18 @@ mod tests {
     #[test]
     fn quic_and_tcp_budgets_are_separate() {
         let mut arrivals = AcceptRate::default();
-        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Quic), 20);
-        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Tcp), 20);
+        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Quic), 40);
+        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Tcp), 40);
     }
 
     #[test]
     fn block_with_a_member_gets_larger_burst() {
         let mut arrivals = AcceptRate::default();
         arrivals.member_seen(at(0), STRANGER);
-        assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 120);
+        assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 240);
         assert_eq!(
             arrived(&mut arrivals, at(24 * 3600 + 1), Carrier::Tcp),
-            20,
+            40,
             "the higher rate expires after a day"
         );
     }

@@ -27,7 +27,7 @@ use super::transport;
 
 /// Delay between dials to the addresses of one node.
 const STAGGER: Duration = Duration::from_millis(500);
-const DIAL_TIMEOUT: Duration = Duration::from_secs(12);
+pub(super) const DIAL_TIMEOUT: Duration = Duration::from_secs(12);
 const IDLE: Duration = Duration::from_millis(IDLE_MS_MAX);
 
 /// A connection to a node. It closes when dropped.
@@ -67,7 +67,12 @@ impl Client {
         Ok(select_ok(dials).await?.0)
     }
 
-    async fn dial(rules: &DialRules, address: Multiaddr) -> io::Result<Self> {
+    /// Returns the ID with which the remote node authenticated itself.
+    pub const fn peer(&self) -> PeerId {
+        self.peer
+    }
+
+    pub(super) async fn dial(rules: &DialRules, address: Multiaddr) -> io::Result<Self> {
         let mut seed = [0; 32];
         getrandom::fill(&mut seed).map_err(io::Error::other)?;
         let key = Keypair::ed25519_from_bytes(seed).map_err(io::Error::other)?;

@@ -32,8 +32,8 @@ use super::eviction::{Eviction, InboundConnection};
 use super::ip_block::{IpBlock, ip_of};
 use super::limits::{
     CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
-    PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_UNKNOWN_MAX,
-    reserved_for_guests,
+    PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_PER_MEMBER_BLOCK_CROWDED,
+    PENDING_UNKNOWN_MAX, reserved_for_guests,
 };
 use super::reputation::{Penalty, Reputation};
 use super::translate::{self, Carrier};
@@ -189,8 +189,10 @@ impl ConnectionLimits {
         })?;
         if !is_exempt {
             let of_block = pending().filter(|other| **other == from).count();
-            let block_max = if is_known || of_carrier < PENDING_CROWDED {
+            let block_max = if of_carrier < PENDING_CROWDED {
                 PENDING_PER_BLOCK_MAX
+            } else if is_known {
+                PENDING_PER_MEMBER_BLOCK_CROWDED
             } else {
                 1
             };

@@ -217,6 +217,33 @@ impl Dialler {
         Some(Dial { peer, addresses })
     }
 
+    /// Makes every peer due again if there is no connection.
+    pub fn retry_if_alone(&mut self) {
+        if self.is_alone() {
+            self.backoff.end_waits();
+            for (peer, known) in &mut self.contacts {
+                // A dial that is in progress counts as the new attempt.
+                known.tried = known.tried.filter(|_| self.links.contains_key(peer));
+                known.failures.clear();
+            }
+        }
+    }
+
+    /// Returns whether a peer that has not failed yet is being dialled, or is untried while
+    /// connections are lacking.
+    pub fn is_busy(&self, is_banned: impl Fn(&PeerId) -> bool) -> bool {
+        let is_untried = |(peer, known): (&PeerId, &Known)| {
+            known.tried.is_none() && self.is_open(peer, known) && !is_banned(peer)
+        };
+        let is_first_dial = |(peer, link): (&PeerId, &Link)| {
+            *link == Link::Dialling
+                && (self.contacts.get(peer)).is_none_or(|known| known.failures.is_empty())
+        };
+        let connected = self.links.values().filter(|link| **link != Link::Dialling);
+        self.links.iter().any(is_first_dial)
+            || connected.count() < OUTBOUND_NEEDED && self.contacts.iter().any(is_untried)
+    }
+
     /// Records a dial started outside the dialler, e.g. by the operator.
     pub fn begun(&mut self, peer: PeerId) {
         self.links.entry(peer).or_insert(Link::Dialling);
@@ -732,6 +759,21 @@ mod tests {
             .map(|dial| dial.peer)
             .collect();
         assert_eq!(dialled, [numbered(0), numbered(3)]);
+    }
+
+    #[test]
+    fn repeated_dial_does_not_count_as_busy() {
+        let mut dialler = dialler(1);
+        assert!(dialler.is_busy(anyone));
+        dialler.next(at(0), anyone).unwrap();
+        dialler.retry_if_alone();
+        assert!(dialler.is_busy(anyone));
+        dialler.failed(at(15), numbered(0), refused(0), || u64::MAX);
+        assert!(!dialler.is_busy(anyone));
+        dialler.next(at(15), anyone).unwrap();
+        assert!(!dialler.is_busy(anyone));
+        dialler.retry_if_alone();
+        assert!(dialler.is_busy(anyone));
     }
 
     #[test]

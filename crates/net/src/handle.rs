@@ -8,7 +8,7 @@ use kreisnetz_catalog::{Admission, Chain, FrontierItem, Head, Position};
 use kreisnetz_identity::{Identity, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::{
     ClockDifference, DialBackResult, Input, NodeOwners, Offence, Reason, Request, Response,
-    SmallDelta,
+    SmallDelta, SyncCommand, SyncStatus,
 };
 use libp2p::{Multiaddr, PeerId};
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
@@ -75,6 +75,10 @@ pub(super) enum Command {
     ReconcileNow {
         reply: oneshot::Sender<usize>,
     },
+    Sync {
+        command: Option<SyncCommand>,
+        reply: oneshot::Sender<SyncReport>,
+    },
     Dial {
         contact: Contact,
         reply: oneshot::Sender<Result<(), DialFailure>>,
@@ -120,6 +124,14 @@ pub(super) enum Command {
     Memory {
         reply: oneshot::Sender<NetworkMemory>,
     },
+}
+
+/// The state of a sync.
+#[derive(Clone, Debug)]
+pub struct SyncReport {
+    pub status: SyncStatus,
+    /// Whether a connection is being established, or the node is still looking for its first peers.
+    pub is_dialling: bool,
 }
 
 /// A snapshot of the network's state.
@@ -411,6 +423,11 @@ impl NetworkHandle {
     /// Reconciles with all connected peers now, and returns their number.
     pub async fn reconcile_now(&self) -> Result<usize, NetworkStopped> {
         self.call(|reply| Command::ReconcileNow { reply }).await
+    }
+
+    /// Runs a step of a sync, if any, starts the dials that are due, and returns the sync's state.
+    pub async fn sync(&self, command: Option<SyncCommand>) -> Result<SyncReport, NetworkStopped> {
+        self.call(|reply| Command::Sync { command, reply }).await
     }
 
     /// Dials a peer at an address given by the operator, ignoring back-off, and remembers the

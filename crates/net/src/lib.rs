@@ -28,6 +28,7 @@ pub mod frames;
 pub mod gossip;
 pub mod handle;
 pub mod https;
+pub mod invitation;
 mod ip_block;
 pub mod limits;
 pub mod listening;

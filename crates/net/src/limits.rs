@@ -114,12 +114,14 @@ const _: () = assert!(
 /// because the source address of a QUIC handshake can be spoofed.
 pub const PENDING_IN_MAX: usize = 256;
 
-/// Once this many handshakes are pending, an address with no known member is limited to one
-/// handshake at a time.
+/// Once this many handshakes are pending, an address is limited to one handshake at a time, or to
+/// [`PENDING_PER_MEMBER_BLOCK_CROWDED`] if a member is known there.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Once this many handshakes are pending, new handshakes are accepted only from the addresses of
-/// members.
+/// Low, so that a few members' addresses cannot occupy the capacity reserved for all of them.
+pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
+
+/// With this many handshakes pending, only addresses of members are accepted.
 pub const PENDING_UNKNOWN_MAX: usize = 192;
 
 /// Maximum number of concurrent dials.
@@ -140,11 +142,13 @@ pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 /// unit's `MemoryMax`.
 pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 
-/// Maximum number of concurrent handshakes per IP block and carrier.
-pub const PENDING_PER_BLOCK_MAX: usize = 8;
+/// Maximum number of concurrent handshakes per IP block and carrier. All nodes of a data centre
+/// dial at once when their machine boots.
+pub const PENDING_PER_BLOCK_MAX: usize = GUESTS_PER_BLOCK_MAX;
 
-/// Maximum number of inbound guest connections per IP block.
-pub const GUESTS_PER_BLOCK_MAX: usize = 16;
+/// Maximum number of inbound guest connections per IP block: a data centre with twenty counties
+/// that are not admitted yet, and a few readers.
+pub const GUESTS_PER_BLOCK_MAX: usize = 24;
 
 /// Maximum number of inbound connections from guests, i.e. peers not listed by any admitted
 /// publisher.
@@ -186,10 +190,10 @@ impl GossipRate {
         burst: 2_000,
         per_second: 100,
     };
-    /// Shared by the guests of one IP block.
+    /// Shared by the guests of one IP block. Each may send a control packet per heartbeat.
     pub const BLOCK: Rate = Rate {
-        burst: 200,
-        per_second: 10,
+        burst: 400,
+        per_second: 25,
     };
     /// Per guest in a private range.
     pub const PRIVATE_GUEST: Rate = Rate {

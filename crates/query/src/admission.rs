@@ -85,7 +85,9 @@ impl QueryView {
             dry_run: false,
             publisher: self.membership.publisher(known),
             check_digits: id.check_digits().to_string(),
-            own_check_digits: self.membership.own.check_digits().to_string(),
+            own_check_digits: (self.own().ok())
+                .map(|own| own.identity.publisher().check_digits().to_string())
+                .unwrap_or_default(),
             local,
             compared: false,
             ignored: false,
@@ -114,16 +116,16 @@ impl QueryView {
         }
     }
 
-    /// Returns the member counts for `status`. Also reports which vouches our own membership
-    /// depends on.
-    pub(super) fn members(&self, own: &KnownPublisher) -> Members {
+    /// Returns member counts for `status`, and the vouches that our own membership depends on.
+    pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
         let (membership, admission) = (&self.membership, &self.membership.admission);
         let known = || self.derived.publishers.iter();
         let is_first_of_ags =
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
         // More vouches do not help a municipality: only its county's vouch counts.
-        let advised = is_vouched && own.identity.class() != Class::Municipality;
+        let advised =
+            is_vouched && own.is_some_and(|own| own.identity.class() != Class::Municipality);
         let lapsed = known().filter(|(id, _)| {
             !admission.membership(id).is_member()
                 && self.pending_status(id) == PendingStatus::Lapsed
@@ -150,7 +152,12 @@ impl QueryView {
 
     /// Warns if the local publisher is not a member or is disputed, or if it vouches for a disputed
     /// publisher.
-    pub(super) fn check_membership(&self, checks: &mut Checks, own: &KnownPublisher) {
+    pub(super) fn check_membership(
+        &self,
+        checks: &mut Checks,
+        own: &KnownPublisher,
+        is_running: bool,
+    ) {
         let (id, admission) = (self.membership.own, &self.membership.admission);
         if !admission.membership(&id).is_member() {
             let rival = (own.identity.ags()).and_then(|ags| admission.with_ags(ags).first());
@@ -158,6 +165,7 @@ impl QueryView {
                 Some(MembershipReason::Blocked { by_charter: true }) => "charter",
                 _ if self.membership.charter.trustees.is_empty() => "unfounded",
                 _ if rival.is_some() => "rival",
+                _ if !is_running => "stopped",
                 _ => "vouches",
             };
             let rival = rival.map(ToString::to_string).unwrap_or_default();

@@ -69,7 +69,7 @@ impl QueryView {
     }
 
     /// Returns the addresses from a member's `node` entry, in the charter's address format.
-    fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
+    pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
         let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
         else {
             return Ok(Vec::new());

@@ -180,7 +180,10 @@ impl QueryView {
     ) -> Result<Cells, Failure> {
         let (subject, entry) = (found.subject(), &found.entry);
         let (asset, service) = (entry.asset(), entry.service());
-        let similar = self.rank_by_similarity(self.own()?)?;
+        let similar = match self.own() {
+            Ok(own) => self.rank_by_similarity(own)?,
+            Err(_) => Vec::new(),
+        };
         let is_similar = |id| {
             similar
                 .iter()
@@ -250,7 +253,10 @@ impl QueryView {
             ("unconfirmed", Some(Number(item.adopters.unconfirmed))),
             ("on_the_way", Some(Number(item.adopters.on_the_way))),
             ("ended", Some(Number(item.adopters.ended))),
-            ("like_mine", Some(Counties(like_mine as u64))),
+            (
+                "like_mine",
+                (!self.is_reader()).then_some(Counties(like_mine as u64)),
+            ),
             ("latest_adoption", latest.map(|on| Day(on.into()))),
             ("five_years", offered.five_years.map(Amount)),
             ("once", offered.once.map(Amount)),

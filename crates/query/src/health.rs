@@ -32,7 +32,7 @@ impl QueryView {
     /// one.
     pub(super) fn checks(
         &self,
-        own: &KnownPublisher,
+        own: Option<&KnownPublisher>,
         context: &StatusContext<'_>,
         disk: Disk,
         keys: &KeysStatus,
@@ -44,6 +44,8 @@ impl QueryView {
                 self.check_components(&mut checks, node);
                 self.check_network(&mut checks, node, &context.thresholds);
             }
+            // A reader needs no running node.
+            None if own.is_none() => {}
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
         let clock =
@@ -52,16 +54,24 @@ impl QueryView {
             let [own, others] = clock.local_times();
             checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
         }
-        check_own_catalog(&mut checks, own, keys, self.now);
-        self.check_membership(&mut checks, own);
+        if let Some(own) = own {
+            check_own_catalog(&mut checks, own, keys, self.now);
+            self.check_membership(&mut checks, own, context.node.is_some());
+            self.check_adopted(&mut checks, own);
+            self.check_copies(&mut checks);
+            self.check_upkeep(&mut checks, own);
+            self.check_backup(&mut checks, own, context, home);
+        }
         self.check_charter(&mut checks);
-        self.check_adopted(&mut checks, own);
-        self.check_copies(&mut checks);
         self.check_version(&mut checks, context.node);
-        self.check_upkeep(&mut checks, own);
         check_disk(&mut checks, disk, context.thresholds.disk_free_min);
-        self.check_backup(&mut checks, own, context, home);
-        checks.finish(context.node.is_some())
+        let mut checks = checks.finish(context.node.is_some());
+        let needs_identity = |check: &Check| {
+            let mut ids = CheckId::ALL.iter();
+            ids.any(|id| id.needs_identity() && id.as_str() == check.id)
+        };
+        checks.retain(|check| own.is_some() || !needs_identity(check));
+        checks
     }
 
     /// Checks that all node components are working and the configured settings are in effect.

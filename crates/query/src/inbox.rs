@@ -79,7 +79,12 @@ impl QueryView {
     ///
     /// `not_found` for an unknown id.
     pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
-        let (items, _) = self.messages("en")?;
+        let (mut items, _) = self.messages("en")?;
+        let read = self.stored_read_ids()?;
+        for mut request in self.requests(self.pending().data.items) {
+            request.read = read.contains(&request.id);
+            items.push(request);
+        }
         if id != ALL && !items.iter().any(|item| item.id == id) {
             return Err(Failure::new(ErrorCode::NotFound).with("message", id));
         }
@@ -93,7 +98,6 @@ impl QueryView {
 
     /// Returns all messages, sorted by urgency and then newest first, and the number already read.
     pub(super) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
-        let own = self.own()?;
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             if adoption.stage != "ended" && subject.0 != self.membership.own {
@@ -105,8 +109,10 @@ impl QueryView {
         for sighting in unconfirmed(&self.reader, &self.derived)? {
             items.extend(self.unconfirmed_files_message(sighting, lang)?);
         }
-        self.add_own_entry_messages(own, lang, &mut items)?;
-        self.add_judgement_messages(lang, &mut items)?;
+        if let Ok(own) = self.own() {
+            self.add_own_entry_messages(own, lang, &mut items)?;
+            self.add_judgement_messages(lang, &mut items)?;
+        }
         items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
         items.dedup_by(|a, b| a.id == b.id);
         items.truncate(ITEMS_MAX);
@@ -451,6 +457,14 @@ impl QueryView {
 
 impl Query for InboxRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<InboxData> {
-        context.catalogs.inbox(self)
+        let mut response = context.catalogs.inbox(self)?;
+        // Requests come last and have their own limit, so that strangers cannot displace a message.
+        let (requests, omitted) = context.catalogs.unread_requests(context.home)?;
+        response.data.unread += requests.len() as u64;
+        response.data.items.extend(requests);
+        Ok(match omitted {
+            0 => response,
+            _ => response.warn("inbox_requests", Some(omitted.to_string())),
+        })
     }
 }

@@ -31,7 +31,9 @@ mod hit_reason;
 mod home_view;
 mod inbox;
 mod index;
+mod invitation;
 mod item;
+mod joining;
 mod json;
 mod judgements;
 mod matching;
@@ -44,6 +46,7 @@ mod paper;
 mod peers;
 mod proof;
 pub mod proof_report;
+mod public;
 mod publiccode;
 mod publisher;
 mod resolve;
@@ -68,7 +71,9 @@ pub use admission::vouch_items;
 pub use context::{Context, Query};
 pub use home_view::{HomeView, Thresholds};
 pub use inbox::READ_IDS_KEY;
+pub use joining::Voucher;
 pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
+pub use public::{PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{ChangedSettings, RunningNode, RuntimeStatus};
 pub use software_item::{
@@ -134,6 +139,12 @@ impl QueryView {
         publishers
             .sort_by(|a, b| (a.admission, &a.slug, &a.id).cmp(&(b.admission, &b.slug, &b.id)));
         publishers
+    }
+
+    /// Whether there is no own publisher.
+    #[must_use]
+    pub fn is_reader(&self) -> bool {
+        self.membership.is_reader()
     }
 
     /// Returns the time at which the data was current.

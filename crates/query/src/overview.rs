@@ -1,8 +1,12 @@
 //! The `overview` query: members, data freshness and news.
 
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
 
-use super::{Context, Query, RunningNode};
+use super::{Context, Query, QueryView, RunningNode};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::Home;
+use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 
@@ -13,11 +17,30 @@ const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 /// then, its member is assumed to be offline.
 const STARTING_SECONDS: u64 = 10 * 60;
 
+impl QueryView {
+    /// Counts the stored entries, excluding `node` and `vouch` entries.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`.
+    pub fn listed_entries(&self) -> Result<u64, Failure> {
+        let node = Kind::Node.name().parse().map_err(Failure::internal)?;
+        let mut hidden = 0;
+        for id in self.derived.publishers.keys() {
+            let leaf = self.reader.leaf(id, &node).map_err(read_failure)?;
+            hidden += u64::from(leaf.is_some_and(|leaf| leaf.entry().is_some()));
+            hidden += self.derived.vouches.by_author(id).count() as u64;
+        }
+        let stored = self.reader.entry_count().map_err(read_failure)?;
+        Ok(stored.saturating_sub(hidden))
+    }
+}
+
 impl Query for OverviewRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<OverviewData> {
         let view = context.catalogs;
         let (own, node) = (
-            view.own()?,
+            view.own().ok(),
             context.node.map(RunningNode::status).transpose()?,
         );
         let mut members: Vec<_> = view
@@ -37,26 +60,32 @@ impl Query for OverviewRequest {
             .as_ref()
             .and_then(|node| node.network.reconciled_at)
             .or_else(|| {
+                let home = Home::new(context.home.store.parent()?);
+                last_sync(&home).filter(|_| own.is_none())
+            })
+            .or_else(|| {
                 let others = view
                     .searched()
                     .filter(|(id, _)| **id != view.membership.own);
                 let dates = others.filter_map(|(_, known)| Some(known.head.as_ref()?.issued));
                 dates.filter(|issued| *issued <= view.now).max()
             });
+        // A reader has fetched all catalogs before its node starts.
         let is_recent_start = compared_at.is_none()
-            || node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+            || own.is_some() && node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
         let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
         news.retain(|item| {
             item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
         });
         Ok(view.respond(OverviewData {
-            own: view.membership.publisher(own),
+            own: own.map(|own| view.membership.publisher(own)),
             members,
             catalogs,
             expected_catalogs,
             is_starting: is_recent_start
-                && catalogs + u64::from(own.head.is_none()) < expected_catalogs,
-            entries: view.reader.entry_count().map_err(read_failure)?,
+                && catalogs + u64::from(own.is_some_and(|own| own.head.is_none()))
+                    < expected_catalogs,
+            entries: view.listed_entries()?,
             compared_at: compared_at.map(moment_of),
             news,
         }))

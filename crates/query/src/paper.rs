@@ -60,9 +60,9 @@ impl QueryView {
                 warnings.extend(response.warnings);
             }
         }
-        let county = self.own()?.claim().full_name();
+        let county = self.own().ok().map(|own| own.claim().full_name());
         let mut response = self.respond(PaperData {
-            county: county.into(),
+            county: county.map(Into::into),
             day: self.today().into(),
             items,
         });

@@ -87,7 +87,7 @@ impl QueryView {
     pub(super) fn own(&self) -> Result<&KnownPublisher, Failure> {
         self.derived
             .publisher(&self.membership.own)
-            .ok_or(Failure::new(ErrorCode::NotInitialised))
+            .ok_or_else(kreisnetz_home::store::needs_identity)
     }
 
     /// Parses a reference and finds its publisher.
@@ -103,6 +103,16 @@ impl QueryView {
                     .with("ref", text),
             )
         })?;
+        if reference.publisher().is_none() && self.is_reader() {
+            let failure = Failure::new(ErrorCode::NotFound).with("ref", text);
+            // The default message for a bare slug speaks of the own catalog.
+            let failure = self.with_suggestions(text, failure);
+            return Err(if failure.context().contains_key("publishers") {
+                failure.detail("unqualified")
+            } else {
+                failure.detail("ref")
+            });
+        }
         let known = self
             .publisher(reference.publisher().unwrap_or(SELF))
             .map_err(|failure| self.with_suggestions(text, failure))?;

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
+use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     ApiResponse, ApiResult, FacetValue, SearchData, SearchHit, SearchRequest, UntrustedText,
 };
+use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
 use kreisnetz_search::{Hit, PublisherKey, Query, SearchResults as Found, original_spelling};
@@ -27,7 +29,13 @@ impl QueryView {
     /// `store_damaged`.
     pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
         let started = Instant::now();
-        let filters = self.filters(request)?;
+        let mut filters = self.filters(request)?;
+        // `node` and `vouch` entries are only found if their kind is requested.
+        filters.facets.entry("kind".to_owned()).or_insert_with(|| {
+            let listed = schema::names(|schema| schema.listing != Listing::Hidden);
+            let kinds = listed.into_iter().chain([OTHER_KINDS]);
+            kinds.map(str::to_owned).collect()
+        });
         let silent = self
             .searched()
             .filter(|(_, known)| known.is_silent(self.now));

@@ -108,9 +108,12 @@ impl QueryView {
         }
     }
 
-    /// Returns a similarity weight for each comparable publisher. The more a publisher resembles
-    /// our county, the closer its weight is to 1.
+    /// Returns a similarity weight for each comparable publisher. The more it resembles our county,
+    /// the closer the weight is to 1. For a reader, all publishers weigh the same.
     pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
+        if self.is_reader() {
+            return Ok(self.searched().map(|(id, _)| (*id, 1.0)).collect());
+        }
         let ranked = self.rank_by_similarity(self.own()?)?;
         Ok(ranked
             .into_iter()

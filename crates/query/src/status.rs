@@ -7,7 +7,7 @@ use kreisnetz_api::health::overall_state;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox,
-    KeysStatus, Network, PeerCounts, Replica, StatusData, StatusRequest, StoreStatus,
+    KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
     TrafficStatus,
 };
 use kreisnetz_catalog::{Content, Leaf};
@@ -20,6 +20,7 @@ use super::{Context, Query, QueryView, RunningNode, RuntimeStatus, Thresholds};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
 use kreisnetz_home::proposals::ProposalFolder;
+use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL};
@@ -43,12 +44,13 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `not_initialised`, `store_damaged`.
+    /// `store_damaged`.
     pub fn status(&self, context: &StatusContext<'_>) -> Result<ApiResponse<StatusData>, Failure> {
-        let known = self.own()?;
+        let known = self.own().ok();
         let disk = Disk::measure(context.store);
         let home = Home::new(context.store.parent().unwrap_or(context.store));
-        let keys = self.keys(known, &home)?;
+        let keys = known.map(|known| self.keys(known, &home));
+        let keys = keys.transpose()?.unwrap_or_default();
         let checks = self.checks(known, context, disk, &keys, &home);
         let node = context.node;
         let data = StatusData {
@@ -56,7 +58,10 @@ impl QueryView {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             revision: option_env!("KREISNETZ_REVISION").map(str::to_owned),
             uptime_s: node.map(|node| node.uptime_seconds),
-            publisher: self.membership.publisher(known),
+            publisher: known.map(|known| self.membership.publisher(known)),
+            reader: self.is_reader().then(|| ReaderStatus {
+                synced: last_sync(&home).map(moment_of),
+            }),
             network: Network {
                 id: self.membership.charter.network().to_string(),
                 name: self.membership.charter.name.clone(),
@@ -66,8 +71,10 @@ impl QueryView {
                 .map(|node| peer_counts(&node.network))
                 .unwrap_or_default(),
             traffic: node.map(|node| traffic(&node.network)),
-            catalog: self.own_catalog(known, node)?,
-            replica: self.replica(node)?,
+            catalog: (known.map(|known| self.own_catalog(known, node)))
+                .transpose()?
+                .unwrap_or_default(),
+            replica: self.replica(node, &home)?,
             members: self.members(known),
             inbox: Inbox {
                 unread: Some(self.unread()?),
@@ -82,7 +89,8 @@ impl QueryView {
                 bytes: disk.store_bytes,
                 free_bytes: disk.free_bytes,
             },
-            backup: self.last_backup(known, context.backups),
+            backup: (known.map(|known| self.last_backup(known, context.backups)))
+                .unwrap_or_default(),
             checks,
         };
         Ok(self.respond(data))
@@ -130,14 +138,16 @@ impl QueryView {
         })
     }
 
-    fn replica(&self, node: Option<&RuntimeStatus>) -> Result<Replica, Failure> {
+    fn replica(&self, node: Option<&RuntimeStatus>, home: &Home) -> Result<Replica, Failure> {
         let figures = self.reader.stats().map_err(read_failure)?;
         let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
             entries: figures.entries,
             bytes: figures.entry_bytes,
-            reconciled_at: reconciled.map(moment_of),
+            reconciled_at: node
+                .map_or_else(|| last_sync(home), |_| reconciled)
+                .map(moment_of),
             lag_s: reconciled.map(|at| self.now.since(at)),
         })
     }
@@ -146,14 +156,21 @@ impl QueryView {
 impl Query for StatusRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<StatusData> {
         let node = context.node.map(RunningNode::status).transpose()?;
-        context.catalogs.status(&StatusContext {
+        let mut response = context.catalogs.status(&StatusContext {
             store: &context.home.store,
             backups: context.home.backups.as_deref(),
             drafts: &context.home.drafts,
             thresholds: context.home.thresholds,
             node: node.as_ref(),
             language: self.language(),
-        })
+        })?;
+        // An unreadable policy file must not hide the status; `inbox` reports it.
+        if let Some(unread) = &mut response.data.inbox.unread
+            && let Ok((requests, _)) = context.catalogs.unread_requests(context.home)
+        {
+            *unread += requests.len() as u64;
+        }
+        Ok(response)
     }
 }
 

@@ -13,10 +13,11 @@ use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::Reader;
 
 use crate::QueryView;
+use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::derive;
+use kreisnetz_replica::derived::{NOBODY, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
 use kreisnetz_replica::storage::compute_membership;
 
@@ -38,7 +39,11 @@ pub fn open_stopped(
     HomeLock::require_no_writer(home)?;
     let reader = open_reader(home)?;
     charter_file::require_network(&charter, reader.network())?;
-    let own = read_own_identity(&reader)?.publisher();
+    let own = if home.is_reader() {
+        NOBODY
+    } else {
+        read_own_identity(&reader)?.publisher()
+    };
     let is_blocked = |id: &_| *id != own && (charter.blocked.contains(id) || policy.blocks(id));
     let reader = reader.with_hidden(charter.blocked_entries.clone(), is_blocked);
     let reader = reader.map_err(read_failure)?;
@@ -70,8 +75,18 @@ pub fn open_stopped(
             Ok(searcher.with_synonyms(load_synonyms(&home.index())))
         })
     };
-    // Every commit updates the file's mtime, including the final one at shutdown.
-    let as_of = modified_time(&home.store()).unwrap_or(moment_of(now));
+    let as_of = if membership.is_reader() {
+        // A failed sync also writes to the store. Before the first sync, the newest head is all
+        // that dates the data.
+        let issued = (derived.publishers.values())
+            .filter_map(|known| Some(known.head.as_ref()?.issued))
+            .filter(|issued| *issued <= now);
+        last_sync(home).or_else(|| issued.max()).map(moment_of)
+    } else {
+        // Every commit updates the file's mtime, including the final one at shutdown.
+        modified_time(&home.store())
+    };
+    let as_of = as_of.unwrap_or(moment_of(now));
     Ok(QueryView {
         reader,
         index,

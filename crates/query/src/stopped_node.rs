@@ -75,6 +75,15 @@ impl StoppedNode {
         Ok(response)
     }
 
+    /// Returns the members to ask for a vouch, or `None` if the publisher is a member.
+    ///
+    /// # Errors
+    ///
+    /// `not_initialised`, `store_damaged`.
+    pub fn vouchers_to_ask(&self) -> Result<Option<Vec<crate::Voucher>>, Failure> {
+        self.read(QueryView::vouchers_to_ask)
+    }
+
     fn read<T>(&self, read: impl FnOnce(&QueryView) -> Result<T, Failure>) -> Result<T, Failure> {
         query_store(&self.home, || read(&self.catalogs))
     }

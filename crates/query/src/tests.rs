@@ -15,6 +15,7 @@ mod duplicates;
 mod entries;
 mod evaluations;
 mod inbox;
+mod joining;
 mod later_versions;
 mod pages;
 mod programme;

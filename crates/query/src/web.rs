@@ -8,7 +8,7 @@ use kreisnetz_api::{
     StatusRequest, UntrustedText,
 };
 
-use super::{Context, Query};
+use super::{Context, Query, QueryView};
 
 impl Context<'_> {
     /// Rejects references to non-members. The CLI shows a non-member's entries when given the
@@ -73,17 +73,23 @@ impl kreisnetz_web::Source for Context<'_> {
     }
 
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
-        // Require an exact reference, since the surrounding text may contain other words with a
-        // slash.
+        self.catalogs.title_by_reference(reference, language)
+    }
+}
+
+impl QueryView {
+    /// Requires an exact reference, since the surrounding text may contain other words with a
+    /// slash.
+    pub(super) fn title_by_reference(
+        &self,
+        reference: &str,
+        language: Language,
+    ) -> Option<UntrustedText> {
         let (publisher, slug) = reference.split_once('/')?;
         let (id, _) = self
-            .catalogs
             .searched()
             .find(|(_, known)| known.slug() == publisher)?;
-        let found = self
-            .catalogs
-            .live_entry(&(*id, slug.parse().ok()?))
-            .ok()??;
-        Some(self.catalogs.title(&found, language.tag()))
+        let found = self.live_entry(&(*id, slug.parse().ok()?)).ok()??;
+        Some(self.title(&found, language.tag()))
     }
 }

@@ -75,14 +75,22 @@ impl AddressBook {
                 membership.is_member_or_own(&it.publisher()) && !has_recovered(it.publisher())
             })
             .flat_map(|it| {
-                contacts_of(it)
+                dialable(contacts_of(it), membership.is_reader())
                     .into_iter()
                     .map(|node| (it.publisher(), node))
             })
             .collect()
     }
 
-    /// Returns all addresses in the charter, for dialling.
+    /// Returns the addresses in the charter that this node may dial.
+    pub fn dialable_charter_contacts(membership: &MembershipView) -> Vec<Contact> {
+        dialable(
+            Self::charter_contacts(&membership.charter),
+            membership.is_reader(),
+        )
+    }
+
+    /// Returns all addresses in the charter.
     ///
     /// This includes recovered trustees, whose addresses may still be valid. A peer using the
     /// stolen key is only treated as a guest.
@@ -266,6 +274,27 @@ fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()))
 }
 
+/// A reader's charter may come from any page or bundle, so its addresses get the same filter as
+/// those that members publish.
+fn dialable(contacts: Vec<Contact>, is_reader: bool) -> Vec<Contact> {
+    if !is_reader {
+        return contacts;
+    }
+    let filter = |contact: &Contact| {
+        let addresses: Vec<String> = contact
+            .addresses()
+            .iter()
+            .map(ToString::to_string)
+            .collect();
+        Contact::of(
+            &contact.peer().to_string(),
+            addresses.iter().map(String::as_str),
+        )
+        .ok()
+    };
+    contacts.iter().filter_map(filter).collect()
+}
+
 impl CachedNodes {
     fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.nodes.iter().map(|node| &node.contact)
@@ -321,7 +350,7 @@ pub async fn forward_changes(
             if !Arc::ptr_eq(&charter, &membership.charter) {
                 charter = Arc::clone(&membership.charter);
                 network.set_charter(Arc::clone(&charter)).await?;
-                let contacts = AddressBook::charter_contacts(&charter);
+                let contacts = AddressBook::dialable_charter_contacts(&membership);
                 network.learn(AddressSource::Charter, contacts).await?;
             }
             if let Some((contacts, owners)) = update {
@@ -357,5 +386,29 @@ pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clo
             return;
         }
         tokio::time::sleep(SILENCE_CHECK_INTERVAL).await;
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reader_skips_intranet_names_in_charter() {
+        let peer = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
+        let contacts = [
+            "/dns/netz.uelzen.de/tcp/443/https",
+            "/ip4/84.200.69.80/tcp/4480",
+            "/dns/sap.kreisverwaltung/tcp/443/https",
+            "/dns/netz.uelzen.de/tcp/8443/https",
+        ]
+        .map(|address| Contact::parse(&format!("{address}/p2p/{peer}")).unwrap());
+        let all = Contact::merged(contacts.clone());
+        assert_eq!(dialable(all.clone(), false), all);
+        assert_eq!(
+            dialable(all, true),
+            Contact::merged(contacts.into_iter().take(2))
+        );
     }
 }

@@ -32,7 +32,7 @@ pub use erasure::is_erasure;
 pub use evidence::evidence;
 pub use judgements::{Client, Judgement, Judgements};
 pub use known_publisher::KnownPublisher;
-pub use membership::MembershipView;
+pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;
 pub use recalls::RECALL;

@@ -19,6 +19,7 @@ pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> 
         sheet: Some(folder.join("sheet.txt")),
         language: Language::English,
         network: network.map(Path::to_owned),
+        found: network.is_none().then(Default::default),
         proxy: "none".to_owned(),
         dry_run: false,
     };

@@ -6,8 +6,8 @@ pub const QUERY_BYTES_MAX: usize = 512;
 /// Maximum number of words in a query, excluding stop words and fillers.
 pub const QUERY_WORDS_MAX: usize = 16;
 
-/// Maximum total number of filter values in a query.
-pub const FILTER_VALUES_MAX: usize = 64;
+/// Maximum total number of filter values in a query. The default list of kinds takes about 20.
+pub const FILTER_VALUES_MAX: usize = 96;
 
 /// Maximum number of hits per page. A larger `limit` is clamped.
 pub const HITS_MAX: usize = 1_000;

@@ -66,10 +66,11 @@ impl Reader {
     }
 
     /// Returns a conflict if the history contains a different head at the same position.
-    pub(crate) fn find_conflict(
-        &self,
-        head: &Verified<Head>,
-    ) -> Result<Option<Conflict>, ReadError> {
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn find_conflict(&self, head: &Verified<Head>) -> Result<Option<Conflict>, ReadError> {
         let history = self.begin()?.open_table(HEAD_HISTORY)?;
         let other = history.get((head.publisher.as_bytes(), head.epoch, head.seq))?;
         let Some(other) = other.filter(|other| other.value() != head.bytes()) else {

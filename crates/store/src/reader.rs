@@ -349,6 +349,35 @@ impl Reader {
         )
     }
 
+    /// Returns the leaves that have a stored entry that satisfies `predicate`. Faster than calling
+    /// [`Self::entry`] for each leaf, which opens the tables every time.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::entry`].
+    pub fn filter_by_entry(
+        &self,
+        leaves: Vec<Leaf>,
+        mut predicate: impl FnMut(&[u8]) -> bool,
+    ) -> Result<Vec<Leaf>, ReadError> {
+        let transaction = self.begin()?;
+        let places = transaction.open_table(ENTRY_PLACES)?;
+        let entries = transaction.open_table(ENTRIES)?;
+        let mut kept = Vec::new();
+        for leaf in leaves {
+            let bytes = match leaf.entry() {
+                Some((digest, _)) if !self.hidden.versions.contains(&digest) => {
+                    read_entry(&places, &entries, &digest)?
+                }
+                _ => None,
+            };
+            if bytes.is_some_and(|bytes| predicate(&bytes)) {
+                kept.push(leaf);
+            }
+        }
+        Ok(kept)
+    }
+
     /// Returns whether an entry is stored, without reading or verifying it.
     ///
     /// # Errors

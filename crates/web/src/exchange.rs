@@ -33,6 +33,27 @@ pub trait Source {
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }
 
+/// Data source for the public page. It has no own county and returns nothing local.
+pub trait PublicSource: Source {
+    /// Returns the references of a member's listed entries.
+    fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
+    /// Equivalent to `kreisnetz invite`.
+    fn invitation(&self) -> Result<String, Failure>;
+}
+
+/// Settings of the public page.
+#[derive(Clone, Debug, Default)]
+pub struct PublicSettings {
+    /// Scheme, host and port, for absolute URLs. The `Host` header is never used for them.
+    pub origin: String,
+    /// Name of the member that operates the page.
+    pub operator: String,
+    /// URL of the operator's legal notice.
+    pub legal_notice: String,
+    /// URL of the operator's privacy statement.
+    pub privacy_statement: String,
+}
+
 /// Settings of the web interface.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
@@ -42,6 +63,10 @@ pub struct Settings {
     pub feedback: String,
     /// Licence texts for third-party data in the rest of the program.
     pub notices: &'static str,
+    /// Prefix of all links, without a trailing slash. Request paths do not include it.
+    pub base_path: String,
+    /// `None` for the staff pages.
+    pub public: Option<PublicSettings>,
 }
 
 /// A GET request.

@@ -1,4 +1,5 @@
-//! Web pages for a county's staff. They need no account, scripts or requests to other hosts.
+//! Web pages for a county's staff and for the public. They need no account, scripts or requests to
+//! other hosts.
 //!
 //! [`respond`] renders a request using a [`Source`], which offers the same queries as the command
 //! line. This crate does no I/O; the node serves the result. It depends on `kreisnetz-api` for
@@ -22,5 +23,5 @@ mod ui;
 
 pub use assets::{Asset, asset};
 pub use contribute::{FormRequest, Outcome, Proposal, ProposalStore, Rejection, contribute};
-pub use exchange::{HEADERS, Request, Response, Settings, Source};
-pub use routes::{respond, respond_with_files};
+pub use exchange::{HEADERS, PublicSettings, PublicSource, Request, Response, Settings, Source};
+pub use routes::{respond, respond_in_public, respond_with_files};

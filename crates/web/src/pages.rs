@@ -8,6 +8,7 @@ pub(crate) mod info;
 pub(crate) mod map;
 pub(crate) mod news;
 pub(crate) mod paper;
+pub(crate) mod public;
 pub(crate) mod publisher;
 pub(crate) mod search;
 pub(crate) mod start;

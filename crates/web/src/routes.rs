@@ -4,9 +4,9 @@ use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use crate::assets::NOTICES;
-use crate::exchange::{Request, Response, Settings, Source};
+use crate::exchange::{PublicSource, Request, Response, Settings, Source};
 use crate::pages::{
-    compare, entry, error, files, info, map, news, paper, publisher, search, start, status,
+    compare, entry, error, files, info, map, news, paper, public, publisher, search, start, status,
 };
 use crate::ui::Ui;
 
@@ -22,17 +22,65 @@ pub fn respond(
     request: &Request,
 ) -> Result<Response, Failure> {
     let ui = Ui::new(source, settings, request)?;
-    route(&ui).or_else(|failure| {
-        let response = if ui.path.ends_with(".json") {
-            Response::json(&failure)
-        } else {
-            error::page(&ui, &failure)
-        };
-        Ok(Response {
-            status: error::status(&failure),
-            ..response?
-        })
+    route(&ui).or_else(|failure| error_response(&ui, &failure))
+}
+
+/// Like [`respond`], but for the public page. `settings.public` must be set.
+///
+/// # Errors
+///
+/// Same as [`respond`].
+pub fn respond_in_public(
+    source: &dyn PublicSource,
+    settings: &Settings,
+    request: &Request,
+) -> Result<Response, Failure> {
+    let ui = Ui::new(source, settings, request)?;
+    public_route(&ui, source).or_else(|failure| match error::status(&failure) {
+        // The details of a server error may contain file names.
+        500.. => Err(failure),
+        _ => error_response(&ui, &failure),
     })
+}
+
+fn error_response(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
+    let response = if ui.path.ends_with(".json") {
+        Response::json(failure)
+    } else {
+        error::page(ui, failure)
+    };
+    Ok(Response {
+        status: error::status(failure),
+        ..response?
+    })
+}
+
+/// The allow-list of the public page. A staff page is public only if it is listed here.
+fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
+    let (segments, format) = split_path(&ui.path);
+    match (segments.as_slice(), format) {
+        (["" | "about" | "accessibility" | "easy"] | ["publishers", _], "")
+        | (["entries"], "" | "csv" | "json")
+        | (["entries", _, _], "" | "json" | "proof")
+        | (["compare" | "map"], "" | "csv")
+        | (["licences"], "txt") => route(ui),
+        (["entries", county, slug, "files"], "") => {
+            files::public_page(ui, &format!("{county}/{slug}"))
+        }
+        (["entries"], "atom") => public::feed(ui, search::request(ui)),
+        (["connect"], "") => public::connect(ui, source),
+        (["invitation"], "") => public::invitation(source),
+        (["robots"], "txt") => Ok(public::robots(ui)),
+        (["sitemap"], "xml") => public::sitemap(ui, source),
+        (["opensearch"], "xml") => public::open_search(ui),
+        _ => Err(Failure::new(ErrorCode::NotFound)),
+    }
+}
+
+/// Splits a path into its segments and its extension.
+fn split_path(path: &str) -> (Vec<&str>, &str) {
+    let (path, format) = path.rsplit_once('.').unwrap_or((path, ""));
+    (path.split('/').skip(1).collect(), format)
 }
 
 /// Renders the page at or below `/entries/{county}/{slug}/files`. The caller fetches `list`
@@ -51,8 +99,7 @@ pub fn respond_with_files(
 }
 
 fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let (path, format) = ui.path.rsplit_once('.').unwrap_or((&ui.path, ""));
-    let segments: Vec<&str> = path.split('/').skip(1).collect();
+    let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         ([""], "") => start::page(ui),
         (["entries"], "") => search::page(ui),

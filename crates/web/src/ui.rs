@@ -13,7 +13,7 @@ use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_present::wording::text::line;
 
 use crate::assets;
-use crate::exchange::{Request, Settings, Source};
+use crate::exchange::{PublicSettings, Request, Settings, Source};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
 
@@ -79,6 +79,11 @@ impl<'a> Ui<'a> {
         self.text(key, &Args::default())
     }
 
+    /// Returns a message that speaks of "us", or `neutral` if there is no own county.
+    pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
+        self.say(if self.has_county() { key } else { neutral })
+    }
+
     /// Returns a message whose only argument is `$value`.
     pub(crate) fn fill(&self, key: &str, value: impl Into<Value>) -> String {
         self.text(key, &args!["value" => value])
@@ -122,6 +127,29 @@ impl<'a> Ui<'a> {
         self.href(path, [])
     }
 
+    /// Prefixes the sub-path. Unlike [`Self::to`], it adds no language.
+    pub(crate) fn path_below_base(&self, path: &str) -> String {
+        format!("{}{path}", self.settings.base_path)
+    }
+
+    pub(crate) const fn public(&self) -> Option<&PublicSettings> {
+        self.settings.public.as_ref()
+    }
+
+    pub(crate) const fn is_public(&self) -> bool {
+        self.settings.public.is_some()
+    }
+
+    /// Returns the scheme and host of the public page.
+    pub(crate) fn origin(&self) -> &str {
+        self.public().map_or("", |public| &public.origin)
+    }
+
+    /// Returns the absolute URL of a public page.
+    pub(crate) fn url(&self, path: &str) -> String {
+        format!("{}{}", self.origin(), self.path_below_base(path))
+    }
+
     /// Builds an internal link, omitting parameters with empty values.
     pub(crate) fn href<'p>(
         &self,
@@ -129,7 +157,7 @@ impl<'a> Ui<'a> {
         parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
     ) -> String {
         build_href(
-            path,
+            &self.path_below_base(path),
             parameters,
             self.is_language_chosen.then_some(self.language),
         )
@@ -157,7 +185,7 @@ impl<'a> Ui<'a> {
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
-            let all = std::iter::once(&self.overview.own).chain(members);
+            let all = self.overview.own.iter().chain(members);
             let mut rivals = all.filter(|other| other.disputed && other.ags == member.ags);
             !member.disputed || rivals.next().is_some_and(|first| first.id == member.id)
         };
@@ -232,7 +260,8 @@ impl<'a> Ui<'a> {
 
     /// Returns the email address of the node's operators.
     pub(crate) fn feedback(&self) -> Option<String> {
-        let from_profile = || Some(line(&self.profile(&self.overview.own)?.contact?.email));
+        let own = self.overview.own.as_ref();
+        let from_profile = || Some(line(&self.profile(own?)?.contact?.email));
         Some(self.settings.feedback.clone())
             .filter(|address| !address.is_empty())
             .or_else(from_profile)
@@ -248,17 +277,36 @@ impl<'a> Ui<'a> {
 /// Helpers for the header and footer of `base.html`.
 impl Ui<'_> {
     pub(crate) fn asset(&self, name: &str) -> String {
-        format!("{}{name}", *assets::FOLDER)
+        self.path_below_base(&format!("{}{name}", *assets::FOLDER))
     }
 
     pub(crate) fn own_name(&self) -> String {
-        full_name(&self.overview.own)
+        let own = self.overview.own.as_ref();
+        let operator = self.public().map(|public| public.operator.clone());
+        own.map(full_name).or(operator).unwrap_or_default()
     }
 
-    pub(crate) fn menu(&self) -> [Link; 4] {
+    /// Returns the own publisher's id, which is empty for a reader.
+    pub(crate) fn own_id(&self) -> &str {
+        self.overview.own.as_ref().map_or("", |own| &own.id)
+    }
+
+    pub(crate) const fn has_county(&self) -> bool {
+        self.overview.own.is_some()
+    }
+
+    pub(crate) fn menu(&self) -> Vec<Link> {
         let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
         let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
-        [
+        if !self.has_county() {
+            let mut menu = vec![item("web-search", "/entries"), item("web-counties", "/map")];
+            menu.extend(
+                self.is_public()
+                    .then(|| item("web-public-connect", "/connect")),
+            );
+            return menu;
+        }
+        vec![
             item("web-search", "/entries"),
             item("web-news", "/new").note(news.map(|count| self.number(count)).unwrap_or_default()),
             item("web-counties", "/map"),
@@ -275,7 +323,7 @@ impl Ui<'_> {
         };
         Link::new(
             other.say("web-language"),
-            build_href(&self.path, self.pairs(), Some(other)),
+            build_href(&self.path_below_base(&self.path), self.pairs(), Some(other)),
         )
         .note(other.tag())
     }
@@ -289,6 +337,9 @@ impl Ui<'_> {
             is_starting,
             ..
         } = self.overview;
+        if self.is_public() {
+            return None;
+        }
         if is_starting {
             return Some(self.text(
                 "web-starting",

@@ -119,7 +119,18 @@ impl Assets {
         asset: NamedAsset,
         path: String,
     ) -> Result<(File, u64), Failure> {
-        let reference = asset.reference.clone();
+        let opened = self.open_stored(&asset, &path).await?;
+        self.sightings.record_fetch(&asset).await?;
+        Ok(opened)
+    }
+
+    /// Like [`Self::open_file`], but does not record the access.
+    pub(crate) async fn open_stored(
+        &self,
+        asset: &NamedAsset,
+        path: &str,
+    ) -> Result<(File, u64), Failure> {
+        let reference = &asset.reference;
         let manifest = self.stored_manifest(asset.clone()).await?;
         let missing =
             || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
@@ -130,11 +141,9 @@ impl Assets {
             .ok_or_else(missing)?;
         let (assets, file) = (self.clone(), file.clone());
         let open = move || Ok::<_, Failure>((assets.read_verified(&manifest, &file)?, file.size()));
-        let opened = tokio::task::spawn_blocking(open)
+        tokio::task::spawn_blocking(open)
             .await
-            .map_err(Failure::internal)??;
-        self.sightings.record_fetch(&asset).await?;
-        Ok(opened)
+            .map_err(Failure::internal)?
     }
 
     /// Verifies and opens a file. Marks the manifest invalid if its SHA-256 does not match.
@@ -203,7 +212,7 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
+    pub(crate) fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         holders
             .iter()

@@ -206,7 +206,7 @@ impl Auditor {
 }
 
 impl Assets {
-    async fn connected_members(&self) -> Members {
+    pub(super) async fn connected_members(&self) -> Members {
         let reports = self.net.peers().await.unwrap_or_default();
         let connected: BTreeSet<_> = (reports.into_iter())
             .filter(|report| matches!(report.link, Link::Connected { .. }))
@@ -302,15 +302,7 @@ impl Assets {
             .ok()
             .and_then(Result::ok)
             .map(|(manifest, _)| manifest);
-        let digest = asset.summary.digest;
-        // `RandomState` gets its keys from the operating system, so peers cannot predict this
-        // value.
-        let random = RandomState::new().hash_one(digest);
-        Sample {
-            digest,
-            files: manifest.as_ref().map(|found| found.files().len() as u64),
-            piece: manifest.and_then(|manifest| random_group(&manifest, random)),
-        }
+        Sample::new(asset.summary.digest, manifest.as_ref())
     }
 
     /// Verifies the local copy.
@@ -352,13 +344,25 @@ impl Assets {
 
 /// The challenge that the holders of an asset must pass.
 #[derive(Clone, Debug)]
-struct Sample {
+pub(super) struct Sample {
     digest: Digest,
     /// Number of files. `None` if the manifest is unavailable, in which case verification is
     /// impossible.
     files: Option<u64>,
     /// `None` if all files are empty.
     piece: Option<(Blob, Groups)>,
+}
+
+impl Sample {
+    pub(super) fn new(digest: Digest, manifest: Option<&Manifest>) -> Self {
+        // The keys of `RandomState` come from the operating system, so peers cannot predict this.
+        let random = RandomState::new().hash_one(digest);
+        Self {
+            digest,
+            files: manifest.map(|manifest| manifest.files().len() as u64),
+            piece: manifest.and_then(|manifest| random_group(manifest, random)),
+        }
+    }
 }
 
 /// Picks a chunk group uniformly at random from all files.
@@ -376,7 +380,7 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
 }
 
 /// Returns whether the peer holds the files, or `None` if the stream is unusable.
-async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
+pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
     let digest = sample.digest;
     let TransferResponse::Have(have) =
         session::round_trip(stream, &TransferRequest::Have { digest }).await?

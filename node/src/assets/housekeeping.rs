@@ -20,7 +20,7 @@ use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_net::handle::NetworkEvent;
+use kreisnetz_net::handle::{Link, NetworkEvent};
 use kreisnetz_net::translate::Direction;
 use tokio::runtime::Handle;
 use tokio::sync::broadcast::error::RecvError;
@@ -57,9 +57,13 @@ const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 /// were read.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
+/// The members that have dialled this node, with the rank of their heads. They may be impossible to
+/// dial and about to leave, so their files are fetched first.
+type Callers = BTreeMap<PublisherId, Option<Rank>>;
+
 /// State kept across housekeeping rounds.
 #[derive(Debug, Default)]
-struct State {
+pub(super) struct State {
     known: AssetCache,
     /// Manifests that had a checksum mismatch. Their files have already been deleted.
     rejected: BTreeSet<Digest>,
@@ -110,6 +114,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let membership = memberships.borrow_and_update().clone();
         let mut catalogs = assets.store_view.changes();
         let before = catalogs.borrow_and_update().clone();
+        let callers = assets.callers().await;
         let (planner, start) = (assets.clone(), Instant::now());
         let planned = tokio::task::spawn_blocking(move || {
             let missing = planner.plan_round(
@@ -126,7 +131,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let pause = throttle::pause_after(start.elapsed(), ROUND_INTERVAL_MIN);
         let due = retries.due(&missing);
         let round = async {
-            if assets.fetch_all(due, round_number).await {
+            if assets.fetch_all(due, round_number, &callers).await {
                 tokio::select! {
                     () = inbound_connection(&mut events), if !missing.is_empty() => {}
                     () = assets.substituted.notified() => {}
@@ -185,6 +190,19 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
+    /// Runs one round without fetching. This deletes the files of blocked and erased entries.
+    pub(crate) async fn tidy(&self, is_steward: bool) {
+        let assets = self.clone();
+        let round = tokio::task::spawn_blocking(move || {
+            let state = assets.rounds.lock();
+            let mut state = state.unwrap_or_else(std::sync::PoisonError::into_inner);
+            assets.plan_round(&mut state, is_steward, true);
+        });
+        if let Err(error) = round.await {
+            tracing::error!(%error, "housekeeping failed");
+        }
+    }
+
     /// Updates the reasons for keeping each manifest, and deletes files that are no longer needed.
     /// Returns the assets to fetch, each with its reason.
     fn plan_round(
@@ -483,15 +501,49 @@ impl Assets {
             .all(|file| self.store.is_complete(&file.into()))
     }
 
+    async fn callers(&self) -> Callers {
+        let reports = self.net.peers().await.unwrap_or_default();
+        let inbound = reports.into_iter().filter_map(|report| match report.link {
+            Link::Connected {
+                direction: Direction::Inbound,
+                ..
+            } => Some(report.peer),
+            _ => None,
+        });
+        let members = self.book.members(&inbound.collect());
+        let derived = self.store_view.derived();
+        let with_rank = |id: PublisherId| (id, derived.head(&id).map(Ranked::rank));
+        members.into_iter().map(with_rank).collect()
+    }
+
     /// Fetches the missing assets, one publisher at a time. Returns `false` if any publisher timed
-    /// out.
-    async fn fetch_all(&self, missing: &[(AssetFiles, RetentionReason)], round: u64) -> bool {
-        let mut is_done = true;
-        for assets in missing.chunk_by(|(a, _), (b, _)| a.subject.0 == b.subject.0) {
-            // Rotate the order each round, so that a slow asset does not starve the rest.
-            let (last, first) =
-                assets.split_at(usize::try_from(round).unwrap_or_default() % assets.len());
-            is_done &= timeout(PUBLISHER_TIMEOUT, self.fetch_each(first.iter().chain(last)))
+    /// out, or if the round ended early for a new caller or a caller's new head.
+    async fn fetch_all(
+        &self,
+        missing: &[(AssetFiles, RetentionReason)],
+        round: u64,
+        callers: &Callers,
+    ) -> bool {
+        // Rotate the order each round, so that a slow publisher or asset does not starve the rest.
+        let turn = usize::try_from(round).unwrap_or_default();
+        let (mut first, mut others): (Vec<_>, Vec<_>) = missing
+            .chunk_by(|(a, _), (b, _)| a.subject.0 == b.subject.0)
+            .partition(|assets| callers.contains_key(&assets[0].0.subject.0));
+        for publishers in [&mut first, &mut others] {
+            let start = turn.checked_rem(publishers.len()).unwrap_or_default();
+            publishers.rotate_left(start);
+        }
+        let (mut is_done, started) = (true, Instant::now());
+        for (position, assets) in first.iter().chain(&others).enumerate() {
+            // At least one of the others gets its turn, so that callers cannot starve them.
+            if position > first.len() && started.elapsed() > ROUND_INTERVAL_MIN {
+                let now = self.callers().await;
+                if now.iter().any(|(id, rank)| callers.get(id) != Some(rank)) {
+                    return false;
+                }
+            }
+            let (back, front) = assets.split_at(turn % assets.len());
+            is_done &= timeout(PUBLISHER_TIMEOUT, self.fetch_each(front.iter().chain(back)))
                 .await
                 .is_ok();
         }

@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_store::{OpenError, Reader};
 use tokio_util::sync::CancellationToken;
 
-use kreisnetz_home::Home;
+use kreisnetz_home::{EmbeddedMark, Home, HomeLock};
 
 /// How long to wait for another writer to exit.
 const WRITER_TIMEOUT: Duration = Duration::from_secs(3);
@@ -23,6 +23,26 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
                 sleep(RETRY_INTERVAL)
             }
             opened => return opened,
+        }
+    }
+}
+
+/// Takes the home lock. Waits, with no timeout, for commands that run an embedded node.
+pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
+    let mut is_logged = false;
+    loop {
+        let was_set = EmbeddedMark::is_set(home);
+        match retry_while_in_use(|| HomeLock::acquire(home)) {
+            Err(failure)
+                if failure.code() == ErrorCode::HomeInUse
+                    && (was_set || EmbeddedMark::is_set(home)) => {}
+            locked => return locked,
+        }
+        if !std::mem::replace(&mut is_logged, true) {
+            tracing::warn!(
+                event = "waiting_for_command",
+                "another command, such as `publish` or `web`, uses the data folder; the node starts when it has ended"
+            );
         }
     }
 }

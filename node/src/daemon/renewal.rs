@@ -8,10 +8,9 @@ use kreisnetz_identity::Timestamp;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::service::Node;
+use crate::service::{Node, RENEW_AFTER};
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(60);
-const RENEW_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// Tracks the age of our head.
 ///

@@ -44,7 +44,8 @@ fn line(status: &StatusData, language: Language) -> String {
     });
     let arguments = args![
         "state" => state,
-        "county" => &status.publisher.slug,
+        "county" => (status.publisher.as_ref())
+            .map_or_else(|| language.say("status-reader"), |own| own.slug.clone()),
         "peers" => status.peers.connected,
         "entries" => status.replica.entries,
     ];

@@ -1,16 +1,19 @@
 //! The portal: web pages for staff and the catalog for harvesters. Accepts only GET and HEAD, and
 //! has no sessions or cookies.
 //!
-//! It listens on loopback or a Unix socket behind the county's web server, and accepts only known
-//! host names. Only `/api/` and `/dcat/` are meant to be public, so those paths never return staff
-//! pages.
+//! It listens on loopback or a Unix socket behind the county's web server. `access` keeps the staff
+//! pages on the intranet. `/api/` and `/dcat/` are open to any client, so those paths never return
+//! staff pages. The page for the internet has its own listener, in `public`.
 
+mod access;
 mod encoding;
 mod fetches;
 mod files;
 mod hosts;
+mod mount;
 mod pages;
 pub(crate) mod proposals;
+pub(crate) mod public;
 mod rdf;
 mod software;
 
@@ -26,12 +29,12 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
-use axum::serve::Listener;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
-use crate::http::{self, reply};
+use self::access::Access;
+use crate::http::{self, PeerListener, reply};
 use crate::service::Node;
 
 /// Maximum number of concurrent connections. Further ones wait.
@@ -46,7 +49,7 @@ const DCAT_PREFIX: &str = "/dcat/";
 /// State shared by all routes.
 struct Shared {
     node: Node,
-    hosts: Hosts,
+    access: Access,
     pages: pages::Pages,
     fetches: Arc<Fetches>,
     staff_downloads: Arc<Semaphore>,
@@ -58,22 +61,23 @@ type SharedState = State<Arc<Shared>>;
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
 pub(crate) async fn serve(
-    listener: impl Listener,
+    listener: impl PeerListener,
     node: Node,
-    hosts: Hosts,
     fetches: Arc<Fetches>,
     stop: CancellationToken,
 ) {
+    let web = node.web_config();
     let shared = Arc::new(Shared {
         node,
-        hosts,
+        access: Access::new(&web),
         pages: pages::Pages::new(),
         fetches,
         staff_downloads: Arc::new(Semaphore::new(files::DOWNLOADS_MAX)),
         harvests: Arc::new(Semaphore::new(HARVESTS_MAX)),
         downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
     });
-    http::serve(listener, routes(shared), CONNECTIONS_MAX, stop).await;
+    let routes = mount::mount(routes(shared), &web.base_path, &web);
+    http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
 }
 
 fn routes(shared: Arc<Shared>) -> Router {
@@ -94,15 +98,15 @@ fn routes(shared: Arc<Shared>) -> Router {
         .with_state(shared)
 }
 
-/// Middleware that checks host and method, limits harvester requests, and adds security headers.
+/// Middleware that checks host, client and method, and limits harvester requests.
 async fn guard(State(shared): SharedState, request: Request, next: Next) -> Response {
-    let host = request
-        .headers()
-        .get(header::HOST)
-        .and_then(|host| host.to_str().ok())
-        .unwrap_or_default();
+    let host = access::host(&request);
+    let is_staff_page = !is_for_harvesters(request.uri());
+    let refusal = is_staff_page.then(|| shared.access.refuse(&request));
     let is_api = request.uri().path().starts_with(API_PREFIX);
-    let mut response = if !shared.hosts.accepts(host) {
+    let mut response = if let Some(refusal) = refusal.flatten() {
+        refusal
+    } else if !shared.access.hosts.accepts(host) {
         tracing::info!(
             event = "web_refused",
             reason = "host",
@@ -111,7 +115,7 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
         misdirected(host)
     } else if !matches!(*request.method(), Method::GET | Method::HEAD) {
         read_only()
-    } else if !is_for_harvesters(request.uri()) {
+    } else if is_staff_page {
         next.run(request).await
     } else if let Ok(permit) = Arc::clone(&shared.harvests).try_acquire_owned() {
         http::with_permit(next.run(request).await, permit)
@@ -125,12 +129,6 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
     }
     if is_api {
         response = software::to_problem_details(response);
-    }
-    for (name, value) in kreisnetz_web::HEADERS {
-        response
-            .headers_mut()
-            .entry(name)
-            .or_insert(HeaderValue::from_static(value));
     }
     response
 }

@@ -14,6 +14,7 @@ impl Handler for PublishRequest {
     const BODY_BYTES_MAX: usize = 2 * CATALOG_BYTES_MAX as usize;
 
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.home.require_publisher()?;
         let Some(from) = self.from.clone() else {
             return node.authoring.publish(self).await;
         };
@@ -31,18 +32,21 @@ impl Handler for PublishRequest {
 
 impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.home.require_publisher()?;
         node.authoring.withdraw(self).await
     }
 }
 
 impl Handler for AcknowledgeRequest {
     async fn handle(self, node: &Node) -> ApiResult<AcknowledgeData> {
+        node.home.require_publisher()?;
         node.authoring.acknowledge(self).await
     }
 }
 
 impl Handler for AdoptRequest {
     async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
+        node.home.require_publisher()?;
         if self.dry_run || self.no_files {
             return node.authoring.adopt(self).await;
         }
@@ -80,6 +84,10 @@ impl Handler for AdoptRequest {
 
 impl Handler for VouchRequest {
     async fn handle(self, node: &Node) -> ApiResult<VouchData> {
+        node.home.require_publisher()?;
+        if let Some(inception) = &self.identity {
+            node.add_identity(inception).await?;
+        }
         node.look_up(&self.county).await;
         node.authoring.vouch(self).await
     }

@@ -60,12 +60,11 @@ impl RunningNode for NodeState {
 
 impl NodeState {
     fn lost_files(&self) -> Vec<String> {
-        let needed = [
-            self.home.signing_key_in_use(),
-            self.home.transport_key(),
-            self.home.charter(),
-            self.home.blobs(),
-        ];
+        let mut needed = Vec::new();
+        if !self.store_view.membership().is_reader() {
+            needed.extend([self.home.signing_key_in_use(), self.home.transport_key()]);
+        }
+        needed.extend([self.home.charter(), self.home.blobs()]);
         let lost = self
             .store_view
             .files

@@ -55,8 +55,13 @@ impl<P: Ord> Charters<P> {
 
     /// Returns the value for the greeting: the first 8 bytes of the current version's digest.
     pub(super) fn prefix(&self) -> Option<u64> {
-        let digest = self.chain.as_ref()?.digest();
-        Some(u64::from_be_bytes(*digest.as_bytes().first_chunk()?))
+        prefix_of(self.chain.as_ref()?.digest())
+    }
+
+    /// Whether the prefix from a greeting belongs to a version of the local chain.
+    pub(super) fn has_version(&self, prefix: u64) -> bool {
+        let mut digests = self.chain.iter().flat_map(|chain| chain.digests());
+        digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
 
     /// Builds a response with the versions that the peer lacks. Includes as many versions as fit in
@@ -101,22 +106,27 @@ impl<P: Clone + Ord> Engine<P> {
         if self.charters.prefix() != previous {
             self.charters.to_greet = self.sessions.peers().cloned().collect();
             self.greet_all();
+            self.request_offered_charters();
         }
     }
 
     /// Queues a request if the peer's charter differs. The greeting does not reveal which is newer.
     pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
+        self.record_greeting(peer, hello.charter);
         let charters = hello.charter.zip(self.charters.prefix());
+        if charters.is_some_and(|(theirs, ours)| theirs != ours) {
+            self.queue_charter_request(peer);
+        }
+    }
+
+    pub(super) fn queue_charter_request(&mut self, peer: &P) {
         let index = if self.is_members_node(peer) {
             MEMBERS
         } else {
             GUESTS
         };
         let waiting = &mut self.charters.queues[index].waiting;
-        if charters.is_some_and(|(theirs, ours)| theirs != ours)
-            && self.sessions.is_connected(peer)
-            && !waiting.contains(peer)
-        {
+        if self.sessions.is_connected(peer) && !waiting.contains(peer) {
             waiting.push_back(peer.clone());
         }
     }
@@ -155,7 +165,8 @@ impl<P: Clone + Ord> Engine<P> {
         response: Response,
     ) -> Handled {
         match response {
-            Response::Absent | Response::Busy(_) => {}
+            Response::Absent => self.syncing.charter_exhausted(peer),
+            Response::Busy(_) => {}
             Response::Charters(versions) => {
                 if !self.extend_charter(peer, versions) {
                     self.charters.pause(queue, self.now.millis);
@@ -190,13 +201,21 @@ impl<P: Clone + Ord> Engine<P> {
                 }
             }
         }
+        let current = chain.digest();
         let is_changed = chain.extend(parsed);
+        if chain.digest() == current && !versions.is_empty() {
+            self.syncing.charter_exhausted(peer);
+        }
         if is_changed {
             let chain = Arc::new(chain);
             self.out(Output::StoreCharter { chain });
         }
         is_changed || versions.is_empty()
     }
+}
+
+fn prefix_of(digest: Digest) -> Option<u64> {
+    Some(u64::from_be_bytes(*digest.as_bytes().first_chunk()?))
 }
 
 const fn refusal(error: &CharterError) -> Reason {

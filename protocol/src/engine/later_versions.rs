@@ -72,7 +72,13 @@ impl<P: Clone + Ord> Engine<P> {
         self.identity(publisher).is_none() && !self.unreadable.inceptions.items.contains(publisher)
     }
 
-    /// Whether an offered head or its publisher's inception is known to be unreadable.
+    /// Whether a head or its publisher's inception is known to be unreadable.
+    pub(super) fn is_unreadable(&self, publisher: &PublisherId, head: Rank) -> bool {
+        self.unreadable.inceptions.items.contains(publisher)
+            || self.unreadable.heads.items.contains(&head.digest)
+    }
+
+    /// Like [`Self::is_unreadable`], and counts a head that `peer` offered as left out.
     pub(super) fn skips_unreadable(
         &mut self,
         publisher: PublisherId,

@@ -81,6 +81,7 @@ impl<P: Clone + Ord> Engine<P> {
         if hello.fingerprint != ours.fingerprint {
             return Ok(Flow::Continue(now + IDLE_MS_MAX));
         }
+        self.record_offer(peer, &[]);
         self.reconciled(peer, (0, 0), self.is_own_listed());
         Ok(Flow::Close)
     }
@@ -92,8 +93,10 @@ impl<P: Clone + Ord> Engine<P> {
             if differing.count() > 0 {
                 return self.reconciles.plan(peer, ReconcileStep::after(differing));
             }
+            self.record_offer(peer, &[]);
             return self.reconciled(peer, (0, 0), self.is_own_listed());
         }
+        self.record_offer(peer, &theirs.items);
         let difference = Difference::between(
             &self.knowledge.frontier,
             |publisher| self.is_member(publisher),

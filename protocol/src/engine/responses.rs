@@ -149,6 +149,9 @@ impl<P: Clone + Ord> Engine<P> {
     /// Releases the resources of an unsuccessful request and schedules any retry.
     fn abort(&mut self, sent: &Sent<P>, purpose: &Purpose, cause: Abort) {
         let (peer, now) = (&sent.peer, self.now.millis);
+        if !matches!(purpose, Purpose::Clock | Purpose::Inquiry(_)) {
+            self.syncing.failed(peer);
+        }
         match (purpose, cause) {
             (Purpose::Reconcile(_), Abort::Invalid) => self.back_off(peer),
             (Purpose::Reconcile(_), Abort::Failed(failure)) => {

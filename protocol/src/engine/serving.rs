@@ -98,6 +98,10 @@ impl<P: Clone + Ord> Engine<P> {
             Request::Charter(held) => {
                 self.respond(stream, vec![self.charters.response(&held).encode()]);
             }
+            Request::Introduce(inception) => {
+                let response = self.introduced(peer, &inception);
+                self.respond(stream, vec![response.encode()]);
+            }
             Request::Clock => self.respond(stream, vec![Response::Clock(self.now.wall).encode()]),
             Request::DialBack => self.out(Output::DialBack {
                 peer: peer.clone(),

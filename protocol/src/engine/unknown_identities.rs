@@ -92,6 +92,21 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
+    /// Handles a submitted inception, under the same limits as a non-member's announcement.
+    pub(super) fn introduced(&mut self, peer: &P, inception: &[u8]) -> Response {
+        if !self.sessions.allow_self_announcement(peer, self.now.millis) {
+            return Response::Busy(SELF_ANNOUNCE_MS_MIN);
+        }
+        match self.inception_received(Digest::of(inception).into(), peer, inception) {
+            Ok(()) => Response::End,
+            Err(Reason::UnknownVersion) => Response::Absent,
+            Err(reason) => {
+                self.refused(peer, None, reason);
+                Response::Absent
+            }
+        }
+    }
+
     /// Periodically announces our head while this node is not a member. Peers then fetch our
     /// identity, so that their operators can vouch for it.
     pub(super) fn announce_self(&mut self) {
@@ -154,7 +169,8 @@ impl<P: Clone + Ord> Engine<P> {
         match response {
             Response::Inception(bytes) => self.inception_received(publisher, peer, &bytes)?,
             // The peer is not asked again in this round.
-            Response::Absent | Response::Busy(_) => {}
+            Response::Absent => self.syncing.lacks(peer, publisher),
+            Response::Busy(_) => {}
             _ => return Err(Reason::UnexpectedResponse),
         }
         Ok(Flow::Close)

@@ -14,5 +14,6 @@ mod membership;
 mod recovery;
 mod slow_sources;
 mod small_deltas;
+mod syncing;
 mod tuf_attacks;
 mod window;

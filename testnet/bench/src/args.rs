@@ -26,8 +26,11 @@ pub(crate) enum Command {
     Search(crate::search::Search),
     /// Measures command latency on a running node that stores many catalogs.
     Commands(crate::commands::Commands),
+    /// Measures the time from an invitation to the first search result. Compares with `git clone`
+    /// and SQLite FTS5.
+    Connect(crate::connect::Connect),
     /// Internal subcommands that this program runs in child processes.
-    #[command(hide = true, subcommand)]
+    #[command(name = "beside", hide = true, subcommand)]
     LocalFile(crate::beside::LocalFile),
 }
 

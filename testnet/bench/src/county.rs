@@ -92,8 +92,9 @@ impl County {
         if index == Index::Paused {
             storage.pause_index();
         }
-        let publisher = storage.identity().publisher();
-        let delegation = storage.delegation().clone();
+        let delegation = storage.delegation().cloned();
+        let delegation = delegation.ok_or_else(kreisnetz_home::store::needs_identity)?;
+        let publisher = delegation.claims().publisher;
         let (storage, thread) = storage.start()?;
         let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
         let key = read_key(&home.transport_key(), KeyRole::Transport)?;

@@ -65,6 +65,13 @@ pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
 }
 
+/// Returns an entry as a JSON file.
+pub(crate) fn json(catalog: usize, number: usize) -> serde_json::Result<Vec<u8>> {
+    let seed = seed(catalog, number, 0);
+    let short = kreisnetz_canonical::encode(&asset(number, seed, 200));
+    serde_json::to_vec(&asset(number, seed, 200 + ENTRY_BYTES - short.len()))
+}
+
 const fn seed(catalog: usize, number: usize, version: u64) -> u64 {
     (catalog as u64) << 40 | (number as u64) << 16 | version
 }

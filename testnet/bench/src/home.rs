@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::init::{InitRequest, RootKeys, NonInteractive, init_with};
+use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
@@ -34,6 +34,7 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
         sheet: Some(folder.join(format!("{county}.sheet.txt"))),
         language: Language::English,
         network: Some(network),
+        found: None,
         proxy: "none".to_owned(),
         dry_run: false,
     };

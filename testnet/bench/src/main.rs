@@ -13,6 +13,7 @@ mod beside;
 mod blobs;
 mod catalogs;
 mod commands;
+mod connect;
 mod county;
 mod entries;
 mod growth;
@@ -58,6 +59,7 @@ fn main() -> ExitCode {
         args::Command::Growth(growth) => growth::run(&growth),
         args::Command::Search(search) => search::run(&search),
         args::Command::Commands(commands) => commands::run(&commands),
+        args::Command::Connect(connect) => connect::run(&connect),
         args::Command::LocalFile(beside) => beside.run(),
     };
     match done {

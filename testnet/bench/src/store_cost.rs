@@ -42,7 +42,8 @@ pub(crate) fn measure(
         let before = thread_cpu();
         let held = store.reader().held(&id)?;
         let reader = store.reader().clone();
-        let update = delta.verify_with_tree(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
+        let update =
+            delta.verify_with_tree(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
         let verified = thread_cpu();
         let begun = Instant::now();
         let applied = store.put_with_base(&update, held.base())?;

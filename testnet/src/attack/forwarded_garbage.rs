@@ -19,7 +19,7 @@ use crate::measurement::Measurement;
 
 /// Number of new connections that an address may open in a burst. After that, it may open one every
 /// [`REFILL_SECONDS`].
-const BURST: u64 = 20;
+const BURST: u64 = 40;
 const REFILL_SECONDS: u64 = 3;
 /// A zero mask byte followed by the multistream-select header. The node echoes the header if it
 /// accepts the connection.

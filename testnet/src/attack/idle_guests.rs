@@ -30,7 +30,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 async fn stay_idle(target: Target, number: u64, arrived: Count) {
     let visitor = Visitor::at(Ipv4Addr::new(127, 66, 0, 1 + (number % 2) as u8), number);
     loop {
-        // The node allows eight concurrent handshakes per address.
+        // The node limits concurrent handshakes per address.
         sleep(Duration::from_millis(20 * number)).await;
         if let Ok(connection) = Connection::open(&target, &visitor, sync::empty_node(&target)).await
         {

@@ -3,6 +3,9 @@
 //! All paths are recorded before the first file is written. While the journal exists, the home
 //! counts as uninitialised, and the next run removes the listed files and starts over. Other files
 //! are never touched.
+//!
+//! A reader must keep working, so its journal has another name. That journal is valid only while
+//! the home is a reader's: removing the reader's marker commits it.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -33,12 +36,17 @@ impl Journal {
             list.extend_from_slice(path.as_os_str().as_bytes());
             list.push(SEPARATOR);
         }
-        write_new(&home.init_journal(), SECRET_MODE, &list)
+        write_new(&path(home), SECRET_MODE, &list)
     }
 
-    /// Removes the files left by an interrupted run.
+    /// Whether an earlier run was interrupted.
+    pub(super) fn exists(home: &Home) -> bool {
+        path(home).exists()
+    }
+
+    /// Removes the files left by an interrupted run. The caller must hold the home lock.
     pub(super) fn roll_back(home: &Home) -> Result<(), Failure> {
-        let journal = home.init_journal();
+        let journal = path(home);
         let list = match read_file(&journal, JOURNAL_BYTES_MAX) {
             Ok(list) => list,
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
@@ -58,6 +66,21 @@ impl Journal {
     pub fn commit(home: &Home) -> Result<(), Failure> {
         remove(&home.init_journal())?;
         sync_parent(&home.init_journal())
+    }
+
+    /// Commits the files of a former reader.
+    pub(super) fn promote(home: &Home) -> Result<(), Failure> {
+        let journal = path(home);
+        kreisnetz_home::reader::promote(home)?;
+        remove(&journal)
+    }
+}
+
+fn path(home: &Home) -> PathBuf {
+    if home.is_reader() {
+        home.run_dir().join("init.reader")
+    } else {
+        home.init_journal()
     }
 }
 

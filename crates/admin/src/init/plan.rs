@@ -50,14 +50,36 @@ impl Plan {
             charter_file::require_network(given, existing.network())?;
             is_file_unused = !existing.contains(&given.digest());
         }
+        let has_charter = existing.is_some();
+        let charter = match (existing.as_deref().cloned().or(given), &request.found) {
+            (Some(charter), Some(_))
+                if charter_file::is_founded(&charter)
+                    && (home.is_reader() || !home.is_initialised()) =>
+            {
+                return Err(Failure::new(ErrorCode::Usage)
+                    .detail("found_connected")
+                    .hint("found_connected")
+                    .with("name", &charter.name));
+            }
+            (Some(charter), _) => charter,
+            (None, Some(_)) => Chain::unfounded(NetworkId::production(), NETWORK_NAME),
+            (None, None) => return Err(no_network()),
+        };
         Ok(Self {
             holder,
-            has_charter: existing.is_some(),
+            charter,
+            has_charter,
             is_file_unused,
-            charter: (existing.as_deref().cloned().or(given))
-                .unwrap_or_else(|| Chain::unfounded(NetworkId::production(), NETWORK_NAME)),
         })
     }
+}
+
+/// The error for a home that has no charter, if neither a file nor founding was requested.
+#[must_use]
+pub fn no_network() -> Failure {
+    Failure::new(ErrorCode::MissingInput)
+        .detail("network")
+        .hint("network")
 }
 
 /// Reads the `--network` file, rejecting a proposal that lacks enough signatures.

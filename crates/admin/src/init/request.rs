@@ -6,6 +6,8 @@ use std::str::FromStr;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_identity::ROOT_KEYS_MAX;
 
+use crate::founding::Founder;
+
 /// Parameters of `init`, after any interactive prompts.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
@@ -24,9 +26,10 @@ pub struct InitRequest {
     pub sheet: Option<PathBuf>,
     /// Language of the sheet.
     pub language: Language,
-    /// Charter file. If `None`, the identity is created for the production network, without a
-    /// charter.
+    /// Charter file. Not needed if the home has a charter, as a reader's does.
     pub network: Option<PathBuf>,
+    /// Creates a founder's identity for the production network, which has no trustees yet.
+    pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,
     /// Only report what would be created.

@@ -1,41 +1,69 @@
-//! Generates the config file of a new home. The file contains only the settings that have no useful
-//! default.
+//! Writes the settings that `init` determines into the config file, keeping all others.
 
 use std::io::ErrorKind;
+use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use toml_edit::{DocumentMut, table, value};
+use toml_edit::{Array, DocumentMut, Item, Value, table};
 
 use super::plan::Plan;
 use crate::init::InitRequest;
 use kreisnetz_home::config::CONFIG_BYTES_MAX;
-use kreisnetz_home::{Home, io_failure, read_text};
+use kreisnetz_home::{Home, PLAIN_MODE, io_failure, read_text, replace};
 
-pub(super) fn render(plan: &Plan, request: &InitRequest) -> String {
-    let mut text = node_section(&plan.holder.key(), &request.contact);
+const HEADER: &str = "# Settings of this node; every other key has its default.\n";
+
+/// Returns the home's config file with the new settings.
+pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<String, Failure> {
+    let existing = read(home)?;
+    let header = if existing.is_some() { "" } else { HEADER };
+    let mut settings = existing.unwrap_or_default();
+    let mut set = |section: &str, key: &str, value: Value| {
+        let section = settings.entry(section).or_insert_with(table);
+        if let Some(section) = section.as_table_like_mut() {
+            section.insert(key, Item::Value(value));
+        }
+    };
+    set("node", "county", plan.holder.key().into());
+    set("node", "contact", request.contact.as_str().into());
     // Omit the default.
     if !matches!(request.proxy.as_str(), "" | "env") {
-        let mut settings = DocumentMut::new();
-        settings["proxy"] = table();
-        settings["proxy"]["url"] = value(&request.proxy);
-        text.push_str(&format!("\n{settings}"));
+        set("proxy", "url", request.proxy.as_str().into());
     }
-    text
+    if let Some(founder) = &request.found {
+        for (key, list) in [
+            ("external", &founder.addresses),
+            ("listen", &founder.listen),
+        ] {
+            if !list.is_empty() {
+                set("network", key, Array::from_iter(list).into());
+            }
+        }
+        if let Some(address) = founder.https_listen {
+            set("network", "https_listen", address.into());
+        }
+    }
+    Ok(format!("{header}{settings}"))
 }
 
-/// Renders the `[node]` section. `county` is an AGS or slug; an empty `contact` is omitted.
-fn node_section(county: &str, contact: &str) -> String {
-    let mut settings = DocumentMut::new();
-    settings["node"] = table();
-    settings["node"]["county"] = value(county);
-    if !contact.is_empty() {
-        settings["node"]["contact"] = value(contact);
-    }
-    format!("# Settings of this node; every other key has its default.\n{settings}")
+/// Replaces the config file. An existing one keeps its mode.
+pub(super) fn write(home: &Home, text: &str) -> Result<(), Failure> {
+    let path = home.config();
+    let mode = (path.metadata()).map_or(PLAIN_MODE, |file| file.permissions().mode() & 0o777);
+    replace(&path, mode, text.as_bytes())
 }
 
 /// Reads `node.contact` from the home's config file.
 pub(super) fn read_contact(home: &Home) -> Result<Option<String>, Failure> {
+    let settings = read(home)?.unwrap_or_default();
+    let contact = settings.get("node").and_then(|node| node.get("contact"));
+    Ok(contact
+        .and_then(|contact| contact.as_str())
+        .filter(|contact| !contact.is_empty())
+        .map(str::to_owned))
+}
+
+fn read(home: &Home) -> Result<Option<DocumentMut>, Failure> {
     let path = home.config();
     let text = match read_text(&path, CONFIG_BYTES_MAX) {
         Ok(text) => text,
@@ -46,10 +74,5 @@ pub(super) fn read_contact(home: &Home) -> Result<Option<String>, Failure> {
         Failure::new(ErrorCode::ConfigInvalid)
             .with("reason", format!("{}: {error}", path.display()))
     };
-    let settings: DocumentMut = text.parse().map_err(invalid)?;
-    let contact = settings.get("node").and_then(|node| node.get("contact"));
-    Ok(contact
-        .and_then(|contact| contact.as_str())
-        .filter(|contact| !contact.is_empty())
-        .map(str::to_owned))
+    text.parse().map(Some).map_err(invalid)
 }

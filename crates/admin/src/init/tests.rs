@@ -22,6 +22,7 @@ fn request(folder: &Path) -> InitRequest {
         sheet: Some(folder.join("sheet.txt")),
         language: Language::English,
         network: None,
+        found: Some(founding::Founder::default()),
         proxy: "none".to_owned(),
         dry_run: false,
     }
@@ -32,6 +33,7 @@ pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> 
     let mut request = request(folder);
     county.clone_into(&mut request.county);
     request.network = network.map(Path::to_owned);
+    request.found = request.found.filter(|_| network.is_none());
     init(&request, clock(), &mut NonInteractive).unwrap();
     Home::new(request.home)
 }
@@ -434,12 +436,84 @@ fn interrupted_init_can_be_retried() {
 }
 
 #[test]
-fn defaults_to_real_network_without_trustees() {
+fn founder_gets_real_network_without_trustees() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
     assert_eq!((data.network.id, data.network.trustees), (real, 0));
-    assert_eq!(data.next[0], "kreisnetz charter take FILE");
+    assert_eq!(data.next[0], "kreisnetz charter found FILE…");
+}
+
+#[test]
+fn never_chooses_a_network() {
+    let folder = TempDir::new().unwrap();
+    let mut request = request(folder.path());
+    request.found = None;
+    let failure = init_seeded(&request).unwrap_err();
+    assert_eq!(failure.code(), ErrorCode::MissingInput);
+    assert!(files(folder.path()).is_empty());
+}
+
+const READER_CONFIG: &str = "# Ours.\n[network]\nprivate_ranges = [\"10.0.0.0/8\"]\n";
+
+fn reader(folder: &Path) -> (Home, InitRequest) {
+    let mut request = request(folder);
+    request.found = None;
+    let home = Home::new(&request.home);
+    let charter =
+        kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::production(), "x");
+    kreisnetz_home::reader::create(&home, &charter).unwrap();
+    fs::write(home.config(), READER_CONFIG).unwrap();
+    (home, request)
+}
+
+#[test]
+fn failed_init_leaves_a_reader() {
+    let folder = TempDir::new().unwrap();
+    let (home, request) = reader(folder.path());
+    // Fails after the keys are written.
+    fs::write(home.config(), "[").unwrap();
+    assert_eq!(
+        init_seeded(&request).unwrap_err().code(),
+        ErrorCode::ConfigInvalid
+    );
+    assert!(home.is_reader() && store::open_reader(&home).is_ok());
+    assert!(!home.signing_key().exists() && !folder.path().join("sheet.txt").exists());
+}
+
+#[test]
+fn reader_survives_a_crash_before_the_commit() {
+    let folder = TempDir::new().unwrap();
+    let (home, request) = reader(folder.path());
+    let marker = fs::read(home.reader_marker()).unwrap();
+    let first = init(&request, clock(), &mut NonInteractive).unwrap().data;
+    let written = first.files.iter().map(|file| file.path.as_str());
+    let list: String = (written.chain(["../sheet.txt"]))
+        .map(|path| format!("{}\0", home.resolve(path).display()))
+        .collect();
+    fs::write(home.run_dir().join("init.reader"), &list).unwrap();
+    // After the commit, a leftover journal has no effect.
+    assert!(init_seeded(&request).unwrap().unchanged);
+
+    fs::write(home.reader_marker(), marker).unwrap();
+    assert!(home.is_reader() && home.is_initialised());
+    let second = init_seeded(&request).unwrap().data;
+    assert!(!home.is_reader());
+    let own = store::own_identity(&home).unwrap().publisher();
+    assert_eq!(own.to_string(), second.publisher.id);
+    let abandoned = first.publisher.id.parse().unwrap();
+    assert!(
+        store::open_reader(&home)
+            .unwrap()
+            .identity(&abandoned)
+            .unwrap()
+            .is_none()
+    );
+    let config = fs::read_to_string(home.config()).unwrap();
+    assert!(
+        config.starts_with(READER_CONFIG) && config.contains("county = \"03360\""),
+        "{config}"
+    );
 }
 
 #[test]

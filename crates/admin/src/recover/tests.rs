@@ -600,6 +600,7 @@ fn only_distinct_sheets_count_towards_threshold() {
         sheet: Some(county.folder.path().join("sheet.html")),
         language: Language::German,
         network: None,
+        found: Some(crate::founding::Founder::default()),
         proxy: "none".to_owned(),
         dry_run: false,
     };

@@ -10,7 +10,8 @@ vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von sein
 vouch-would = Vorschau: Die Bürgschaft wird mit Katalog Nr. { $seq } signiert. Es wurde nichts gespeichert.
 vouch-done = Für { $name } gebürgt; Katalog Nr. { $seq }. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
 vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
-vouch-next = Weiter: kreisnetz anbieter zeigen { $id }
+pending-stopped = Hinweis: Der Knoten läuft nicht. Neue Anfragen und Bürgschaften sehen Sie nach: kreisnetz sync
+vouch-next = Weiter: kreisnetz anbieter zeigen { $name }
 column-counts = Zählt
 column-vouches = Bürgschaften
 counts-yes = ja
@@ -60,6 +61,7 @@ error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder
 error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
 error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Kennung bekannt
 hint-not_found-identity =
+    den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
     um ihn zu verbinden: kreisnetz peers dial ADRESSE
 
@@ -110,3 +112,47 @@ error-vouch_limit-counties = Ein Kreis kann für höchstens { $limit } Kreise un
 error-vouch_limit-municipalities = Ein Kreis kann für höchstens { $limit } Gemeinden bürgen
 hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
 provider-not_admitted = kein Mitglied mehr
+
+# Beitritt.
+error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
+hint-missing_input-network =
+    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
+    stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
+    mit anderen Kreisen ein neues Netz gründen: kreisnetz init --found
+join-ask =
+    { $count ->
+        [0] Derzeit kann kein Mitglied für Sie bürgen. Eine Gemeinde benötigt die Bürgschaft ihres Kreises; dieser muss zuerst beitreten.
+        [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
+       *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern, empfohlen fünf:
+    }
+join-no-mailbox = Postfach: siehe Internetauftritt
+join-notified = Ihre Anfrage liegt dem Knoten vor
+join-not-notified = Knoten nicht erreicht; die E-Mail genügt
+join-send = Versenden Sie diese E-Mail. Sie steht auch in { $file }
+warning-application = Die Identität wurde angelegt, die E-Mail an die Mitglieder ließ sich aber nicht erstellen ({ $where }). Rufen Sie kreisnetz init mit denselben Angaben erneut auf
+join-mail-to = An: { $addresses }
+join-mail-request =
+    Betreff: Bitte um Bürgschaft im Netz „{ $network }“: { $name }
+
+    Sehr geehrte Damen und Herren,
+
+    wir möchten dem Netz „{ $network }“ beitreten und bitten um Ihre Bürgschaft.
+    Sie bestätigen damit lediglich, dass diese Identität tatsächlich unsere ist:
+
+    Name: { $name }
+    Prüfziffern unserer Identität: { $digits }
+    Prüfziffern der Satzung: { $charter }
+
+    Da sich E-Mails fälschen lassen, rufen Sie uns bitte unter der Nummer aus
+    unserem offiziellen Internetauftritt an und gleichen Sie die Prüfziffern mit
+    uns ab. Der folgende Befehl zeigt sie an und fragt vor dem Signieren nach.
+    Bitte kopieren Sie alle Zeilen; beim Debian-Paket stellen Sie sudo voran.
+join-mail-closing =
+    Mit freundlichen Grüßen
+    { $name }
+    { $contact }
+error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt
+hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
+inbox-what-vouch_request = Bitte um Bürgschaft
+inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer aus dem offiziellen Internetauftritt an und vergleichen Sie die Prüfziffern { $digits }
+warning-inbox_requests = Weitere Bitten um Bürgschaft: { $where }. Alle zeigt kreisnetz aufnahme

@@ -82,7 +82,10 @@ error-usage-before_erasure = --before-erasure erfordert einen Tag wie 2027-03-15
 error-not_found-catalogs = Es gibt noch keinen Katalog zum Ausgeben
 error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
 hint-exists-yes = mit --yes ersetzen
-hint-import_invalid-bundle = ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
+hint-import_invalid-bundle =
+    ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
+    eigene Software beschreiben: kreisnetz entwurf neu Dienst NAME
+    eine publiccode.yml einlesen: kreisnetz draft import DATEI
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern

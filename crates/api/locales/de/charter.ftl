@@ -23,7 +23,7 @@ charter-change-blocked = + Sperre: { $party }
 charter-change-unblocked = - Sperre: { $party }
 charter-change-entry_blocked = + endgültige Sperre des Eintrags { $value } von { $party }
 charter-change-entry_unblocked = - Sperre des Eintrags { $value } von { $party }
-charter-unfounded = Es liegt noch keine Satzung vor. Für den Beitritt fordern Sie charter.cbor bei einem Mitglied an und übernehmen die Datei. Zur Gründung: kreisnetz hilfe charter
+charter-unfounded = Das Netz ist noch nicht gegründet. Weiter: kreisnetz hilfe charter
 charter-unreachable = Für keinen Treuhänder ist eine Adresse eingetragen. Neue Knoten finden über diese Satzung keinen Anschluss.
 charter-other-identity = Unter Ihrem AGS ist eine andere Identität als Treuhänder eingetragen. Verwenden Sie die Datei nur, wenn es sich um Ihre frühere Identität handelt.
 charter-fork = Diese Fassung konkurriert mit der Satzung dieses Knotens. Kein Knoten wechselt von selbst von der einen zur anderen.
@@ -98,8 +98,32 @@ hint-usage-charter_identity = der Kreis benötigt eine Identität dieses Netzes:
 error-usage-charter_blocked = Ein gesperrter Anbieter kann nicht Treuhänder werden
 hint-usage-charter_blocked = zusätzlich --unblock { $id } angeben
 error-usage-charter_address = „{ $value }“ ist keine Knotenadresse eines Treuhänders
-hint-usage-charter_address = zum Beispiel: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
+hint-usage-charter_address = zum Beispiel --address uelzen=kreisnetz.example.de; ist noch keine Adresse des Knotens bekannt, mit Peer-ID: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 error-usage-charter_twice = Zwei Treuhänder hätten den AGS { $ags }: { $first } und { $second }
 hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
 error-usage-charter_few = Treuhänder müssen mindestens { $need } Kreise aus { $need_laender } Ländern sein, damit sie weitere aufnehmen können; hier sind es { $have } aus { $laender }
 hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor
+
+# Gründung.
+found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
+found-send = Senden Sie diese Datei an die anderen Gründungskreise. Sie enthält nichts Geheimes: { $file }
+warning-founder_private = { $where } ist eine private Adresse. Kreise außerhalb Ihres eigenen Netzes erreichen sie nicht
+found-go-on = Jeder Gründungskreis führt diesen Befehl mit denselben Dateien aus. Rufen Sie die anderen unter der Nummer aus deren offiziellem Internetauftritt an. Sehen alle diese Prüfziffern der Satzung? [j/N]
+found-done = Das Netz ist gegründet.
+found-private = Hinweis: network.private_ranges erlaubt jetzt die privaten Adressen der Gründungskreise: { $addresses }
+found-invitation = Sobald der Knoten eines Gründungskreises läuft, können andere so suchen und beitreten:
+found-next = Weiter: { $commands }
+error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
+hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz angeben; andere Pfade verwenden Knoten nicht
+error-not_found-unresolved = Der Hostname in „{ $value }“ lässt sich nicht auflösen: { $why }
+hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
+error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
+hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
+error-usage-found_twice = Das Netz „{ $name }“ ist bereits gegründet
+hint-usage-found_twice = die Einladung zeigt kreisnetz einladen; die Treuhänder ändert kreisnetz charter propose
+error-import_invalid-founder = { $file } ist keine Gründungsdatei oder ist beschädigt
+hint-import_invalid-founder = kreisnetz init --found legt sie als gruendung-KREIS.txt im Datenordner ab
+error-usage-found_few = Zur Gründung sind { $need } Kreise aus { $need_laender } Ländern nötig, damit sie weitere aufnehmen können; angegeben sind { $have } aus { $laender }
+hint-usage-found_few = die Dateien aller anderen Gründungskreise angeben: kreisnetz charter found DATEI DATEI…
+error-usage-found_unreachable = Kein Gründungskreis hat eine Adresse; die Knoten könnten einander nicht finden
+hint-usage-found_unreachable = mindestens ein Kreis wiederholt kreisnetz init --found mit --address HOST und versendet die neue Datei

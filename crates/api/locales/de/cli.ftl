@@ -41,6 +41,7 @@ ago-years =
 
 prompt = ? { $text }
 init-begin = Die Einrichtung dauert etwa 2 Minuten. Gespeichert wird erst nach Ihrer letzten Antwort.
+init-sheet-option = Am Ende schreiben Sie einen Wiederherstellungsschlüssel vom Bildschirm ab. Wenn Sie ihn lieber drucken, brechen Sie jetzt mit Strg+C ab und ergänzen Sie den Befehl um --sheet DATEI.html
 init-county = Kreis (Name oder AGS):
 init-name = Name der Gemeinde:
 init-contact = Funktionspostfach:

@@ -1,7 +1,7 @@
 # Was dem Knoten fehlt, und der nächste Schritt; die Tabelle der Prüfungen ist crates/api/src/health.rs. Beide Texte bekommen dieselben Werte.
 check-fine = kein Fehler gefunden
 check-stopped = der Knoten läuft nicht
-check-stopped-hint = kreisnetz run, oder als Dienst: sudo systemctl start kreisnetz
+check-stopped-hint = ohne Server genügt kreisnetz sync; Dauerbetrieb: kreisnetz run, oder als Dienst: sudo systemctl start kreisnetz
 check-part_failed = diese Teile des Knotens arbeiten im Moment nicht und werden neu gestartet: { $parts }
 check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u kreisnetz -p warning
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
@@ -65,6 +65,7 @@ check-not_admitted =
         [charter] die Satzung sperrt diesen Anbieter
         [unfounded] das Netz ist noch nicht gegründet
         [rival] Mitglied mit diesem AGS ist eine andere Kennung
+        [stopped] nach dem hier gespeicherten Stand ist dieser Anbieter kein Mitglied, weil Bürgschaften fehlen
        *[vouches] dieser Anbieter ist kein Mitglied, weil Bürgschaften fehlen
     }; andere sehen den Katalog nicht
 check-not_admitted-hint =
@@ -72,6 +73,7 @@ check-not_admitted-hint =
         [charter] wenden Sie sich an die Treuhänder: kreisnetz charter show
         [unfounded] die Satzung der Gründer übernehmen: kreisnetz charter take DATEI
         [rival] deren Bürgen anrufen: kreisnetz anbieter zeigen { $rival }
+        [stopped] neue Bürgschaften abrufen: kreisnetz sync; was dann noch fehlt, zeigt kreisnetz pending
        *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
     }
 check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }

@@ -3,30 +3,28 @@
 help-top =
     Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
 
-    Finden und nachnutzen
-      suche, search WORT…          Einträge aller Kreise durchsuchen
-      zeige, show EINTRAG          einen Eintrag anzeigen, etwa uelzen/kuubu
-      vergleiche, compare · vorlage, paper   gegenüberstellen · für den Kreistag
-      nachnutzen, adopt EINTRAG    die Nachnutzung durch Ihren Kreis melden
-      adoptions · adopters         Ihre Nachnutzungen · wer einen Eintrag nutzt
-      posteingang, inbox · watch   Neues für Ihren Kreis · alle Änderungen
-    Veröffentlichen
-      entwurf, draft               Entwürfe anlegen, prüfen und auflisten
-      publish · withdraw           veröffentlichen · zurückziehen
-    Mitglieder und Nachweise
-      publisher · charter          Angaben zu einem Kreis · Satzung des Netzes
-      pending · vouch · trust      Aufnahmeanträge · bürgen · Prüfziffern
-      proof · verify               einen Nachweis erstellen · prüfen
-    Für die IT
-      init · run · status · doctor · peers · config · backup · recover · migrate
-      acknowledge · web · export · import · version · completions · man · help
+    Umsehen; dafür brauchen Sie kein Konto
+      verbinden EINLADUNG     die Kataloge aller Kreise abrufen
+      abgleichen              die Kataloge aktualisieren
+      liste                   nach Thema, Kreis, Datum oder Nutzung stöbern
+      suche WORT…             alle Einträge durchsuchen
+      zeige EINTRAG           einen Eintrag (uelzen/kuubu) oder Kreis (uelzen)
+      vergleiche EINTRAG…     Einträge gegenüberstellen
+      herunterladen EINTRAG   die Dateien eines Eintrags speichern
+      seite                   all das im Browser nutzen
 
-    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
-    exit-codes, formats, accessibility, admission, reachability, recovery
+    Mitmachen
+      einrichten              mit Ihrem Kreis beitreten
+      nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
+      entwurf                 eigene Einträge schreiben
+      veröffentlichen         Entwürfe signieren und veröffentlichen
+
+    Optionen und Beispiele: kreisnetz hilfe BEFEHL
+    Alle Befehle, auch auf Englisch: kreisnetz hilfe alle
 
 help-global =
     Optionen aller Befehle
-      --home ORDNER        Datenordner (oder KREISNETZ_HOME)
+      --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
       --json               ein Dokument auf stdout, auch bei Fehlern
       --jsonl              Ereignisse, eines je Zeile
       --fields a,b.c       nur diese Felder eines Eintrags
@@ -43,7 +41,8 @@ help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 help-command-init =
     kreisnetz init: legt Identität, Schlüssel, config.toml und erste Entwürfe an
 
-    Fehlende Angaben werden abgefragt. Ein zweiter Aufruf ändert nichts.
+    Zuvor: kreisnetz verbinden. Fragt fehlende Angaben ab, nennt mögliche Bürgen
+    und entwirft die E-Mail an sie. Ein zweiter Aufruf behält die Identität bei.
 
       --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
       --name NAME          Name der Gemeinde
@@ -52,7 +51,9 @@ help-command-init =
       --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
                            mit der Endung .html zum Drucken. Nicht im Datenordner
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
-      --network DATEI      die Satzung; sonst /etc/kreisnetz/charter.cbor
+      --network DATEI      die Satzung, anstelle von kreisnetz verbinden
+      --found              ein neues Netz gründen, statt einem beizutreten
+      --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
 
 help-command-run =
@@ -68,6 +69,8 @@ help-command-status =
     Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
     11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
 
+      --all                eine Zeile je Knoten dieses Rechners und der Code des
+                           schlechtesten; Einzelheiten: --home @NAME
       --wait               warten, bis der Knoten bereit ist
       --format nagios      eine Zeile und die Codes 0 bis 3 eines Nagios-Plugins
       --format checkmk     eine Zeile eines lokalen Checks für Checkmk, immer mit
@@ -102,6 +105,7 @@ help-command-publish =
                            Identität übernehmen, mit Dateien und Entwürfen
 
     Ohne NAME bleiben Änderungen durch `nachnutzen` und `zurückziehen` erhalten.
+    Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 
 help-command-withdraw =
     kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
@@ -130,6 +134,8 @@ help-command-draft =
       neu, new ART NAME    einen Entwurf anlegen: Dienst, Baustein, Hilfegesuch …
         --title "TEXT"     der Titel; beim Hilfegesuch: was Sie suchen
         --topic FELD       das Handlungsfeld, etwa Ehrenamt oder Verkehr
+      bearbeiten, edit NAME
+                           in $VISUAL oder $EDITOR öffnen und danach prüfen
       prüfen, lint [PFAD]  Entwürfe prüfen; nennt Fehler mit Datei und Zeile
       import DATEI         eine publiccode.yml (oder - für Standardeingabe)
       import ORDNER --source QUELLE
@@ -173,7 +179,8 @@ help-command-show =
     kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/kuubu oder kuubu@2.1.0
 
     Auf einem Bildschirm: wer ihn nutzt, was er Ihren Kreis kosten würde, ob er
-    sich bewährt hat und wen Sie fragen können.
+    sich bewährt hat und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
+    Seite sein. Nennen Sie nur einen Kreis, sehen Sie, was er anbietet und nutzt.
 
       --all                alles, auch Verlauf und Kosten in jedem Kreis
       --files              seine Dateien mit SHA-256
@@ -217,10 +224,24 @@ help-command-adopt =
       --cost-once BETRAG   einmalige Kosten in Euro, etwa 3.500,00
       --cost-year BETRAG   jährliche Kosten
       --effort-days N      aufgewendete Personentage
-      --to ORDNER          die Dateien dort speichern, mit SHA256SUMS
+      -o, --to ORDNER      die Dateien dort speichern, mit SHA256SUMS
       --update             zur aktuellen Version wechseln
       --despite-recall     trotz eines Rückrufs durch den Anbieter
       --no-files           die Dateien nicht laden
+
+help-command-download =
+    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien
+
+    Dabei wird nichts veröffentlicht, und Sie brauchen keine Identität. Die Datei
+    SHA256SUMS kommt hinzu; andere Dateien werden nie überschrieben. Nach einem
+    Abbruch setzt ein erneuter Aufruf das Laden fort.
+
+      -o, --to ORDNER      Zielordner; ohne Angabe ein Unterordner mit dem Namen
+                           des Eintrags
+
+help-examples-download =
+    kreisnetz herunterladen uelzen/kuubu
+    kreisnetz herunterladen uelzen/kuubu --to /tmp/kuubu
 
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
@@ -296,8 +317,16 @@ help-command-version =
 help-command-completions =
     kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
 
+    Ergänzt Befehle, Optionen, Einträge, Kreise, Handlungsfelder und Arten. Das Paket
+    richtet sie ein. Sonst tragen Sie in die Einstellungen Ihrer Shell ein:
+
+      bash, zsh            source <(kreisnetz completions SHELL)
+      fish                 kreisnetz completions fish | source
+
 help-command-help =
     kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
+
+      --all                alle Befehle und Themen auflisten
 
 help-command-man =
     kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
@@ -398,12 +427,14 @@ help-command-import =
 help-command-charter =
     kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
 
-      charter show -o DATEI      schreibt die Datei für beitretende Kreise
-      charter propose -o DATEI   entwirft die nächste Fassung oder gründet ein Netz
+      charter found DATEI...     gründet ein Netz mit diesen anderen Kreisen
+        --name NAME              der Name des Netzes, bei allen derselbe
+      charter show -o DATEI      speichert die geltende Satzung
+      charter propose -o DATEI   entwirft die nächste Fassung
         --trustee KREIS|DATEI    neuer Treuhänder; DATEI ist seine identity.cbor
         --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
         --drop KREIS             ein (früherer) Treuhänder braucht Bürgschaften
-        --address KREIS=ADRESSE  ersetzt die Adressen eines Treuhänders; mehrfach
+        --address KREIS=HOST     ersetzt die Adressen eines Treuhänders; mehrfach
         --block KREIS|EINTRAG    sperrt einen Anbieter oder endgültig einen Eintrag
         --unblock KREIS          hebt die Sperre eines Anbieters auf
         --merge DATEI            führt das Netz dieser Satzung mit Ihrem zusammen
@@ -413,8 +444,9 @@ help-command-charter =
       charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
         --without-majority       obwohl Unterschriften fehlen
 
-    Mehr als die Hälfte der Treuhänder unterzeichnet. Die erste Fassung übernimmt
-    jeder Gründungskreis nach Abgleich der Prüfziffern. Anleitung: docs/founding.md
+    Mehr als die Hälfte der Treuhänder unterzeichnet. Zur Gründung führt jeder
+    Kreis kreisnetz init --found aus, sendet den anderen die erzeugte Datei und
+    ruft kreisnetz charter found mit deren Dateien auf. Anleitung: docs/founding.md
 
 help-command-migrate =
     kreisnetz migrate: stellt die Datenbank auf das Format dieser Version um
@@ -434,8 +466,6 @@ help-command-paper =
     offene Punkte, Beschlussvorschlag und Quellen. Was in eckigen Klammern steht,
     ergänzen Sie. Nach einer Suche genügen die Nummern der Treffer. Ein Bericht
     steht dabei für seine Lösung, ein Dienst für die Software, mit der er läuft.
-
-      kreisnetz vorlage 1 3 -o vorlage.html
 
       -o vorlage.html      für Browser, Word und LibreOffice
       -o vorlage.doc       dasselbe; ein Doppelklick öffnet die Textverarbeitung
@@ -461,7 +491,8 @@ help-command-web =
 
       --open               im Browser öffnen (BROWSER, sonst xdg-open)
 
-    Seite einschalten: kreisnetz config set web.enabled true, dann den Knoten
+    Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
+    Im Knoten einschalten: kreisnetz config set web.enabled true, dann den Knoten
     neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
 
 help-topic-environment =
@@ -471,6 +502,8 @@ help-topic-environment =
     KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_LOG__LEVEL
     LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
     NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
+    PAGER                          für lange Ausgaben; Vorgabe less -FRX, leer: keiner
+    VISUAL EDITOR                  der Editor für „entwurf bearbeiten“
     ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
     HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
     STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
@@ -509,8 +542,9 @@ help-topic-admission =
     braucht den eigenen Kreis. Nur Kreise bürgen. Eine Bürgschaft gilt bis zur
     Rücknahme, auch wenn der Bürge seinen Knoten abschaltet.
 
-    Was Sie tun: den Knoten starten, veröffentlichen und Kreise bitten, am
-    Telefon die Prüfziffern zu vergleichen und für Sie zu bürgen. Sammeln Sie
+    Was Sie tun: kreisnetz verbinden und kreisnetz init ausführen und die dabei
+    entworfene E-Mail versenden (buergschaft.txt im Datenordner). Die Mitglieder
+    vergleichen am Telefon die Prüfziffern und bürgen für Sie. Sammeln Sie
     fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
     kreisnetz pending. Suchen und nachnutzen können Sie schon vorher.
 
@@ -588,6 +622,11 @@ command-name =
         [publisher-show] anbieter zeigen
         [publish] veröffentlichen
         [withdraw] zurückziehen
+        [connect] verbinden
+        [sync] abgleichen
+        [invite] einladen
+        [download] herunterladen
+        [list] liste
         [search] suche
         [show] zeige
         [compare] vergleiche

@@ -58,8 +58,9 @@ hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gele
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large = kürzen; große Texte gehören in eine Datei eines Bausteins
-hint-not_initialised = 
-    kreisnetz init
+hint-not_initialised =
+    zum Suchen und Lesen: kreisnetz verbinden EINLADUNG
+    zum Veröffentlichen: kreisnetz init
     nach Verlust des Datenordners nicht init, sondern: kreisnetz hilfe recovery
 hint-node_not_running-broken_off = kreisnetz status
 hint-node_not_running =

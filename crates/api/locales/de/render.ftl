@@ -217,7 +217,7 @@ status-replica-never =
     } von { $publishers ->
         [one] 1 Anbieter
        *[other] { $publishers } Anbietern
-    }, noch nicht abgeglichen
+    }, seit dem Start noch nicht abgeglichen
 status-members = Mitglieder
 status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren
 status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $disputed } umstritten

@@ -26,3 +26,13 @@ web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
 web-download-text-space = Sie sind zurzeit zu groß für einen Abruf über diese Seite. Bitte wenden Sie sich an die IT.
 web-download-title-refused = Die Dateien zu { $value } werden nicht herausgegeben
 web-download-text-refused = Der Eintrag oder seine Dateien haben die Prüfung nicht bestanden. Bitte wenden Sie sich an den Anbieter.
+
+problem-config_wrong_url = „{ $key }“ ist { $value }; erlaubt: eine vollständige Internetadresse, wie https://www.kreis.example/impressum
+problem-config_wrong_site = „{ $key }“ ist { $value }; erlaubt: eine Internetadresse ohne Parameter, wie https://www.kreis.example/katalog/
+problem-config_wrong_origin = „{ $key }“ ist { $value }; erlaubt: Adressen ohne Pfad, wie https://intranet.kreis.example
+problem-config_wrong_base_path = „{ $key }“ ist { $value }; erlaubt: ein Pfad wie /katalog
+problem-config_wrong_listener = „{ $key }“ ist { $value }; erlaubt: eine IP-Adresse mit Port, wie 127.0.0.1:8482, oder der absolute Pfad eines Sockets
+error-config_invalid-public_links = Für die öffentliche Seite (web.public) fehlt die Einstellung { $key }
+hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL
+web-refused-address = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Weitere Adressbereiche stehen in web.allowed_clients; für das Internet gibt es web.public.
+web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss die Adresse des Browsers im Header X-Forwarded-For weitergeben.

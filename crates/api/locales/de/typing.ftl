@@ -25,6 +25,12 @@ draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz veröffentl
 greeting =
     Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
 
+    Die Kataloge abrufen, mit der Einladung eines Mitglieds:
+      kreisnetz verbinden EINLADUNG
+
+    Einen Überblick gewinnen:
+      kreisnetz liste
+
     Eine Lösung finden, mit Ihren eigenen Worten:
       kreisnetz suche Helfer für Vereine
 
@@ -34,7 +40,7 @@ greeting =
     Eine eigene Lösung anbieten:
       kreisnetz entwurf neu Baustein NAME
 
-    Alle Befehle, auch zum Einrichten: kreisnetz hilfe
+    Weitere Befehle: kreisnetz hilfe
 error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
 hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
 hint-usage-compare_drop = lassen Sie { $odd } weg: kreisnetz vergleiche { $refs }
@@ -51,3 +57,23 @@ draft-discard = Zum Verwerfen oder vor einem neuen Versuch: rm { $path }
 hint-usage-show_output =
     ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.html
     die beiliegenden Dateien: kreisnetz zeige { $ref } --files
+
+error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Anbieter
+failure-example = zum Beispiel: { $line }
+hint-node_not_running-peers =
+    wer teilnimmt: kreisnetz liste kreise
+    für die Verbindungen den Knoten starten: kreisnetz run
+    oder als Dienst: sudo systemctl start kreisnetz
+hint-not_found-compare_counties =
+    was ein Kreis anbietet: kreisnetz zeige KREIS
+    wer teilnimmt: kreisnetz liste kreise
+    Einträge vergleichen, etwa: kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+hint-usage-compare_number =
+    zum Beispiel: kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+    einen einzelnen Eintrag oder Kreis ansehen: kreisnetz zeige NAME
+hint-missing_input-init =
+    zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
+    in einem Terminal fragt init diese Angaben ab
+publisher-reader =
+    Dieser Rechner hat einen Lesezugang zum Netz „{ $network }“ und keine eigene Identität.
+    Mit dem eigenen Kreis teilnehmen: kreisnetz init

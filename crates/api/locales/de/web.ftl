@@ -371,3 +371,56 @@ web-info-text-easy =
     # Brauchen Sie Hilfe?
     Können Sie etwas nicht lesen oder nicht bedienen?
     Dann schreiben Sie uns eine E-Mail.
+
+## The public page
+
+web-public-start = Was Kreise schon gelöst haben
+web-start-used = Bei Kreisen bewährt
+web-public-legal = Impressum
+web-public-privacy = Datenschutz
+web-public-feed = Neue Einträge
+web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
+web-public-files-elsewhere = So erhalten Sie die Dateien
+web-public-failed = Bitte versuchen Sie es in einer Minute noch einmal.
+web-public-connect = Daten nutzen
+web-public-connect-text = Mit dem freien Programm kreisnetz laden Sie alle Kataloge auf Ihren Rechner, prüfen die Unterschriften und rufen Dateien ab. Ein Konto brauchen Sie dafür nicht.
+web-public-connect-none = Zurzeit gibt es keine Einladung, weil kein Mitglied eine Adresse veröffentlicht hat.
+web-public-connect-join = Kreise und Gemeinden, die selbst veröffentlichen möchten, fahren danach fort mit:
+web-public-invitation = Einladung als Text
+web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
+web-public-text-about =
+    Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, ob es sich bewährt hat, was es kostet und wen Sie fragen können.
+    # Was Sie hier finden
+    Ein Baustein ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
+    # Woher die Angaben kommen
+    Jedes Mitglied führt seinen eigenen Katalog, unterschreibt ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Unterschrift belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
+    # Wie die Kosten gerechnet sind
+    Fünf Jahre sind die einmaligen Kosten und fünfmal die jährlichen, brutto und ohne eigenes Personal.
+    # Was über Sie gespeichert wird
+    kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
+    # Fragen und Hinweise
+    Unsere Anschrift finden Sie im Impressum.
+web-public-text-easy =
+    Diese Seite heißt kreisnetz.
+    Viele Land-Kreise haben gute Ideen.
+    Zum Beispiel: einen Bus für kleine Dörfer.
+    Hier zeigen die Land-Kreise ihre Ideen.
+    # So suchen Sie
+    Klicken Sie oben auf: Suchen.
+    Schreiben Sie ein Wort in das Feld.
+    Drücken Sie den Knopf daneben.
+    Dann sehen Sie eine Liste.
+    Klicken Sie auf eine Überschrift.
+    Dort steht: Wer benutzt die Idee? Und was kostet sie?
+    # Brauchen Sie Hilfe?
+    Dann schreiben Sie uns.
+    Unsere Adresse steht unten bei: Impressum.
+web-public-text-accessibility =
+    Diese Seiten sollen für alle nutzbar sein. Maßstab ist die Norm EN 301 549 (WCAG 2.1, Stufe AA).
+    # Stand der Vereinbarkeit
+    Die Seiten lassen sich mit der Tastatur bedienen und auf 400 Prozent vergrößern. Was Karten und Balken zeigen, steht auch in Tabellen.
+    Diese Erklärung vom Dezember 2026 beruht auf einer Selbstbewertung. Ein BITV-Test und eine Prüfung mit Vorleseprogrammen stehen noch aus.
+    # Nicht barrierefreie Inhalte
+    Texte und Dateien der Mitglieder geben wir unverändert wieder; sie können Barrieren enthalten. Erläuterungen in Gebärdensprache gibt es nicht.
+    # Barrieren melden
+    Bitte teilen Sie uns mit, was Sie nicht nutzen können. Unsere Anschrift finden Sie im Impressum. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schlichtungsstelle des Landes wenden.

@@ -10,7 +10,8 @@ vouch-compare = Call the county on a number from its official website, never on 
 vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.
 vouch-done = Vouched for { $name }; catalog seq { $seq }. The vouch holds until you withdraw it.
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
-vouch-next = Next: kreisnetz publisher show { $id }
+pending-stopped = note: the node is not running; to fetch new requests and vouches, run: kreisnetz sync
+vouch-next = Next: kreisnetz publisher show { $name }
 column-counts = Counts
 column-vouches = Vouches
 counts-yes = yes
@@ -60,6 +61,7 @@ error-usage-vouch_self = you cannot vouch or set a rule for yourself or your own
 error-usage-vouch_class = only counties can vouch, municipalities and partners cannot
 error-not_found-identity = no identity is known here by the name "{ $county }"
 hint-not_found-identity =
+    use the command from its e-mail, which contains the identity
     its node makes itself known once it is connected: kreisnetz pending
     to connect to it: kreisnetz peers dial ADDRESS
 
@@ -110,3 +112,47 @@ error-vouch_limit-counties = a county can vouch for at most { $limit } counties 
 error-vouch_limit-municipalities = a county can vouch for at most { $limit } municipalities
 hint-ambiguous-identities = ask for the id by telephone; kreisnetz pending shows ids and check digits
 provider-not_admitted = no longer a member
+
+# Joining.
+error-missing_input-network = this machine is not connected to a network yet
+hint-missing_input-network =
+    to join one, ask a member for an invitation and run first: kreisnetz connect INVITATION
+    with a charter file instead: kreisnetz init --network FILE
+    to found a new network with other counties: kreisnetz init --found
+join-ask =
+    { $count ->
+        [0] No member can vouch for you at present. A municipality needs the vouch of its own county, which must join first.
+        [one] Ask this member for a vouch:
+       *[other] Ask these members for a vouch. You need three from two Länder; five are better:
+    }
+join-no-mailbox = mailbox: see its website
+join-notified = its node has your request
+join-not-notified = its node was not reached; the e-mail is enough
+join-send = Send this e-mail. It is also in { $file }
+warning-application = the identity was created, but the e-mail to the members could not be written ({ $where }). Run the same kreisnetz init again
+join-mail-to = To: { $addresses }
+join-mail-request =
+    Subject: Request for a vouch in the network "{ $network }": { $name }
+
+    Dear colleagues,
+
+    we would like to join the network "{ $network }" and ask for your vouch.
+    With it you only confirm that this identity is really ours:
+
+    Name: { $name }
+    Check digits of our identity: { $digits }
+    Check digits of the charter: { $charter }
+
+    Anybody can forge an e-mail. Please call us on the number from our official
+    website and compare the check digits with us. The following command shows
+    them and asks before it signs. Copy all of its lines; with the Debian
+    package, put sudo before it.
+join-mail-closing =
+    Yours faithfully
+    { $name }
+    { $contact }
+error-import_invalid-application = the request for a vouch is incomplete, altered, or meant for another network
+hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks
+inbox-what-vouch_request = asks for a vouch
+inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
+warning-inbox_requests = further requests for a vouch: { $where }. kreisnetz pending lists all of them

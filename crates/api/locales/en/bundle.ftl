@@ -82,7 +82,10 @@ error-usage-before_erasure = --before-erasure needs a day such as 2027-03-15 and
 error-not_found-catalogs = there is no catalog to export yet
 error-store_damaged-export = the bundle broke off; the node's log says why
 hint-exists-yes = replace it with --yes
-hint-import_invalid-bundle = kreisnetz export bundle -o FILE makes one, at another county
+hint-import_invalid-bundle =
+    kreisnetz export bundle -o FILE makes one, at another county
+    to describe your own software: kreisnetz draft new service NAME
+    to import a publiccode.yml: kreisnetz draft import FILE
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-bundle_newer = install the newer kreisnetz
 hint-network_mismatch-bundle = ask for a bundle of your own network

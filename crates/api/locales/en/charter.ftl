@@ -23,7 +23,7 @@ charter-change-blocked = + block: { $party }
 charter-change-unblocked = - block: { $party }
 charter-change-entry_blocked = + permanent block of the entry { $value } of { $party }
 charter-change-entry_unblocked = - block of the entry { $value } of { $party }
-charter-unfounded = No charter yet. To join a network, get charter.cbor from a member and take it. To found one: kreisnetz help charter
+charter-unfounded = The network is not founded yet. Next: kreisnetz help charter
 charter-unreachable = No trustee has an address, so a new node finds no other through this charter.
 charter-other-identity = Another identity with your AGS is a trustee. Unless it is a former one of yours, do not use this file.
 charter-fork = This version competes with the charter of this node. Nodes that hold one of the two do not move to the other.
@@ -98,8 +98,32 @@ hint-usage-charter_identity = the county needs an identity of this network: krei
 error-usage-charter_blocked = a blocked publisher cannot be a trustee
 hint-usage-charter_blocked = add --unblock { $id }
 error-usage-charter_address = "{ $value }" is not the address of a trustee's node
-hint-usage-charter_address = for example: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
+hint-usage-charter_address = for example --address uelzen=kreisnetz.example.de; if no address of its node is known yet, with the peer id: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 error-usage-charter_twice = two trustees would have the AGS { $ags }: { $first } and { $second }
 hint-usage-charter_twice = leave one out, or remove it with --drop ID
 error-usage-charter_few = a charter needs { $need } counties of { $need_laender } Länder as trustees, so that they can admit others; this one has { $have } of { $laender }
 hint-usage-charter_few = add one with --trustee COUNTY, or --trustee FILE for its identity.cbor
+
+# Founding.
+found-address = Host name at which others reach this node (empty if they cannot):
+found-send = Send this file to the other founders. It contains no secret: { $file }
+warning-founder_private = { $where } is a private address. Counties outside your own network cannot reach it
+found-go-on = Every founder runs this command with the same files. Call the others on the numbers from their official websites. Do all of them see these digits of the charter? [y/N]
+found-done = The network is founded.
+found-private = note: network.private_ranges now allows the founders' private addresses: { $addresses }
+found-invitation = Once a founder's node runs, others can look and join with:
+found-next = Next: { $commands }
+error-usage-host = "{ $value }" is not an address of a node
+hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz; nodes use no other path
+error-not_found-unresolved = the host name in "{ $value }" cannot be resolved: { $why }
+hint-not_found-unresolved = check the name, or give the public IP address
+error-usage-found_connected = this home already belongs to the network "{ $name }"
+hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
+error-usage-found_twice = the network "{ $name }" is already founded
+hint-usage-found_twice = kreisnetz invite prints its invitation; kreisnetz charter propose changes its trustees
+error-import_invalid-founder = { $file } is not a founder's file, or it is damaged
+hint-import_invalid-founder = kreisnetz init --found writes it to the data folder as gruendung-COUNTY.txt
+error-usage-found_few = founding takes { $need } counties of { $need_laender } Länder, so that they can admit others; these are { $have } of { $laender }
+hint-usage-found_few = name the files of all other founders: kreisnetz charter found FILE FILE…
+error-usage-found_unreachable = no founder has an address, so the nodes could not find each other
+hint-usage-found_unreachable = at least one founder repeats its kreisnetz init --found with --address HOST, and sends the new file

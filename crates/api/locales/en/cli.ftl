@@ -41,6 +41,7 @@ ago-years =
 
 prompt = ? { $text }
 init-begin = Setup takes about 2 minutes. Nothing is saved until the last question.
+init-sheet-option = At the end, you copy a recovery key from the screen by hand. To print it instead, press Ctrl-C now and add --sheet FILE.html to the command
 init-county = County (name or AGS):
 init-name = Name of the municipality:
 init-contact = Role mailbox:

@@ -150,8 +150,8 @@ error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may 
 error-too_large-why = the catalog would be over its limit: { $why }
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $mib } MiB
 
-error-not_initialised = there is no identity here yet
-error-not_initialised-home = there is no identity in { $home } yet
+error-not_initialised = kreisnetz is not set up here yet
+error-not_initialised-home = kreisnetz is not set up in { $home } yet
 
 error-node_not_running-broken_off = the connection to the node was lost before it had answered
 error-node_not_running = the node is not running

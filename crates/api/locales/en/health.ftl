@@ -1,7 +1,7 @@
 # What is wrong with the node, and the next step; the table of checks is crates/api/src/health.rs. Both texts of a check get the same values.
 check-fine = no problems found
 check-stopped = the node is not running
-check-stopped-hint = kreisnetz run, or as a service: sudo systemctl start kreisnetz
+check-stopped-hint = without a server, kreisnetz sync is enough; to keep it running: kreisnetz run, or as a service: sudo systemctl start kreisnetz
 check-part_failed = these parts of the node have failed and are being restarted: { $parts }
 check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u kreisnetz -p warning
 check-disk_full = the disk is full; nothing can be published or withdrawn
@@ -65,6 +65,7 @@ check-not_admitted =
         [charter] the charter blocks this publisher
         [unfounded] the network is not founded yet
         [rival] another identity is the member with this AGS
+        [stopped] according to the data stored here, this publisher lacks the vouches to be a member
        *[vouches] this publisher lacks the vouches to be a member
     }; others do not see its catalog
 check-not_admitted-hint =
@@ -72,6 +73,7 @@ check-not_admitted-hint =
         [charter] contact the trustees: kreisnetz charter show
         [unfounded] take the founders' charter: kreisnetz charter take FILE
         [rival] call its vouchers: kreisnetz publisher show { $rival }
+        [stopped] fetch new vouches: kreisnetz sync; kreisnetz pending then shows what is missing
        *[vouches] ask counties to vouch; kreisnetz pending shows what is missing
     }
 check-recalled = recalled by their publishers and in use here: { $names }

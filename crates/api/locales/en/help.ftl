@@ -3,30 +3,28 @@
 help-top =
     Usage: kreisnetz COMMAND [arguments] [flags]
 
-    Find and reuse
-      search WORD…              search the entries of all counties
-      show REF                  show one entry, such as uelzen/kuubu
-      compare · paper REF…      compare entries · write a council paper
-      adopt REF                 declare that your county uses an entry
-      adoptions · adopters      list your adoptions · list the users of an entry
-      inbox · watch             read news for your county · follow all changes
-    Publish
-      draft                     create, check, import and list drafts
-      publish · withdraw        sign and publish drafts · withdraw an entry
-    Members and proofs
-      publisher · charter       show a county · manage trustees and blocks
-      pending · vouch · trust   list applicants · vouch for one · set local policy
-      proof · verify            write a proof file · verify it offline
-    Run a node
-      init · run · status · doctor · peers · config · backup · recover · migrate
-      acknowledge · web · export · import · version · completions · man
+    Look around; this needs no account
+      connect INVITATION   get the catalogs of all counties
+      sync                 refresh them
+      list                 browse by topic, county, date or use
+      search WORD…         search all entries
+      show REF             show an entry (uelzen/kuubu) or a county (uelzen)
+      compare REF REF…     put entries side by side
+      download REF         save the files of an entry
+      web                  use all this in a browser
 
-    More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
-    exit-codes, formats, accessibility, admission, reachability, recovery
+    Take part
+      init                 join with your county
+      adopt REF            declare that your county uses an entry
+      draft                write your own entries
+      publish              sign and publish them
+
+    Flags and examples: kreisnetz help COMMAND
+    All commands and topics: kreisnetz help all
 
 help-global =
     Global flags
-      --home DIR           data folder (or KREISNETZ_HOME)
+      --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
       --json               print one JSON document, also on error
       --jsonl              print one JSON event per line
       --fields a,b.c       print only these fields of each item
@@ -43,7 +41,8 @@ help-global-see = Global flags: kreisnetz help flags
 help-command-init =
     kreisnetz init: create an identity, keys, config.toml and initial drafts
 
-    Prompts for missing values. Running it again changes nothing.
+    Run kreisnetz connect first. Prompts for missing values, lists the members to
+    ask for a vouch and writes the e-mail. A second run keeps the identity.
 
       --county X           name, slug or AGS of a county, or AGS of a municipality
       --name NAME          name of the municipality
@@ -52,7 +51,9 @@ help-command-init =
       --sheet FILE         save the recovery sheet instead of showing it. Must be
                            outside the data folder. Use .html for printing
       --root-keys 2/3      create three sheets, any two of which can recover
-      --network FILE       charter file (default: /etc/kreisnetz/charter.cbor)
+      --network FILE       charter file, in place of kreisnetz connect
+      --found              found a new network instead of joining one
+      --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
       --proxy ADDRESS      proxy for outbound connections, or none
 
 help-command-run =
@@ -68,6 +69,8 @@ help-command-status =
     Exit codes: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
     running (the stored state is shown).
 
+      --all                one line for each node on this machine, and the exit
+                           code of the worst; details: --home @NAME
       --wait               wait until the node is ready
       --format nagios      act as a Nagios plugin, with exit codes 0 to 3
       --format checkmk     act as a Checkmk local check. Always exits with 0,
@@ -99,6 +102,7 @@ help-command-publish =
                            or of your county's previous identity
 
     Entries since changed by `adopt` or `withdraw` are skipped unless named.
+    If no node runs, the command itself hands the change and its files over.
 
 help-command-withdraw =
     kreisnetz withdraw SLUG: withdraw an entry
@@ -126,6 +130,7 @@ help-command-draft =
       draft new KIND SLUG  create a draft from a template: service, asset, pilot …
         --title "WORDS"    title; for a support-request, what you need
         --topic T          topic, such as community or mobility
+      draft edit SLUG      open a draft in $VISUAL or $EDITOR, then check it
       draft lint [PATH…]   check drafts and report errors with file and line
       draft import FILE    import a publiccode.yml (- for stdin)
       draft import FOLDER --source NAME
@@ -168,6 +173,9 @@ help-command-show =
     The overview lists its users, the cost for your county, evaluation results and
     a contact.
 
+    REF can also be the URL of its page. A county in place of REF lists what that
+    county offers and uses.
+
       --all                show everything, including each county's history and
                            costs
       --files              list its files with their SHA-256
@@ -207,10 +215,23 @@ help-command-adopt =
       --cost-once EUR      one-time cost
       --cost-year EUR      annual cost
       --effort-days N      effort in person-days
-      --to DIR             save the files there, with a SHA256SUMS file
+      -o, --to DIR         save the files there, with a SHA256SUMS file
       --update             switch to the current version
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
+
+help-command-download =
+    kreisnetz download REF: save the verified files of an entry
+
+    Publishes nothing and needs no identity. Adds a SHA256SUMS file and never
+    overwrites other files. Run it again to resume an interrupted download.
+
+      -o, --to DIR         where to save them (default: a folder named after the
+                           entry, in the current folder)
+
+help-examples-download =
+    kreisnetz download uelzen/kuubu
+    kreisnetz download uelzen/kuubu --to /tmp/kuubu
 
 help-command-compare =
     kreisnetz compare REF REF…: compare 2 to 6 entries side by side
@@ -285,8 +306,16 @@ help-command-version =
 help-command-completions =
     kreisnetz completions SHELL: print a completion script for bash, zsh or fish
 
+    It completes commands, flags, references, counties, topics and kinds. The
+    package installs it. Otherwise add one of these lines to your shell's settings:
+
+      bash, zsh            source <(kreisnetz completions SHELL)
+      fish                 kreisnetz completions fish | source
+
 help-command-help =
     kreisnetz help [TOPIC]: show help for a command, topic or error code
+
+      --all                list all commands and topics
 
 help-command-man =
     kreisnetz man: print the manual page kreisnetz(1)
@@ -386,12 +415,14 @@ help-command-import =
 help-command-charter =
     kreisnetz charter [show [FILE]]: show or change trustees and blocks
 
-      charter show -o FILE        save the file that a new county needs to join
-      charter propose -o FILE     draft the next version, or found a network
+      charter found FILE...       found a network with these other founders
+        --name NAME               the network's name; all founders give the same
+      charter show -o FILE        save the charter in force
+      charter propose -o FILE     draft the next version
         --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
         --remove-trustee COUNTY   remove a trustee; it stays a member
         --drop COUNTY             require vouches from a (former) trustee
-        --address COUNTY=ADDR     replace a trustee's addresses; repeatable
+        --address COUNTY=HOST     replace a trustee's addresses; repeatable
         --block COUNTY|REF        block a publisher, or an entry permanently
         --unblock COUNTY          unblock a publisher
         --merge FILE              merge that charter's network with yours
@@ -401,8 +432,9 @@ help-command-charter =
       charter take FILE           apply it; nodes pass it on
         --without-majority        apply it even if signatures are missing
 
-    A majority of the trustees must sign. The first version is not signed: each
-    founder compares its check digits and takes it. See docs/founding.md.
+    A majority of the trustees must sign. To found a network, each founder runs
+    kreisnetz init --found, sends the others the file that it writes, and runs
+    kreisnetz charter found with theirs. See docs/founding.md.
 
 help-command-migrate =
     kreisnetz migrate: upgrade the store to this version's format
@@ -422,8 +454,6 @@ help-command-paper =
     questions, proposed decision and sources. Fill in the parts in square
     brackets. After a search, you can use the row numbers. A report selects its
     solution, and a service selects the software it runs on.
-
-      kreisnetz paper 1 3 -o paper.html
 
       -o paper.html        for browsers, Word and LibreOffice
       -o paper.doc         the same, but opens in a word processor
@@ -448,7 +478,8 @@ help-command-web =
 
       --open               open it in a browser ($BROWSER or xdg-open)
 
-    To enable it, run kreisnetz config set web.enabled true and restart the node.
+    If no node runs, serves the page on this machine until you press Ctrl-C.
+    For a node, run kreisnetz config set web.enabled true and restart it.
     Your web server can also connect through the socket set in web.socket.
 
 help-topic-environment =
@@ -458,6 +489,8 @@ help-topic-environment =
     KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_LOG__LEVEL
     LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang is set
     NO_COLOR TERM COLUMNS LINES    colour and terminal size
+    PAGER                          shows long output; default less -FRX, empty: none
+    VISUAL EDITOR                  the editor of draft edit
     ACCESSIBLE                     1: no tables, words instead of symbols
     HTTPS_PROXY                    proxy, if proxy.url is env
     STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
@@ -496,10 +529,11 @@ help-topic-admission =
     vouch from its own county. Only counties can vouch. A vouch is valid until it
     is withdrawn, even if the vouching county shuts down its node.
 
-    To join, run the node, publish, and ask counties to compare check digits with
-    you by phone and vouch for you. Collect five vouches, so that you do not depend
-    on any one of them. kreisnetz pending shows what is missing. You can search
-    and adopt before you are a member.
+    To join, run kreisnetz connect and kreisnetz init, and send the e-mail that init
+    writes (buergschaft.txt in the data folder). The members compare check digits
+    with you by phone and vouch for you. Collect five vouches, so that you do not
+    depend on any one of them. kreisnetz pending shows what is missing. You can
+    search and adopt before you are a member.
 
     A member with too few vouches loses membership, and its catalog is hidden
     until it gets new ones. Two members with the same AGS are marked as disputed:

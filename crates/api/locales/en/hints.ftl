@@ -58,8 +58,9 @@ hint-import_invalid-not_a_file = pipes, devices and folders are not read; save t
 hint-import_invalid-not_text = save the file as UTF-8
 hint-too_large-file = check that it is the right file
 hint-too_large = make it smaller; large texts belong in a file of an asset
-hint-not_initialised = 
-    kreisnetz init
+hint-not_initialised =
+    to search and read: kreisnetz connect INVITATION
+    to publish: kreisnetz init
     if the home was lost, do not run init; see: kreisnetz help recovery
 hint-node_not_running-broken_off = kreisnetz status
 hint-node_not_running =

@@ -227,7 +227,7 @@ status-replica-never =
     } of { $publishers ->
         [one] 1 publisher
        *[other] { $publishers } publishers
-    }, not reconciled yet
+    }, not reconciled since the start
 status-members = Members
 status-members-count = { $admitted } admitted, { $pending } pending
 status-members-trouble = { $admitted } admitted, { $pending } pending, { $disputed } disputed

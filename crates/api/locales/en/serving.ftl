@@ -26,3 +26,13 @@ web-download-title-space = There is not enough space for the files of { $value }
 web-download-text-space = They need more space than this page may use at the moment. Please ask IT to fetch them.
 web-download-title-refused = The files of { $value } are not available
 web-download-text-refused = The entry or its files failed verification. Please contact the publisher.
+
+problem-config_wrong_url = "{ $key }" is { $value }; allowed: a complete URL, such as https://www.kreis.example/impressum
+problem-config_wrong_site = "{ $key }" is { $value }; allowed: a URL without parameters, such as https://www.kreis.example/katalog/
+problem-config_wrong_origin = "{ $key }" is { $value }; allowed: URLs without a path, such as https://intranet.kreis.example
+problem-config_wrong_base_path = "{ $key }" is { $value }; allowed: a path such as /katalog
+problem-config_wrong_listener = "{ $key }" is { $value }; allowed: an IP address with its port, such as 127.0.0.1:8482, or the absolute path of a socket
+error-config_invalid-public_links = the public page (web.public) needs the setting { $key }
+hint-config_invalid-public_links = Enter the addresses of your legal notice and privacy statement: kreisnetz config set { $key } URL
+web-refused-address = This page is only available on the intranet. For the IT department: web.allowed_clients adds address ranges; for the internet, use web.public.
+web-refused-forwarding = This page is only available on the intranet. For the IT department: the web server must set the browser's address in the X-Forwarded-For header.

@@ -21,6 +21,12 @@ draft-next-complete = Next: read the draft, then kreisnetz publish { $slug }
 greeting =
     Welcome to kreisnetz, where German counties share their digital solutions.
 
+    Get the catalogs, with an invitation from any member:
+      kreisnetz connect INVITATION
+
+    See what there is:
+      kreisnetz list
+
     Find a solution, in your own words:
       kreisnetz search volunteers
 
@@ -30,7 +36,7 @@ greeting =
     Offer a solution of your own:
       kreisnetz draft new asset NAME
 
-    All commands, including setup: kreisnetz help
+    More commands: kreisnetz help
     Auf Deutsch: kreisnetz --lang de
 error-usage-compare_same = the same entry is named each time: { $ref }
 hint-usage-compare_same = name different entries, after a search for example: kreisnetz compare 1 2
@@ -48,3 +54,23 @@ draft-discard = To discard it, or before you start again: rm { $path }
 hint-usage-show_output =
     a sheet about a solution: kreisnetz paper { $ref } -o paper.html
     the files that come with it: kreisnetz show { $ref } --files
+
+error-not_found-unqualified = "{ $typed }" is published by { $publishers }; name the publisher too
+failure-example = for example: { $line }
+hint-node_not_running-peers =
+    to see who takes part: kreisnetz list counties
+    to see connections, start the node: kreisnetz run
+    or as a service: sudo systemctl start kreisnetz
+hint-not_found-compare_counties =
+    to see what a county offers: kreisnetz show COUNTY
+    to see who takes part: kreisnetz list counties
+    to compare entries, for example: kreisnetz compare uelzen/kuubu coesfeld/landraeume
+hint-usage-compare_number =
+    for example: kreisnetz compare uelzen/kuubu coesfeld/landraeume
+    to see one entry or county: kreisnetz show NAME
+hint-missing_input-init =
+    for example: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html
+    in a terminal, init asks for these values
+publisher-reader =
+    This machine is a reader of the network "{ $network }" and has no identity.
+    To take part with your county: kreisnetz init

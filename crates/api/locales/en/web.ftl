@@ -375,3 +375,56 @@ web-info-text-easy =
     # Do you need help?
     Is there something you cannot read or use?
     Then write us an email.
+
+## The public page
+
+web-public-start = What counties have already solved
+web-start-used = Proven in counties
+web-public-legal = Legal notice
+web-public-privacy = Privacy
+web-public-feed = New entries
+web-public-files = The files arrive as they were published; they are not scanned for viruses.
+web-public-files-elsewhere = How to get the files
+web-public-failed = Please try again in a minute.
+web-public-connect = Use the data
+web-public-connect-text = The free program kreisnetz copies all catalogs to your computer, verifies their signatures and fetches files. You need no account.
+web-public-connect-none = There is no invitation at the moment, because no member has published an address.
+web-public-connect-join = Counties and municipalities that want to publish then continue with:
+web-public-invitation = Invitation as text
+web-public-data = Every search is also available as a table, as JSON and as a feed:
+web-public-text-about =
+    Many counties face the same tasks. Here you see what they have already solved, whether it has proven itself, what it costs and whom you can ask.
+    # What you find here
+    An asset is something that an administration can adopt: software, a guide, a model contract. A service is something that a county runs locally. Pilots and evaluations report how it went.
+    # Where the data come from
+    Each member keeps its own catalog, signs it electronically and is responsible for its content. We show the catalogs unchanged. A signature proves who made a statement, not that it is true.
+    # How costs are worked out
+    The five-year total is the one-off costs plus five times the yearly costs, gross and without staff costs.
+    # What is stored about you
+    kreisnetz does not store what you search for or read, and sets no cookies. Our privacy statement applies to our web server.
+    # Questions and comments
+    Our address is in the legal notice.
+web-public-text-easy =
+    This site is called kreisnetz.
+    Many counties have good ideas.
+    For example: a bus for small villages.
+    The counties show their ideas here.
+    # How to search
+    Click on Search at the top.
+    Write a word in the field.
+    Press the button next to it.
+    Then you see a list.
+    Click on a heading.
+    There you can read: Who uses the idea? And what does it cost?
+    # Do you need help?
+    Then write to us.
+    Our address is at the bottom, under: Legal notice.
+web-public-text-accessibility =
+    These pages are meant to be usable by everybody. The standard is EN 301 549 (WCAG 2.1, level AA).
+    # Compliance
+    The pages can be operated by keyboard and enlarged to 400 per cent. What maps and bars show is also given in tables.
+    This statement of December 2026 rests on a self-assessment. A BITV test and a test with screen readers have not been done yet.
+    # Content that is not accessible
+    Members' texts and files are shown unchanged and may contain barriers. There are no explanations in sign language.
+    # Reporting barriers
+    Please tell us what you cannot use. Our address is in the legal notice. If the answer does not satisfy you, you can turn to the arbitration body of the Land.

@@ -1,6 +1,6 @@
 //! Message and hint lookup for failures.
 
-use super::{DETAIL, Failure, HINT, MESSAGE};
+use super::{COMMANDS, DETAIL, ErrorCode, Failure, HINT, MESSAGE};
 use crate::i18n::{Args, Language, args};
 
 pub(super) fn message(failure: &Failure, language: Language) -> String {
@@ -18,6 +18,9 @@ pub(super) fn message(failure: &Failure, language: Language) -> String {
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
+    if let Some(commands) = failure.context.get(COMMANDS) {
+        return commands.lines().map(str::to_owned).collect();
+    }
     if !failure.suggestions.is_empty() {
         let suggestions =
             args!["count" => failure.suggestions.len(), "refs" => failure.suggestions.join(", ")];
@@ -25,13 +28,24 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
     }
     let arguments = arguments(failure);
     let base_key = format!("hint-{}", failure.code);
-    variants(failure, HINT)
+    let hints = variants(failure, HINT)
         .map(|variant| format!("{base_key}-{variant}"))
         .find_map(|key| language.try_text(&key, &arguments))
-        .unwrap_or_else(|| language.text(&base_key, &arguments))
-        .lines()
-        .map(str::to_owned)
+        .unwrap_or_else(|| language.text(&base_key, &arguments));
+    (example(failure, language).into_iter())
+        .chain(hints.lines().map(str::to_owned))
         .collect()
+}
+
+/// For a missing argument, returns the first example from the command's help.
+fn example(failure: &Failure, language: Language) -> Option<String> {
+    if failure.code != ErrorCode::Usage || !failure.context.contains_key("missing") {
+        return None;
+    }
+    let command = failure.context.get("command")?;
+    let examples = language.try_text(&format!("help-examples-{command}"), &Args::default())?;
+    let line = examples.lines().next()?;
+    Some(language.text("failure-example", &args!["line" => line]))
 }
 
 /// Returns the variants to try, in order: the explicitly selected one, the detail, then each

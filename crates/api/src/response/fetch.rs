@@ -29,7 +29,7 @@ pub struct FetchData {
     pub resumed_bytes: u64,
     /// Publishers whose nodes served the files, or would be asked in a dry run.
     pub holders: Vec<Publisher>,
-    /// Output path, if a single file was requested.
+    /// The file or folder that the command wrote.
     #[serde(default)]
     pub to: Option<String>,
 }

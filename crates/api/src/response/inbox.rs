@@ -30,8 +30,8 @@ pub struct InboxItem {
     pub about: Option<String>,
     /// Publisher of the entry.
     pub publisher: Option<Publisher>,
-    /// Time of the event. Blocks have no timestamp, so the start of the current day is used for
-    /// them.
+    /// Time of the event. Blocks and requests for a vouch have no timestamp, so the start of the
+    /// current day is used for them.
     pub at: Moment,
     /// Title of the entry.
     pub title: Option<UntrustedText>,
@@ -41,14 +41,10 @@ pub struct InboxItem {
     pub version_after: Option<UntrustedText>,
     /// Stage of an adoption.
     pub stage: Option<String>,
-    /// The meaning depends on `what`. It is one of:
-    ///
-    /// - the reason for a withdrawal
-    /// - the rule that a local entry violates
-    /// - the last day of maintenance
-    /// - the day of a silent publisher's last head
-    /// - the reference of the continued entry
-    /// - the source of a block (`charter` or `policy`)
+    /// Depends on `what`: the reason for a withdrawal, the rule that a local entry violates, the
+    /// last day of maintenance, the day of a silent publisher's last head, the reference of the
+    /// continued entry, the source of a block (`charter` or `policy`), or the check digits of a
+    /// publisher that asks for a vouch.
     pub reason: Option<String>,
     /// Email addresses of the other adopters of an entry that is losing support.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -98,6 +94,8 @@ pub enum InboxKind {
     NewVersion,
     /// An adopted entry changed without a new version number.
     Revised,
+    /// A non-member asks for this county's vouch. Its name is only a claim.
+    VouchRequest,
     /// Another publisher has a matching offer or need, or has accepted this county's offer.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
@@ -144,6 +142,7 @@ impl InboxKind {
             Self::Revised => "revised",
             Self::ConfirmDue => "confirm_due",
             Self::NewVersion => "new_version",
+            Self::VouchRequest => "vouch_request",
             Self::Support => "support",
             Self::Adoption => "adoption",
             Self::Evaluation => "evaluation",

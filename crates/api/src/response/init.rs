@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::Publisher;
+use crate::{Publisher, UntrustedText};
 
 /// A newly created identity.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -21,10 +21,34 @@ pub struct InitData {
     pub files: Vec<InitFile>,
     /// Files of the recovery sheets; empty if they were shown on the terminal.
     pub sheets: Vec<String>,
+    /// The request for vouches; `null` for members and founders.
+    pub application: Option<Application>,
     /// Always `null`, because an identity must be deleted manually.
     pub undo: Option<String>,
     /// Suggested next commands or manual steps.
     pub next: Vec<String>,
+}
+
+/// A request for vouches.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Application {
+    /// The members to ask. The first three satisfy the admission rule, if any three do.
+    pub members: Vec<AskedMember>,
+    /// The e-mail to send them, in German.
+    pub mail: String,
+    /// Path of the file that contains `mail`.
+    pub file: String,
+}
+
+/// A member to ask for a vouch.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct AskedMember {
+    pub name: String,
+    pub land: String,
+    /// Its role mailbox, if it has published one.
+    pub email: Option<UntrustedText>,
+    /// Whether its node took the request.
+    pub notified: bool,
 }
 
 /// The network that the new identity belongs to.
@@ -43,7 +67,7 @@ pub struct InitNetwork {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitFile {
     pub path: String,
-    /// `config`, `draft`, `signing`, `delegation`, `transport`, `charter` or `identity`.
+    /// `config`, `draft`, `signing`, `delegation`, `transport`, `charter`, `identity` or `founder`.
     pub role: String,
 }
 

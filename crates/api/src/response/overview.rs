@@ -9,8 +9,8 @@ use crate::{InboxItem, Moment, Publisher};
 /// Members, data freshness and news for this county.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct OverviewData {
-    /// This node's publisher.
-    pub own: Publisher,
+    /// This node's publisher; `null` for a reader.
+    pub own: Option<Publisher>,
     /// Publishers included in searches, including the local one, sorted by slug.
     pub members: Vec<Publisher>,
     /// Number of member catalogs stored.
@@ -20,7 +20,7 @@ pub struct OverviewData {
     /// Whether catalogs are missing because the node has just started or has not connected to a
     /// peer yet.
     pub is_starting: bool,
-    /// Number of stored entries.
+    /// Number of stored entries, excluding `node` and `vouch` entries.
     pub entries: u64,
     /// Time of the last reconciliation with a peer. If no reconciliation has happened since
     /// startup, this is the time of the newest remote catalog.

@@ -9,8 +9,8 @@ use crate::{Day, ShowData, UntrustedText};
 /// Data for a council paper.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperData {
-    /// Full name of the county issuing the paper.
-    pub county: UntrustedText,
+    /// Full name of the county issuing the paper; `null` for a reader.
+    pub county: Option<UntrustedText>,
     /// The day on which the entries were read.
     pub day: Day,
     /// One to four solutions, in request order.

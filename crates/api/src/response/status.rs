@@ -16,8 +16,10 @@ pub struct StatusData {
     pub revision: Option<String>,
     /// Seconds since startup; `null` if the node is not running.
     pub uptime_s: Option<u64>,
-    /// The local publisher.
-    pub publisher: Publisher,
+    /// The local publisher; `null` for a reader, whose `catalog` and `keys` are empty.
+    pub publisher: Option<Publisher>,
+    /// `null` for a publisher.
+    pub reader: Option<ReaderStatus>,
     pub network: Network,
     pub peers: PeerCounts,
     /// `null` if the node is not running.
@@ -34,6 +36,13 @@ pub struct StatusData {
     pub backup: BackupStatus,
     /// Health check results.
     pub checks: Vec<Check>,
+}
+
+/// The state of a home without an identity.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ReaderStatus {
+    /// Time of the last successful sync; `null` before the first.
+    pub synced: Option<Moment>,
 }
 
 /// The overall state of a node.
@@ -94,7 +103,7 @@ pub struct TrafficStatus {
 }
 
 /// State of the local publisher's catalog.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CatalogStatus {
     /// Epoch of the newest head.
     pub epoch: u64,

@@ -133,6 +133,7 @@ pub(super) fn with_store_context<T>(
 }
 
 fn store_context(workspace: &DraftsFolder<'_>) -> Result<DraftContext, Failure> {
+    workspace.home().require_publisher()?;
     let reader = open_reader(&workspace.home())?;
     let own = read_own_identity(&reader)?.publisher();
     let mut derived = derive(&reader)?;

@@ -100,6 +100,17 @@ impl Chain {
         Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
     }
 
+    /// Builds a chain from untrusted `versions`, trusting only the one with the digest `anchor`.
+    /// Its ancestors are authenticated by their digests, and its successors by [`Self::extend`].
+    /// Returns `None` if the anchor is missing.
+    #[must_use]
+    pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
+        let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
+        let mut chain = Self::from_versions(trusted.clone(), versions.iter().cloned(), None);
+        chain.extend(versions.iter().cloned());
+        Some(chain)
+    }
+
     /// Encodes the chain as a charter file.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
@@ -140,11 +151,10 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the versions that a peer lacks. The peer is assumed to have the versions in
-    /// `peer_versions` and all their ancestors.
-    ///
-    /// Descendants of `peer_versions` come first, in ascending order. Versions from merged branches
-    /// follow. The result is empty if `peer_versions` has no descendants.
+    /// Returns the versions that a peer lacks, given that it has the versions in `peer_versions` and their
+    /// ancestors. Descendants of `peer_versions` come first, in ascending order, followed by versions from
+    /// merged branches. Empty if `peer_versions` has no descendants. A peer without any version
+    /// lacks them all.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -164,7 +174,7 @@ impl Chain {
                 others.push(version);
             }
         }
-        if descendants.is_empty() {
+        if descendants.is_empty() && !peer_versions.is_empty() {
             others.clear();
         }
         descendants.into_iter().chain(others)

@@ -75,6 +75,18 @@ fn new_version_needs_majority_of_trustees() {
 }
 
 #[test]
+fn anchored_chain_ignores_forged_versions() {
+    let first = founded(&[1, 2, 3]);
+    let second = renamed(&first, &[1, 2], "second");
+    let third = renamed(&second, &[2, 3], "third");
+    let (unapproved, foreign) = (renamed(&third, &[1], "coup"), founded(&[7, 8, 9]));
+    let offered = foreign.missing(&[]).chain(unapproved.missing(&[]));
+    let offered: Vec<Charter> = offered.cloned().collect();
+    assert_eq!(Chain::anchored(&second.digest(), &offered), Some(third));
+    assert_eq!(Chain::anchored(&second.digest(), &offered[..2]), None);
+}
+
+#[test]
 fn trustee_needs_threshold_of_root_keys() {
     let terms = Terms {
         trustees: vec![trustee_with(&[1, 2, 3], 2)],

@@ -13,7 +13,7 @@ use kreisnetz_present::wording::labels;
 use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
-use crate::connect::require_node;
+use crate::handover;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -37,7 +37,7 @@ pub(super) struct AdoptArgs {
     cost_year: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
     effort_days: Option<u64>,
-    #[arg(long, value_name = "DIR")]
+    #[arg(short = 'o', long, alias = "output", value_name = "DIR")]
     to: Option<PathBuf>,
     #[arg(long, conflicts_with = "to")]
     no_files: bool,
@@ -65,11 +65,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         lang: session.lang(),
         dry_run: session.global.dry_run,
     };
+    let client = handover::connect(session).await?;
     if session.needs_confirmation() {
-        request.shown = Some(confirm(session, &request).await?);
+        request.shown = Some(confirm(session, &client, &request).await?);
     }
-    let client = require_node(session).await?;
-    let fetched = fetch_files(session, &client, &request, args.to.as_deref()).await?;
+    // Listing the files may need the network, which a dry run without a server does not wait for.
+    let fetched = if request.dry_run && client.is_embedded() {
+        None
+    } else {
+        fetch_files(session, &client, &request, args.to.as_deref()).await?
+    };
     let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
     let mut response = client
         .call(&AdoptRequest {
@@ -84,18 +89,26 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
             .map(|to| to.display().to_string());
         response.data.merge_fetch(fetched);
     }
+    if handover::is_temporary(session, &client) {
+        // Without a server, the files are not available to others.
+        return handover::print(session, client, response, render_without_server).await;
+    }
     session.print(&response, render)?;
     Ok(0)
 }
 
 /// Shows what the adoption would make public and asks for confirmation. Returns the plan's digest.
-async fn confirm(session: &mut Session<'_>, request: &AdoptRequest) -> Result<String, Failure> {
+async fn confirm(
+    session: &mut Session<'_>,
+    client: &Client,
+    request: &AdoptRequest,
+) -> Result<String, Failure> {
     let preview = AdoptRequest {
         dry_run: true,
         no_files: true,
         ..request.clone()
     };
-    let planned = require_node(session).await?.call(&preview).await?.data;
+    let planned = client.call(&preview).await?.data;
     let summary =
         render_plan(&planned, session.screen) + &render_disclosures(request, session.screen);
     session.confirm_plan(&summary, "adopt-go-on")?;
@@ -166,7 +179,14 @@ async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failur
 
 /// Renders the signed adoption, the undo command and the next step.
 pub(super) fn render(response: &ApiResponse<AdoptData>, screen: &Screen) -> String {
-    let data = &response.data;
+    render_with(&response.data, "adopt-files", screen)
+}
+
+fn render_without_server(response: &ApiResponse<AdoptData>, screen: &Screen) -> String {
+    render_with(&response.data, "adopt-files-local", screen)
+}
+
+fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
     if data.head.is_none() {
         return render_plan(data, screen)
             + &message_line(screen, "nothing-written", &Args::default());
@@ -175,12 +195,7 @@ pub(super) fn render(response: &ApiResponse<AdoptData>, screen: &Screen) -> Stri
     if !data.files.is_empty() {
         let msg_args =
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
-        out.push_str(&marked_line(
-            screen,
-            Mark::Success,
-            "adopt-files",
-            &msg_args,
-        ));
+        out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
     }
     let msg_args = args!["seq" => data.seq.to_string()];
     out.push_str(&marked_line(

@@ -89,6 +89,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
 }
 
 async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
+    if kreisnetz_home::Home::new(session.home()).is_reader() {
+        return Err(kreisnetz_home::reader::needs_identity());
+    }
     let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
     let backend = open_after_start(session).await?;

@@ -3,7 +3,7 @@
 use std::iter::once;
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, CompareData, CompareRequest, Entry};
 use kreisnetz_entries::county;
@@ -87,7 +87,20 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
         only_diff: args.only_diff,
         lang: session.lang(),
     };
-    let response = open(session).await?.call(&request).await?;
+    let response = open(session)
+        .await?
+        .call(&request)
+        .await
+        .map_err(|failure| {
+            if are_counties && failure.code() == ErrorCode::NotFound {
+                // The profiles of other counties are no substitute.
+                failure
+                    .with_suggestions(Vec::new())
+                    .hint("compare_counties")
+            } else {
+                failure
+            }
+        })?;
     if format != Format::Plain {
         let table = sheet::comparison::sheet(&response.data, session.output.language);
         return output_file::write_table(session, args.file, response.source, &table);

@@ -140,9 +140,12 @@ fn check_settings(loaded: &LoadedConfig) -> Result<(), Failure> {
     if home.is_initialised() {
         charter_file::load(&home)?;
         policy::read(&policy::path(&home, &loaded.config))?;
-        read_key(&home.transport_key(), KeyRole::Transport)?;
+        if !home.is_reader() {
+            read_key(&home.transport_key(), KeyRole::Transport)?;
+        }
         daemon::metrics_token(&loaded.config, &home)?;
     }
+    loaded.require_public_links()?;
     loaded.require_distinct_listeners()
 }
 

@@ -1,6 +1,7 @@
 //! `draft`: creates, validates, imports and lists drafts. The CLI reads the drafts itself, so the
 //! node needs no access to them.
 
+mod edit;
 mod mirror;
 mod proposal;
 
@@ -50,6 +51,11 @@ enum DraftAction {
         title: Option<String>,
         #[arg(long, value_delimiter = ',')]
         topic: Vec<String>,
+    },
+    #[command(alias = "bearbeiten")]
+    Edit {
+        #[arg(value_name = "SLUG")]
+        slug: String,
     },
     #[command(alias = "pruefen")]
     Lint {
@@ -125,16 +131,24 @@ pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8
                 proposal::render_decision(&response.data, screen, dry_run)
             })?;
         }
-        DraftAction::Lint { paths: files } => {
-            let mut response = drafts::lint(&session.drafts()?, &LintRequest { paths: files })?;
-            paths.expand_problems(&mut response.data.problems);
-            session.print(&response, render_lint)?;
-            if response.data.errors > 0 {
-                return Ok(ErrorCode::DraftInvalid.exit());
-            }
+        DraftAction::Edit { slug } => {
+            let file = edit::run(session, &slug)?;
+            return lint(session, vec![file]);
         }
+        DraftAction::Lint { paths } => return lint(session, paths),
     }
     Ok(0)
+}
+
+fn lint(session: &mut Session<'_>, paths: Vec<PathBuf>) -> Result<u8, Failure> {
+    let mut response = drafts::lint(&session.drafts()?, &LintRequest { paths })?;
+    DraftPaths::new(session.loaded, session.global).expand_problems(&mut response.data.problems);
+    session.print(&response, render_lint)?;
+    Ok(if response.data.errors > 0 {
+        ErrorCode::DraftInvalid.exit()
+    } else {
+        0
+    })
 }
 
 /// Converts a `publiccode.yml` into a draft.

@@ -6,7 +6,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Language, args};
 
-use super::{GRAMMAR, command_names, find_command};
+use super::{GRAMMAR, command_names, find_command, synonyms};
 use crate::invocation::{Invocation, try_drop_root};
 use crate::output::Output;
 use crate::process::Process;
@@ -14,6 +14,7 @@ use crate::{fit, style};
 
 /// Help topics other than commands and errors.
 pub(super) const TOPICS: &[&str] = &[
+    "all",
     "environment",
     "exit-codes",
     "flags",
@@ -29,10 +30,28 @@ pub(super) const TOPICS: &[&str] = &[
 pub(super) struct HelpArgs {
     #[arg(value_name = "TOPIC")]
     topic: Vec<String>,
+    #[arg(short, long)]
+    all: bool,
 }
 
 pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8, Failure> {
-    print(invocation.process, args.topic.first().map(String::as_str))
+    let topic = args.topic.first().map(|topic| match topic.as_str() {
+        "alle" | "alles" => "all",
+        topic => topic,
+    });
+    let topic = topic.or(args.all.then_some("all"));
+    if help_text(topic, Language::English).is_ok() {
+        return print(invocation.process, topic);
+    }
+    let words = synonyms::resolve(&args.topic)?;
+    let command = words
+        .first()
+        .filter(|first| *first == "help")
+        .and(words.get(1));
+    print(
+        invocation.process,
+        command.or(words.first()).map(String::as_str),
+    )
 }
 
 /// Prints the help for `topic`. Works even if the arguments or settings are invalid.
@@ -71,7 +90,11 @@ pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<Strin
     };
     if let Some(command) = find_command(&[topic.to_owned()]) {
         let command_help = language.say(&format!("help-command-{command}"));
-        return Ok(format!("{command_help}\n\n{}", language.say("help-global")));
+        let examples = examples(command, language).replace('\n', "\n  ");
+        let [heading, global] = ["help-examples", "help-global"].map(|key| language.say(key));
+        return Ok(format!(
+            "{command_help}\n\n{heading}\n  {examples}\n\n{global}"
+        ));
     }
     if let Ok(slug) = ErrorCode::from_str(topic) {
         return Ok(error_help(slug, language));
@@ -97,6 +120,11 @@ pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<Strin
         return Ok(language.say(&format!("help-topic-{topic}")));
     }
     Err(unknown_topic(topic))
+}
+
+/// Returns the examples of a command, one per line.
+fn examples(command: &str, language: Language) -> String {
+    language.say(&format!("help-examples-{command}"))
 }
 
 fn error_help(slug: ErrorCode, language: Language) -> String {
@@ -201,7 +229,7 @@ mod tests {
         for topic in command_names()
             .into_iter()
             .map(Some)
-            .chain([None, Some("flags")])
+            .chain([None, Some("all"), Some("flags")])
         {
             for language in Language::ALL {
                 let global = format!("\n\n{}", language.say("help-global"));
@@ -212,13 +240,52 @@ mod tests {
     }
 
     #[test]
-    fn overview_fits_screen_and_lists_all_commands() {
+    fn first_screen_has_twelve_commands_in_its_language() {
         for language in Language::ALL {
             let top = help_text(None, language).unwrap();
             assert!(top.lines().count() < 24, "{} lines", top.lines().count());
             assert!(top.lines().all(|line| line.chars().count() <= 80), "{top}");
+            let names = top
+                .lines()
+                .filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+            assert_eq!(names.clone().count(), 12);
+            for name in names {
+                let command = find_command(&[name.to_owned()]).unwrap();
+                assert_eq!(command == name, language == Language::English, "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn help_all_lists_every_command() {
+        for language in Language::ALL {
+            let all = help_text(Some("all"), language).unwrap();
             for name in command_names() {
-                assert!(top.contains(name), "{name} in {language:?}");
+                assert!(
+                    all.split_whitespace().any(|word| word == name),
+                    "{name} in {language:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn every_command_has_examples_that_parse() {
+        let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();
+        for language in Language::ALL {
+            for name in command_names() {
+                for line in examples(name, language).lines() {
+                    let arguments = line
+                        .strip_prefix("kreisnetz ")
+                        .unwrap_or_else(|| panic!("{line}"));
+                    let words = word.captures_iter(arguments);
+                    let words: Vec<_> = words
+                        .map(|found| found.extract::<1>().1[0].to_owned())
+                        .collect();
+                    let parsed = crate::commands::parse(&synonyms::resolve(&words).unwrap());
+                    let parsed = parsed.unwrap_or_else(|error| panic!("{line}: {error}"));
+                    assert_eq!(parsed.subcommand_name(), Some(name), "{line}");
+                }
             }
         }
     }
@@ -243,9 +310,9 @@ mod tests {
     }
 
     #[test]
-    fn command_help_fits_small_window() {
+    fn small_window_omits_global_flags() {
         let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
-        assert!(page(24).lines().count() < 24, "{}", page(24));
+        assert!(!page(24).contains("--jsonl"), "{}", page(24));
         assert!(page(60).contains("--jsonl"));
     }
 

@@ -18,7 +18,7 @@ use tempfile::NamedTempFile;
 
 use crate::bundle_file;
 use crate::client::map_lost_response;
-use crate::connect::require_node;
+use crate::connect::node_or_embedded;
 use crate::progress::Progress;
 use crate::render::layout::{hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -42,7 +42,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
     let request = ImportRequest {
         check: args.check || session.global.dry_run,
     };
-    let client = require_node(session).await?;
+    let client = node_or_embedded(session).await?;
     let sent = Arc::new(AtomicU64::new(0));
     let progress = Progress::start(
         if request.check { "check" } else { "import" },

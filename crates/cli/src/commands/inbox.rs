@@ -8,7 +8,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_present::wording::{labels, notices};
 
-use crate::connect::{open, require_node};
+use crate::connect::{node_or_embedded, open};
 use crate::render::command_names::translate;
 use crate::render::layout::{command, hanging, message_line};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -40,13 +40,13 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
     let response = match args.action {
         None | Some(InboxAction::List) => open(session).await?.call(&InboxRequest { lang }).await?,
         Some(InboxAction::Read { id }) => {
-            require_node(session)
+            node_or_embedded(session)
                 .await?
                 .call(&ReadRequest { id, lang, dry_run })
                 .await?
         }
         Some(InboxAction::Clear) => {
-            require_node(session)
+            node_or_embedded(session)
                 .await?
                 .call(&ReadRequest {
                     id: "all".to_owned(),
@@ -126,6 +126,13 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
                 .language
                 .text("inbox-confirm-how", &args!["ref" => &item.reference]),
         ),
+        InboxKind::VouchRequest => Some(screen.language.text(
+            "inbox-vouch-request",
+            &args![
+                "name" => item.publisher.as_ref().map(labels::publisher).unwrap_or_default(),
+                "digits" => item.reason.as_deref().unwrap_or_default(),
+            ],
+        )),
         _ => notices::text(screen.language, item),
     });
     texts
@@ -140,8 +147,8 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
         &Args::default(),
     );
     let when = match item.what {
-        // Blocks have no timestamp.
-        InboxKind::Blocked => String::new(),
+        // These have no timestamp.
+        InboxKind::Blocked | InboxKind::VouchRequest => String::new(),
         _ => ago(language, item.at, screen.now),
     };
     vec![
@@ -156,7 +163,7 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
 
 fn detail(item: &InboxItem, screen: &Screen) -> String {
     let language = screen.language;
-    if notices::text(language, item).is_some() {
+    if item.what == InboxKind::VouchRequest || notices::text(language, item).is_some() {
         return String::new();
     }
     if let Some(problem) = item.problems.first() {

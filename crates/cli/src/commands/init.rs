@@ -2,13 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
+use kreisnetz_admin::application;
+use kreisnetz_admin::founding::{self, Founder};
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Admission, ApiResponse, InitData, Source};
+use kreisnetz_api::{ApiResponse, Application, InitData, Source, terminal};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
-use kreisnetz_home::config::load;
+use kreisnetz_home::config::{Sources, load};
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_present::wording::labels;
 
@@ -37,6 +39,10 @@ pub(super) struct InitArgs {
     root_keys: Option<RootKeys>,
     #[arg(long, value_name = "FILE")]
     network: Option<PathBuf>,
+    #[arg(long, conflicts_with = "network")]
+    found: bool,
+    #[arg(long, value_name = "HOST", requires = "found")]
+    address: Vec<String>,
     #[arg(long, value_name = "env|none|URL")]
     proxy: Option<String>,
 }
@@ -51,7 +57,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
         flags = prepare_as_root(&mut invocation.session(&loaded, &screen), &args)?;
     }
     home.become_owner(&flags)?;
-    invocation.with_session(|session| run(session, &args))
+    let sources = invocation.sources();
+    invocation.with_session(|session| run(session, &args, sources))
 }
 
 /// Prompts for input and creates the recovery sheet's folder while still running as root, since
@@ -60,12 +67,12 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 /// Returns the answers as flags, to be passed on when the command is re-executed as the home's
 /// owner.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
-    let request = request(session, args)?;
+    let (request, host) = request(session, args)?;
     let home = Home::new(session.home());
     let folder = args.sheet.as_deref().and_then(Path::parent);
     if let Some(folder) = folder.filter(|folder| !folder.as_os_str().is_empty())
         && !session.global.dry_run
-        && !home.is_initialised()
+        && (home.is_reader() || !home.is_initialised())
     {
         home.create_for_owner(folder)?;
     }
@@ -77,6 +84,7 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
         ),
         ("name", args.name.is_some(), request.name),
         ("contact", args.contact.is_some(), Some(request.contact)),
+        ("address", !args.address.is_empty(), host),
         ("proxy", args.proxy.is_some(), Some(request.proxy)),
     ];
     Ok(values
@@ -86,11 +94,12 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
         .collect())
 }
 
-fn run(session: &mut Session<'_>, args: &InitArgs) -> Result<u8, Failure> {
-    let mut request = request(session, args)?;
-    request.network = request
-        .network
-        .or_else(|| session.loaded.system_charter_file());
+fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
+    let (mut request, host) = request(session, args)?;
+    if args.found {
+        let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
+        request.found = Some(Founder::new(&hosts, session.config())?);
+    }
     let clock = Clock::from_env()?;
     let result = init::init(&request, clock, &mut SecretScreen::new(session))?;
     session.start("init")?;
@@ -99,33 +108,80 @@ fn run(session: &mut Session<'_>, args: &InitArgs) -> Result<u8, Failure> {
             .output
             .note(&session.screen.language.say("init-unchanged"));
     }
-    session.print(
-        &ApiResponse::new(result.data, moment_of(clock.now()), Source::Node),
-        render,
-    )?;
+    let mut response = ApiResponse::new(result.data, moment_of(clock.now()), Source::Node);
+    if let Some(founder) = &request.found {
+        for ip in founding::private_ips(&founder.addresses, &[]) {
+            response = response.warn("founder_private", Some(ip.to_string()));
+        }
+    } else if !request.dry_run && response.data.network.trustees > 0 {
+        // The identity exists now, so its check digits are printed whatever fails here.
+        match load(sources).and_then(|it| application::prepare(&it, &response.data, clock.now())) {
+            Ok(application) => response.data.application = application,
+            Err(failure) if result.unchanged && failure.code() == ErrorCode::HomeInUse => {}
+            Err(failure) => {
+                let why = failure.message(session.screen.language);
+                response = response.warn("application", Some(why));
+            }
+        }
+    }
+    session.print(&response, render)?;
+    let application = response.data.application.as_ref();
+    if let Some(application) = application.filter(|it| !it.members.is_empty()) {
+        session.print_for_others(&format!("\n{}", application.mail))?;
+    }
     Ok(0)
 }
 
-/// Builds the request from the flags, prompting for missing values. Does not write any files.
-fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Failure> {
+/// Returns the charter file to use. The system-wide one does not apply to readers and founders.
+fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
+    let is_chosen = args.found || Home::new(session.home()).is_reader();
+    let system = session.loaded.system_charter_file();
+    args.network.clone().or(system.filter(|_| !is_chosen))
+}
+
+/// Builds the request from the flags, prompting for missing values. Also returns the host that a
+/// founder typed. Does not write any files.
+fn request(
+    session: &mut Session<'_>,
+    args: &InitArgs,
+) -> Result<(InitRequest, Option<String>), Failure> {
+    let (home, network) = (Home::new(session.home()), network_file(session, args));
+    // Fail before asking any questions.
+    if !args.found && network.is_none() && home.charter().try_exists().is_ok_and(|exists| !exists) {
+        return Err(init::no_network());
+    }
     let lacks_county = args.county.is_none() && args.partner.is_none();
     let is_prompting = session.is_interactive() && (lacks_county || args.contact.is_none());
     if is_prompting {
         session.explain("init-begin", &Args::default());
+        if args.sheet.is_none() {
+            session.explain("init-sheet-option", &Args::default());
+        }
     }
+    let start = if args.found { "init --found" } else { "init" };
+    let with_example = |failure: Failure| failure.hint("init").with("start", start);
     let county = match &args.partner {
         Some(_) => String::new(),
-        None => session.flag_or_prompt(args.county.clone(), "--county", "init-county")?,
+        None => (session.flag_or_prompt(args.county.clone(), "--county", "init-county"))
+            .map_err(with_example)?,
     };
     let name = if parse_ags(&county).is_some_and(|ags| ags.is_municipality()) {
         Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name")?)
     } else {
         args.name.clone()
     };
-    let contact = session.flag_or_prompt(args.contact.clone(), "--contact", "init-contact")?;
-    // The proxy has a default, so only prompt for it along with other values.
+    let contact = (session.flag_or_prompt(args.contact.clone(), "--contact", "init-contact"))
+        .map_err(with_example)?;
+    let host = if is_prompting && args.found && args.address.is_empty() {
+        Some(session.prompt("found-address")?).filter(|host| !host.is_empty())
+    } else {
+        None
+    };
+    // The proxy has a default, so only prompt for it along with other values. A reader's works.
     let proxy = match &args.proxy {
-        None if is_prompting => Some(session.prompt("init-proxy")?).filter(|url| !url.is_empty()),
+        None if is_prompting && !home.is_reader() => {
+            Some(session.prompt("init-proxy")?).filter(|url| !url.is_empty())
+        }
         proxy => proxy.clone(),
     };
     if is_prompting && session.needs_confirmation() {
@@ -135,7 +191,7 @@ fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Fa
         }
         session.confirm_default_yes("init-plan")?;
     }
-    Ok(InitRequest {
+    let request = InitRequest {
         home: session.home().into(),
         county,
         name,
@@ -145,10 +201,12 @@ fn request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Fa
         contact: contact.trim().to_lowercase(),
         sheet: args.sheet.clone(),
         language: session.screen.language,
-        network: args.network.clone(),
+        network,
+        found: None,
         proxy: proxy.unwrap_or_else(|| "env".to_owned()),
         dry_run: session.global.dry_run,
-    })
+    };
+    Ok((request, host))
 }
 
 /// Renders the new identity, its network and admission status, and the next steps.
@@ -165,7 +223,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
         &args!["digits" => &data.check_digits],
     );
     out.push_str(&render_charter(data, screen));
-    if matches!(data.publisher.admission, Admission::Pending) {
+    if data.application.is_some() {
         let message = screen.language.say("init-not-admitted");
         out.push_str(&hanging(
             screen,
@@ -191,11 +249,44 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
         &screen.language.say("init-signs"),
         Some("kreisnetz help reachability"),
     ));
-    out + &next_hint(
+    if let Some(file) = data.files.iter().find(|file| file.role == "founder") {
+        let path = Path::new(&data.home).join(&file.path).display().to_string();
+        out.push_str(&message_line(screen, "found-send", &args!["file" => path]));
+    }
+    out.push_str(&next_hint(
         screen,
         "init-next",
         &args!["commands" => translate_joined(screen.language, &data.next)],
-    )
+    ));
+    if let Some(application) = &data.application {
+        out.push_str(&render_application(application, screen));
+    }
+    out
+}
+
+/// Lists the members to ask, and introduces the e-mail that follows.
+fn render_application(application: &Application, screen: &Screen) -> String {
+    let (members, language) = (&application.members, screen.language);
+    let mut text = "\n".to_owned();
+    text += &message_line(screen, "join-ask", &args!["count" => members.len()]);
+    if members.is_empty() {
+        return text;
+    }
+    for member in members {
+        let mailbox = member
+            .email
+            .as_ref()
+            .map(|it| terminal::line(it.as_untrusted()));
+        let mailbox = mailbox.unwrap_or_else(|| language.say("join-no-mailbox"));
+        let state = language.say(if member.notified {
+            "join-notified"
+        } else {
+            "join-not-notified"
+        });
+        let line = format!("{} ({}) · {mailbox} · {state}", member.name, member.land);
+        text += &hanging(screen, "  ", 4, &line, None);
+    }
+    text + &message_line(screen, "join-send", &args!["file" => &application.file])
 }
 
 fn render_plan(data: &InitData, screen: &Screen) -> String {
@@ -206,7 +297,7 @@ fn render_plan(data: &InitData, screen: &Screen) -> String {
     );
     text.push_str(&render_charter(data, screen));
     for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
-        text.push_str(&format!("  + {}\n", kreisnetz_api::terminal::line(path)));
+        text.push_str(&format!("  + {}\n", terminal::line(path)));
     }
     text + &message_line(screen, "nothing-written", &Args::default())
 }

@@ -42,7 +42,9 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: PeersArgs) -> Result<u8
 
 async fn run(session: &mut Session<'_>, args: PeersArgs) -> Result<u8, Failure> {
     session.start("peers")?;
-    let client = require_node(session).await?;
+    let client = require_node(session)
+        .await
+        .map_err(|failure| failure.hint("peers"))?;
     let response = match args.action {
         None | Some(PeersAction::List) => client.call(&PeersRequest::default()).await?,
         Some(PeersAction::Dial { address }) => client.call(&DialRequest { address }).await?,

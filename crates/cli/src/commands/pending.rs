@@ -4,12 +4,13 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     AdmissionCondition, ApiResponse, PendingData, PendingItem, PendingRequest, PendingStatus,
-    SetTrustRequest, UnmetCondition,
+    SetTrustRequest, Source, UnmetCondition,
 };
 use kreisnetz_present::wording::labels;
 
 use super::trust;
-use crate::connect::{open, require_node};
+use crate::connect::{node_or_embedded, open};
+use crate::output::OutputFormat;
 use crate::render::command_names::translate;
 use crate::render::layout::{Fact, command, facts, message_line};
 use crate::render::screen::{Layout, Screen};
@@ -56,7 +57,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
             rule: Some(rule.to_owned()),
             dry_run: session.global.dry_run,
         };
-        let response = require_node(session).await?.call(&request).await?;
+        let response = node_or_embedded(session).await?.call(&request).await?;
         session.start("trust")?;
         return session.print(&response, trust::render).map(|()| 0);
     }
@@ -66,6 +67,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
         .call(&PendingRequest { all: args.all })
         .await?;
     session.print(&response, render)?;
+    if response.source == Source::Store && session.output.format == OutputFormat::Text {
+        let note = session.screen.language.say("pending-stopped");
+        session.output.note(&note);
+    }
     Ok(0)
 }
 

@@ -21,8 +21,10 @@ use kreisnetz_present::wording::labels;
 use unicode_width::UnicodeWidthStr;
 
 use crate::args::parse_number;
-use crate::connect::require_node;
+use crate::client::Client;
+use crate::connect::Node;
 use crate::draft_paths::DraftPaths;
+use crate::handover::{self, Handover};
 use crate::render::layout::{command, hanging, marked_line, message_line, padded, undo};
 use crate::render::members::lapsing;
 use crate::render::problem;
@@ -57,13 +59,14 @@ pub(super) struct PublishArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
+    let node = handover::connect(session).await?;
     let plan_digest = if session.needs_confirmation() {
-        Some(confirm(session, &args).await?)
+        Some(confirm(session, &node, &args).await?)
     } else {
         None
     };
     session.start("publish")?;
-    let client = require_node(session).await?;
+    let client = Client::clone(&node);
     let timeout = (args.from.as_ref().map(|_| IMPORT_TIMEOUT))
         .or(args.wait.map(|_| WAIT_TIMEOUT))
         .filter(|_| session.global.timeout.is_none());
@@ -75,6 +78,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     let request = PublishRequest {
         // Without `--wait`, send 0, which makes the node wait briefly for the first replica.
         wait: match args.wait {
+            None if handover::is_temporary(session, &node) => None,
             None => Some(0),
             Some(0) => None,
             wait => wait,
@@ -85,15 +89,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     };
     if request.from.is_some() {
         // With `--from`, the node itself writes the drafts and the list of published drafts.
-        let response = client.call(&request).await?;
+        let mut response = client.call(&request).await?;
+        let handover = hand_over(session, node, &mut response).await;
         session.print(&response, |_, screen| {
             if response.data.dry_run {
                 render_plan(&response.data, screen)
             } else {
-                render(&response, screen)
+                render_handover(&response, handover.as_ref(), screen)
             }
         })?;
-        return Ok(0);
+        return Ok(exit_code(&args, handover.as_ref()));
     }
     let is_county = |draft: &&DraftText| args.confirm && request.slugs.contains(&draft.slug);
     if let Some(county) = request
@@ -141,26 +146,60 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
             )
         });
     }
+    if is_signed && result.is_err() {
+        // Too few nodes have the head for `--wait`, but those that do still need the files.
+        handover::run(session, &node).await;
+    }
     let mut response = result?;
+    let handover = hand_over(session, node, &mut response).await;
     DraftPaths::new(session.loaded, session.global).expand_problems(&mut response.data.problems);
     session.print(&response, |_, screen| {
         if args.confirm && response.data.dry_run {
             render_plan(&response.data, screen) + &render_confirmation(true, screen)
         } else {
-            render(&response, screen) + &render_confirmation(args.confirm, screen)
+            render_handover(&response, handover.as_ref(), screen)
+                + &render_confirmation(args.confirm, screen)
         }
     })?;
-    Ok(0)
+    Ok(exit_code(&args, handover.as_ref()))
+}
+
+/// Hands the change over if no permanent node does, and adds the result to `response`.
+pub(super) async fn hand_over(
+    session: &mut Session<'_>,
+    node: Node,
+    response: &mut ApiResponse<PublishData>,
+) -> Option<Handover> {
+    let handover = handover::run(session, &node).await;
+    handover::stop(session, node);
+    let handover = handover?;
+    handover.update(&mut response.data);
+    handover.warn(session, response);
+    Some(handover)
+}
+
+/// With `--wait`, a script relies on success meaning that this machine is no longer needed.
+fn exit_code(args: &PublishArgs, handover: Option<&Handover>) -> u8 {
+    let is_incomplete = handover.is_some_and(|handover| !handover.is_complete());
+    if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
+        Failure::new(ErrorCode::Partial).exit_code()
+    } else {
+        0
+    }
 }
 
 /// Shows what would become public and asks for confirmation, unless there are no changes. Returns
 /// the plan's digest.
-async fn confirm(session: &mut Session<'_>, args: &PublishArgs) -> Result<String, Failure> {
+async fn confirm(
+    session: &mut Session<'_>,
+    client: &Client,
+    args: &PublishArgs,
+) -> Result<String, Failure> {
     let preview = PublishRequest {
         dry_run: true,
         ..request(session.loaded, args)?
     };
-    let mut planned = require_node(session).await?.call(&preview).await?.data;
+    let mut planned = client.call(&preview).await?.data;
     DraftPaths::new(session.loaded, session.global).expand_problems(&mut planned.problems);
     if !planned.changes.is_empty() {
         let summary = render_plan(&planned, session.screen)
@@ -189,8 +228,21 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     Ok(request)
 }
 
-/// Renders the changes and any draft problems, followed by the undo command. A dry run instead ends
-/// with the command that applies the changes.
+/// Like [`render`], but takes the holders from `handover` if there was one.
+pub(super) fn render_handover(
+    response: &ApiResponse<PublishData>,
+    handover: Option<&Handover>,
+    screen: &Screen,
+) -> String {
+    let Some(handover) = handover else {
+        return render(response, screen);
+    };
+    let data = &response.data;
+    render_plan(data, screen) + &handover.render(screen) + &undo(screen, data.undo.as_deref())
+}
+
+/// Renders the changes and draft problems, followed by the undo command or, for a dry run, the
+/// command that applies them.
 pub(super) fn render(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut out = render_plan(data, screen);

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
 use kreisnetz_api::{
-    AdmissionRule, ApiResponse, HeadInfo, HeadLink, PublisherData, PublisherRequest,
+    AdmissionRule, ApiResponse, CharterRequest, HeadInfo, HeadLink, PublisherData, PublisherRequest,
 };
 use kreisnetz_present::wording::heads;
 use kreisnetz_present::wording::labels;
@@ -37,6 +37,17 @@ enum PublisherAction {
 pub(super) async fn run(session: &mut Session<'_>, args: PublisherArgs) -> Result<u8, Failure> {
     session.start("publisher")?;
     let PublisherAction::Show { county } = args.action;
+    // A reader has no publisher document, so scripts get the error.
+    if county == "self" && session.output.is_reader && !session.global.json && !session.global.jsonl
+    {
+        let charter = open(session)
+            .await?
+            .call(&CharterRequest { contents: false })
+            .await?;
+        let network = args!["network" => &charter.data.name];
+        let text = session.screen.language.text("publisher-reader", &network);
+        return session.output.wrapped_text(&text).map(|()| 0);
+    }
     let response = open(session)
         .await?
         .call(&PublisherRequest { county })

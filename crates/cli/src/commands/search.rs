@@ -39,46 +39,46 @@ pub(super) struct SearchArgs {
     query: Query,
 }
 
-#[derive(clap::Args, Debug)]
+#[derive(clap::Args, Clone, Debug, Default, PartialEq)]
 pub(crate) struct Query {
     #[arg(value_name = "WORD")]
-    words: Vec<String>,
+    pub(super) words: Vec<String>,
+    #[arg(long, aliases = ["type", "art"], value_delimiter = ',')]
+    pub(super) kind: Vec<String>,
+    #[arg(long, aliases = ["category", "tag", "thema"], value_delimiter = ',')]
+    pub(super) topic: Vec<String>,
     #[arg(long, value_delimiter = ',')]
-    kind: Vec<String>,
-    #[arg(long, value_delimiter = ',')]
-    topic: Vec<String>,
-    #[arg(long, value_delimiter = ',')]
-    land: Vec<String>,
-    #[arg(long, value_delimiter = ',')]
-    licence: Vec<String>,
-    #[arg(long, value_delimiter = ',')]
-    publisher: Vec<String>,
+    pub(super) land: Vec<String>,
+    #[arg(long, aliases = ["license", "lizenz"], value_delimiter = ',')]
+    pub(super) licence: Vec<String>,
+    #[arg(long, aliases = ["county", "kreis", "landkreis", "anbieter"], value_delimiter = ',')]
+    pub(super) publisher: Vec<String>,
     #[arg(long)]
-    adopted_by: Option<String>,
+    pub(super) adopted_by: Option<String>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
-    min_adopters: Option<u64>,
+    pub(super) min_adopters: Option<u64>,
     #[arg(long, value_delimiter = ',', ignore_case = true)]
-    has: Vec<Has>,
+    pub(super) has: Vec<Has>,
     #[arg(long = "where", value_name = "FACET=VALUE")]
-    facet: Vec<String>,
+    pub(super) facet: Vec<String>,
     #[arg(long, value_name = "1y")]
-    since: Option<String>,
+    pub(super) since: Option<String>,
     #[arg(long)]
-    all: bool,
+    pub(super) all: bool,
     #[arg(long, ignore_case = true)]
-    sort: Option<Sort>,
+    pub(super) sort: Option<Sort>,
     #[arg(long, value_name = "20", value_parser = clap::value_parser!(u64).range(1..=1000))]
-    limit: Option<u64>,
+    pub(super) limit: Option<u64>,
     #[arg(long, value_name = "0", value_parser = parse_number)]
-    offset: Option<u64>,
+    pub(super) offset: Option<u64>,
     #[arg(long)]
-    fail_empty: bool,
+    pub(super) fail_empty: bool,
     #[arg(short = 'o', value_name = "FILE")]
-    file: Option<PathBuf>,
+    pub(super) file: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
-enum Has {
+pub(super) enum Has {
     #[value(alias = "dateien")]
     Files,
     #[value(alias = "kosten")]
@@ -87,12 +87,12 @@ enum Has {
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
-enum Sort {
+pub(super) enum Sort {
     #[value(alias = "relevanz")]
     Relevance,
-    #[value(alias = "neueste")]
+    #[value(aliases = ["neueste", "newest", "date"])]
     Fresh,
-    #[value(alias = "nachnutzer")]
+    #[value(aliases = ["nachnutzer", "most-used", "popular"])]
     Adopters,
     #[value(alias = "ähnlich")]
     Similar,
@@ -141,7 +141,7 @@ pub(super) async fn run(
     Ok(0)
 }
 
-fn request(session: &Session<'_>, args: Query) -> SearchRequest {
+pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     SearchRequest {
         q: args.words.join(" "),
         kind: args.kind,
@@ -169,9 +169,9 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
     let all = data.items.len();
     match screen.layout() {
-        Layout::Pipe => table(data, screen),
+        Layout::Pipe => table(&data.items, screen),
         _ if all == 0 => render_empty(data, screen),
-        Layout::Accessible => table(data, screen) + "\n" + &footer(data, all, screen),
+        Layout::Accessible => table(&data.items, screen) + "\n" + &footer(data, all, screen),
         Layout::Terminal => {
             let blocks: Vec<_> = (1..)
                 .zip(&data.items)
@@ -235,7 +235,7 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
 }
 
 /// Strips shell metacharacters, since the text becomes part of a suggested command.
-fn shell_safe(text: &str) -> String {
+pub(super) fn shell_safe(text: &str) -> String {
     let words = text.split(|c: char| !c.is_alphanumeric() && !"-,.".contains(c));
     // A word with a leading hyphen would be parsed as a flag.
     join_nonempty(
@@ -336,7 +336,7 @@ fn hidden_note(data: &SearchData, screen: &Screen) -> String {
 }
 
 /// Renders the hits for pipes and screen readers.
-fn table(data: &SearchData, screen: &Screen) -> String {
+pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, "column-entry"),
         Column::text(screen, "column-kind"),
@@ -350,7 +350,7 @@ fn table(data: &SearchData, screen: &Screen) -> String {
         Column::text(screen, "search-why").accessible_only(),
     ];
     let mut table = Table::new(screen, columns);
-    for hit in &data.items {
+    for hit in hits {
         table.row(row(hit, screen));
     }
     table.render()

@@ -1,4 +1,4 @@
-//! `show`: displays one entry.
+//! `show`: displays one entry, or what a county offers and uses.
 
 mod file;
 
@@ -11,8 +11,11 @@ use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{self, adopters, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
+use super::list::{self, View, county};
+use super::search::Query;
 use crate::asset_files::fetch;
-use crate::connect::{open, require_node};
+use crate::connect::{Backend, node_or_embedded, open};
+use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
@@ -63,12 +66,34 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             .detail("show_output")
             .with("ref", shell_quote(&args.reference)));
     }
+    let wants_entry = args.files || args.versions || args.diff;
+    if let Some(name) = explicit_county(&args.reference).filter(|_| !wants_entry) {
+        let backend = open(session).await?;
+        let found = county::find(&backend, name).await?;
+        return county::print(session, &backend, found, args.all).await;
+    }
     let request = ShowRequest {
         reference: session.reference(&args.reference)?,
         diff: args.diff,
         lang: session.lang(),
     };
-    let mut response = open(session).await?.call(&request).await?;
+    let backend = open(session).await?;
+    let name = &request.reference;
+    let is_bare = !name.contains(['/', '@', '#']) && !wants_entry;
+    // An own entry wins, so that no publisher can take over a name by joining.
+    let mut response = match backend.call(&request).await {
+        Err(failure) if is_bare => {
+            return show_other(session, backend, name, args.all, failure).await;
+        }
+        result => result?,
+    };
+    if is_bare && let Ok(found) = county::find(&backend, name).await {
+        let note = args!["name" => name, "county" => &found.publisher.slug];
+        session
+            .output
+            .note(&session.screen.language.text("show-also-county", &note));
+    }
+    drop(backend);
     let mut exit = 0;
     let has_files = response
         .data
@@ -102,9 +127,55 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     Ok(exit)
 }
 
+/// Returns the publisher in `uelzen/` or in the URL of a publisher's page.
+fn explicit_county(text: &str) -> Option<&str> {
+    let before_slash = text.strip_suffix('/').filter(|name| !name.contains('/'));
+    before_slash.or_else(|| page_url::publisher(text))
+}
+
+/// Shows the publisher or the list called `name`, after looking for an own entry ended in `failure`.
+async fn show_other(
+    session: &mut Session<'_>,
+    backend: Backend,
+    name: &str,
+    all: bool,
+    failure: Failure,
+) -> Result<u8, Failure> {
+    let end = format!("/{name}");
+    let entry = (failure.suggestions().iter()).find(|reference| reference.ends_with(&end));
+    match county::find(&backend, name).await {
+        // Anybody can choose a partner's name, and a prefix is only a guess.
+        Ok(found)
+            if entry.is_none() || county::is_official(name) || found.publisher.slug == name =>
+        {
+            if let Some(entry) = entry {
+                let note = args!["name" => name, "ref" => entry];
+                session
+                    .output
+                    .note(&session.screen.language.text("show-also-entry", &note));
+            }
+            county::print(session, &backend, found, all).await
+        }
+        Err(unknown) if entry.is_none() && county::is_official(name) => Err(unknown),
+        Err(_)
+            if entry.is_none()
+                && failure.code() == ErrorCode::NotFound
+                && View::by_name(name).is_some() =>
+        {
+            drop(backend);
+            let query = Query {
+                words: vec![name.to_owned()],
+                ..Query::default()
+            };
+            list::browse(session, query).await
+        }
+        _ => Err(failure),
+    }
+}
+
 /// Fetches the manifest, but none of the files.
 async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<Vec<File>, Failure> {
-    let client = require_node(session).await?;
+    let client = node_or_embedded(session).await?;
     let request = FetchRequest {
         reference: reference.to_owned(),
         entry: None,

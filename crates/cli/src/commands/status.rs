@@ -1,5 +1,6 @@
 //! `status`: shows the node's state, for users or for a monitoring system.
 
+mod all;
 pub(super) mod monitoring;
 
 use std::os::unix::net::UnixStream;
@@ -11,10 +12,11 @@ use kreisnetz_api::i18n::{ago, args, utc_day};
 use kreisnetz_api::{
     ApiResponse, Check, ForeignHeads, Level, NodeState, Source, StatusData, StatusRequest, terminal,
 };
+use kreisnetz_home::Instance;
 use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
 use kreisnetz_present::wording::{heads, labels};
 
-use self::monitoring::Monitor;
+use self::monitoring::{Monitor, exit_code, service_name};
 use crate::connect::open;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, facts, hanging};
@@ -33,6 +35,8 @@ const DAY: u64 = 24 * HOUR;
 #[derive(clap::Parser, Debug)]
 #[command(name = "status")]
 pub(super) struct StatusArgs {
+    #[arg(long)]
+    all: bool,
     #[arg(long)]
     wait: bool,
     #[arg(long, value_name = "text|checkmk|nagios")]
@@ -58,6 +62,9 @@ impl StatusArgs {
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Result<u8, Failure> {
     let monitor = args.monitor();
+    if args.all {
+        return all::run(&mut invocation, monitor, args.wait);
+    }
     let load = |sources: Sources| {
         load(sources.clone()).or_else(|failure| fallback_settings(sources).ok_or(failure))
     };
@@ -67,8 +74,9 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     match (loaded, monitor) {
         // Report early errors, such as unreadable settings, in the monitoring format too.
         (Err(failure), Some(monitor)) => {
+            let service = service_name(Instance::of_home(invocation.home().root()).as_ref());
             let mut output = invocation.output();
-            let (line, exit) = monitoring::line(monitor, Err(&failure), output.language);
+            let (line, exit) = monitoring::line(monitor, &service, Err(&failure), output.language);
             output.text(&line).map(|()| exit)
         }
         (loaded, _) => invocation.with_settings(&loaded?, |session| block_on(run(session, args))),
@@ -99,7 +107,8 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     let result = result.await;
     if let Some(monitor) = args.monitor() {
         let status = result.as_ref().map(|response| &response.data);
-        let (line, exit) = monitoring::line(monitor, status, session.output.language);
+        let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
+        let (line, exit) = monitoring::line(monitor, &service, status, session.output.language);
         session.output.text(&line)?;
         return Ok(exit);
     }
@@ -111,17 +120,6 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     };
     session.print(&response, render)?;
     Ok(exit_code(&response))
-}
-
-/// Maps the node's state to an exit code. A response from the store means that no node is running.
-fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
-    let slug = match (response.source, response.data.state) {
-        (Source::Store, _) => ErrorCode::NodeNotRunning,
-        (_, NodeState::Ready) => return 0,
-        (_, NodeState::Degraded) => ErrorCode::Degraded,
-        (_, NodeState::NotReady) => ErrorCode::NotReady,
-    };
-    slug.exit()
 }
 
 /// Polls until the node is ready. On timeout, returns the last status if there is one.
@@ -162,7 +160,8 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     let data = &response.data;
     let (state, publisher, program) = (
         state(data, screen),
-        labels::publisher(&data.publisher),
+        (data.publisher.as_ref())
+            .map_or_else(|| screen.language.say("status-reader"), labels::publisher),
         program(data, screen),
     );
     let mut out = match screen.layout() {
@@ -181,7 +180,15 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
             format!("{}   {publisher}   {program}\n", screen.bold(&state))
         }
     };
-    out.push_str(&facts(screen, &all_facts(response, screen)));
+    let rows = match data.reader {
+        Some(reader) => reader_facts(response, reader, screen),
+        None => all_facts(response, screen),
+    };
+    out.push_str(&facts(screen, &rows));
+    // A stopped reader lists only failed checks.
+    if data.checks.is_empty() && data.reader.is_some() {
+        return out;
+    }
     out.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
     out.push_str(&format!(
         "{}\n",
@@ -228,7 +235,11 @@ fn state(data: &StatusData, screen: &Screen) -> String {
 fn program(data: &StatusData, screen: &Screen) -> String {
     let mut args = args!["version" => &data.version];
     let Some(seconds) = data.uptime_s else {
-        return screen.language.text("status-stopped", &args);
+        let key = match data.reader {
+            Some(_) => "status-reader-program",
+            None => "status-stopped",
+        };
+        return screen.language.text(key, &args);
     };
     let (key, count) = match seconds {
         0..MINUTE => ("status-up-seconds", seconds),
@@ -238,6 +249,28 @@ fn program(data: &StatusData, screen: &Screen) -> String {
     };
     args.set("count", count);
     screen.language.text(key, &args)
+}
+
+fn reader_facts(
+    response: &ApiResponse<StatusData>,
+    reader: kreisnetz_api::ReaderStatus,
+    screen: &Screen,
+) -> Vec<Fact> {
+    let (data, language) = (&response.data, screen.language);
+    let synced = reader.synced.map_or_else(
+        || language.say("status-synced-never"),
+        |at| ago(language, at, screen.now),
+    );
+    let replica = args!["entries" => data.replica.entries, "publishers" => data.replica.publishers];
+    let replica = language.text("status-replica-reader", &replica);
+    let publishing = language.say("status-publishing-reader");
+    vec![
+        Fact::new(screen, "status-network", terminal::line(&data.network.name)),
+        Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"),
+        Fact::new(screen, "status-replica", replica),
+        members(data, screen),
+        Fact::new(screen, "status-publishing", publishing).with_hint("kreisnetz init"),
+    ]
 }
 
 fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
@@ -256,7 +289,10 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     }
     let mut replica =
         args!["entries" => data.replica.entries, "publishers" => data.replica.publishers];
+    let is_stopped = response.source == Source::Store;
     let key = match data.replica.reconciled_at {
+        // Only commands record their syncs, so a missing time does not mean that there was none.
+        _ if is_stopped => "status-replica-reader",
         Some(at) => {
             replica.set("ago", ago(language, at, screen.now));
             "status-replica-reconciled"
@@ -268,6 +304,11 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
         "status-replica",
         language.text(key, &replica),
     ));
+    if let Some(at) = data.replica.reconciled_at.filter(|_| is_stopped) {
+        let when = args!["ago" => ago(language, at, screen.now)];
+        let synced = language.text("status-synced-command", &when);
+        facts.push(Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"));
+    }
     facts.push(members(data, screen));
     facts.extend(membership(&data.members, screen));
     let charter = &data.network.charter;

@@ -7,7 +7,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_present::wording::labels;
 
-use crate::connect::{open, require_node};
+use crate::connect::{node_or_embedded, open};
 use crate::render::layout::{Fact, facts, message_line, undo};
 use crate::render::members::lapsing;
 use crate::render::screen::{Layout, Screen};
@@ -48,7 +48,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
 /// Sets the local policy for a publisher. Asks for confirmation in two cases: when recording that
 /// the check digits were compared, and when other publishers would lose membership.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
-    let client = require_node(session).await?;
+    let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {
         county,
         rule: Some(rule.to_owned()),
@@ -112,7 +112,6 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
     }
     let mut rows = vec![
         Fact::new(screen, "vouch-theirs", &data.check_digits),
-        Fact::new(screen, "vouch-ours", &data.own_check_digits),
         Fact::new(screen, "publisher-id", &data.publisher.id),
         Fact::new(
             screen,
@@ -130,6 +129,10 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
             }),
         ),
     ];
+    // A reader has no check digits.
+    if !data.own_check_digits.is_empty() {
+        rows.insert(1, Fact::new(screen, "vouch-ours", &data.own_check_digits));
+    }
     if data.ignored {
         rows.push(Fact::new(
             screen,

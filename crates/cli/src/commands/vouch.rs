@@ -8,8 +8,11 @@ use kreisnetz_api::{
 };
 use kreisnetz_present::wording::labels;
 
+use super::publish;
 use crate::args::parse_expected;
-use crate::connect::{open, require_node};
+use crate::client::Client;
+use crate::connect::open;
+use crate::handover;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
@@ -35,18 +38,32 @@ pub(super) struct VouchArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8, Failure> {
     let response = match args.county {
         Some(county) if args.withdraw => {
-            let response = withdraw(session, county, args.expect).await?;
+            let node = handover::connect(session).await?;
+            let mut response = withdraw(session, &node, county, args.expect).await?;
             session.start("vouch")?;
-            return session.print(&response, super::publish::render).map(|()| 0);
+            let handover = publish::hand_over(session, node, &mut response).await;
+            session.print(&response, |response, screen| {
+                publish::render_handover(response, handover.as_ref(), screen)
+            })?;
+            return Ok(0);
         }
         Some(county) => {
+            let identity = kreisnetz_admin::application::parse(&county)?;
             let request = VouchRequest {
-                county,
+                county: (identity.as_ref()).map_or(county, |it| it.publisher().to_string()),
+                identity: identity.map(|it| hex::encode(it.bytes())),
                 method: args.method,
                 expect: args.expect,
                 dry_run: true,
             };
-            vouch(session, request).await?
+            let node = handover::connect(session).await?;
+            let response = vouch(session, &node, request).await?;
+            session.start("vouch")?;
+            let slug = unambiguous_slug(&node, &response.data).await;
+            return handover::print(session, node, response, |response, screen| {
+                render(response, slug.as_deref(), screen)
+            })
+            .await;
         }
         None if args.method.is_empty() && args.expect.is_none() => {
             open(session)
@@ -63,13 +80,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
         }
     };
     session.start("vouch")?;
-    session.print(&response, render)?;
+    session.print(&response, |response, screen| render(response, None, screen))?;
     Ok(0)
 }
 
 /// Shows both publishers' check digits, and vouches once the user confirms having compared them.
-async fn vouch(session: &mut Session<'_>, request: VouchRequest) -> ApiResult<VouchData> {
-    let client = require_node(session).await?;
+async fn vouch(
+    session: &mut Session<'_>,
+    client: &Client,
+    request: VouchRequest,
+) -> ApiResult<VouchData> {
     let planned = client.call(&request).await?;
     let Some(plan) = planned
         .data
@@ -95,10 +115,10 @@ async fn vouch(session: &mut Session<'_>, request: VouchRequest) -> ApiResult<Vo
 /// memberships.
 async fn withdraw(
     session: &mut Session<'_>,
+    client: &Client,
     county: String,
     expect: Option<ExpectedHead>,
 ) -> ApiResult<PublishData> {
-    let client = require_node(session).await?;
     let target = client.call(&TrustRequest { county }).await?.data.publisher;
     let own = client.call(&VouchesRequest::default()).await?.data.items;
     let slug = own
@@ -138,6 +158,14 @@ async fn withdraw(
         .await
 }
 
+/// Returns the slug of the publisher that was vouched for, if it resolves to that publisher.
+async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
+    let publisher = &data.given.as_ref()?.publisher;
+    let county = publisher.slug.clone();
+    let found = client.call(&TrustRequest { county }).await.ok()?;
+    (found.data.publisher.id == publisher.id).then(|| publisher.slug.clone())
+}
+
 /// Extracts the entry slug from the vouch's `publisher/slug` reference.
 fn entry_slug(vouch: &VouchItem) -> Option<String> {
     vouch
@@ -147,7 +175,7 @@ fn entry_slug(vouch: &VouchItem) -> Option<String> {
 }
 
 /// Renders a new or planned vouch, or the list of this county's vouches.
-fn render(response: &ApiResponse<VouchData>, screen: &Screen) -> String {
+fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen) -> String {
     let data = &response.data;
     let Some(given) = &data.given else {
         return render_list(data, screen);
@@ -175,7 +203,8 @@ fn render(response: &ApiResponse<VouchData>, screen: &Screen) -> String {
     );
     out.push_str(&render_consequences(given, screen));
     out.push_str(&undo(screen, given.undo.as_deref()));
-    out + &next_hint(screen, "vouch-next", &args!["id" => &given.publisher.id])
+    let name = slug.unwrap_or(&given.publisher.id);
+    out + &next_hint(screen, "vouch-next", &args!["name" => name])
 }
 
 /// Renders a planned vouch with both publishers' check digits, for the user to compare before

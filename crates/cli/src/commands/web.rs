@@ -1,18 +1,26 @@
-//! `web`: prints the URL of the web interface, and optionally opens it.
+//! `web`: prints the URL of the web interface, and optionally opens it. Without a running node,
+//! serves it in the foreground.
 
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, Source, WebData};
-use kreisnetz_home::Home;
 use kreisnetz_home::config::Web;
+use kreisnetz_home::{EmbeddedMark, Home};
+use kreisnetz_node::daemon::Embedded;
 use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 
-use crate::connect::require_node;
+use crate::connect::{node_or_embedded, require_node};
+use crate::embedded::Guard;
+use crate::handover;
 use crate::session::Session;
+
+/// Interval for checking that the node in the foreground still runs.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "web", alias = "seite")]
@@ -23,7 +31,16 @@ pub(super) struct WebArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     session.start("web")?;
-    require_node(session).await?;
+    let home = Home::new(session.home());
+    if EmbeddedMark::is_set(&home) {
+        return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+    }
+    match require_node(session).await {
+        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {
+            return serve(session, &args).await;
+        }
+        connected => drop(connected?),
+    }
     let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
     if !web.enabled && socket.is_none() {
         // Users in the node's group cannot read the home's settings. For those users, we cannot
@@ -47,6 +64,44 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
         url: web.enabled.then(|| url(web)),
         socket: socket.map(|path| path.display().to_string()),
     };
+    print(session, &args, data)?;
+    Ok(0)
+}
+
+/// Serves the pages on loopback until the process is interrupted.
+async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
+    session.global.reject_dry_run("web")?;
+    let mut loaded = session.loaded.clone();
+    let web = &mut loaded.config.web;
+    web.listen = loopback_address(&web.listen).to_string();
+    web.base_path.clear();
+    let (node, address) = Embedded::start_with_web(loaded)?;
+    let guard = Guard::new(session.home(), node);
+    let data = WebData {
+        url: Some(format!("http://{address}/")),
+        socket: None,
+    };
+    print(session, args, data)?;
+    let note = session.output.language.say("note-web-foreground");
+    session.output.note(&note);
+    let node = node_or_embedded(session).await?;
+    handover::catch_up(session, &node).await;
+    while node.is_running().await {
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    guard.stop().map(|()| 0)
+}
+
+/// Returns the loopback address with the configured port, or with any port if that is taken.
+fn loopback_address(configured: &str) -> SocketAddr {
+    let port = configured.rsplit(':').next();
+    let port = port.and_then(|port| port.parse().ok());
+    let free = port.filter(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok());
+    (Ipv4Addr::LOCALHOST, free.unwrap_or(0)).into()
+}
+
+/// Prints the address, and opens it if requested.
+fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(), Failure> {
     let response = ApiResponse::new(data, session.output.now, Source::Node);
     let (WebData { url, socket }, language) = (&response.data, session.output.language);
     session.print(&response, |_, _| {
@@ -70,7 +125,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     {
         session.output.note(&language.say("note-web-no-browser"));
     }
-    Ok(0)
+    Ok(())
 }
 
 /// Builds the URL, preferring a host name that the listener accepts.

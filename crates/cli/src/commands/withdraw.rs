@@ -9,7 +9,9 @@ use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use super::publish;
 use crate::args::parse_expected;
-use crate::connect::require_node;
+use crate::client::Client;
+use crate::handover;
+use crate::page_url;
 use crate::render::layout::{command, marked_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -28,19 +30,20 @@ pub(super) struct WithdrawArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result<u8, Failure> {
+    let request = request(&args, session.global.dry_run)?;
+    let client = handover::connect(session).await?;
     let plan_digest = if session.needs_confirmation() {
-        Some(confirm(session, &args).await?)
+        Some(confirm(session, &client, &request).await?)
     } else {
         None
     };
     session.start("withdraw")?;
     let request = WithdrawRequest {
         shown: plan_digest,
-        ..request(&args, session.global.dry_run)?
+        ..request
     };
-    let client = require_node(session).await?;
-    // Query the mirrors first. After the withdrawal, newly withdrawn entries would be
-    // indistinguishable from those withdrawn earlier.
+    // Query before withdrawing. Afterwards, the entries withdrawn now could not be told apart from
+    // those withdrawn earlier.
     let mirror = match request.source.as_deref().filter(|_| !request.dry_run) {
         Some(source) => Some((source, client.call(&MirrorsRequest {}).await?.data)),
         None => None,
@@ -57,10 +60,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
     if !has_published_drafts(session, &response.data) {
         response.data.undo = None;
     }
+    let handover = publish::hand_over(session, client, &mut response).await;
     session.print(&response, |_, screen| {
         match request.source.as_deref().filter(|_| request.dry_run) {
             Some(source) => render_mirror_plan(&response.data, source, screen),
-            None => publish::render(&response, screen),
+            None => publish::render_handover(&response, handover.as_ref(), screen),
         }
     })?;
     Ok(0)
@@ -68,9 +72,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
 
 /// Shows what the withdrawal would make public and asks for confirmation. Returns the plan's
 /// digest.
-async fn confirm(session: &mut Session<'_>, args: &WithdrawArgs) -> Result<String, Failure> {
-    let preview = request(args, true)?;
-    let planned = require_node(session).await?.call(&preview).await?;
+async fn confirm(
+    session: &mut Session<'_>,
+    client: &Client,
+    request: &WithdrawRequest,
+) -> Result<String, Failure> {
+    let preview = WithdrawRequest {
+        dry_run: true,
+        ..request.clone()
+    };
+    let planned = client.call(&preview).await?;
     let mut summary = publish::render_plan(&planned.data, session.screen);
     if planned
         .warnings
@@ -103,8 +114,9 @@ fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failur
         .reason
         .clone()
         .ok_or_else(|| choice::missing("--reason", &WITHDRAW_REASON))?;
+    let slug = args.slug.clone().unwrap_or_default();
     Ok(WithdrawRequest {
-        slug: args.slug.clone().unwrap_or_default(),
+        slug: page_url::reference(&slug)?.unwrap_or(slug),
         source: args.source.clone(),
         shown: None,
         reason,

@@ -43,7 +43,7 @@ fn root_opens_nothing_in_the_home() {
             "pubish",
             "verify missing.proof",
             "config set --system backup.keep 5 --dry-run",
-            "init --county 03360 --no-input",
+            "init --found --county 03360 --no-input",
         ] {
             node.run(&line.split(' ').collect::<Vec<_>>());
             assert!(!was_opened(), "`{line}` opened {file} as root");

@@ -54,9 +54,7 @@ fn air_gapped_node_imports_bundle() {
 
     // Uelzen stays offline, so the bundle is the only source of its catalog.
     let luechow = &mut town.nodes[1];
-    luechow
-        .run(&["import", &path, "--json"])
-        .fails(11, "node_not_running");
+    luechow.run(&["import", &path, "--check"]).ok();
     luechow.start();
     luechow.wait_ready();
     let checked = luechow

@@ -1,7 +1,7 @@
 //! Founding a network and changing its charter. The first three tests run recipes from the manuals.
 
+use std::collections::BTreeMap;
 use std::fs;
-use std::os::unix::fs::symlink;
 
 use serde_json::{Value, json};
 
@@ -43,7 +43,7 @@ fn start(nodes: &mut [Node]) {
     nodes.iter().for_each(Node::wait_ready);
 }
 
-/// Runs a recipe, filling in the manual steps: recovery sheets, addresses and file exchange.
+/// Runs a recipe, filling in the manual steps: recovery sheets and addresses.
 fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
@@ -53,19 +53,10 @@ fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
                 *word = format!("{slug}={}", address(node_of(slug)));
             }
         }
-        let is_init = words[0] == "init";
-        if is_init {
-            let contact = format!("it@{county}.example");
-            words.extend(["--county", county, "--contact", &contact].map(str::to_owned));
-        }
-        if is_init || words[1] == "sign" {
+        if words[1] == "sign" {
             words.extend(["--sheet".to_owned(), node.sheet()]);
         }
         run_line(node, &words.join(" ")).ok();
-        if is_init {
-            node.listen();
-            symlink(&node.home, node.home.with_file_name(county)).unwrap();
-        }
     });
 }
 
@@ -75,21 +66,59 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
+/// Runs the founding recipe. Returns the number of commands of each founder, and the invitations
+/// that they printed.
+fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
+    let folder = town.folder().to_owned();
+    let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());
+    recipe.run(|county, mut words| {
+        *commands.entry(county.to_owned()).or_insert(0) += 1;
+        let node = town.nodes.iter_mut().find(|it| it.slug == county).unwrap();
+        match words[0].as_str() {
+            "init" => {
+                if let Some(host) = words.iter_mut().find(|word| word.contains(".example")) {
+                    *host = format!("localhost:{}", node.port);
+                } else {
+                    words.extend(["--address".to_owned(), format!("127.0.0.1:{}", node.port)]);
+                }
+                let (line, sheet) = (words.join(" "), node.sheet());
+                let answers = format!("--county {county} --contact it@{county}.example");
+                run_line(node, &format!("{line} {answers} --sheet {sheet}")).ok();
+                let file = format!("gruendung-{county}.txt");
+                fs::copy(node.home.join(&file), folder.join(&file)).unwrap();
+            }
+            "run" => node.start(),
+            _ => {
+                let printed = run_line(node, &words.join(" ")).ok().stdout;
+                let last = printed.lines().last().unwrap();
+                invitations.push(last.strip_prefix("kreisnetz connect ").unwrap().to_owned());
+            }
+        }
+    });
+    (commands.into_values().collect(), invitations)
+}
+
 #[test]
-fn three_counties_can_found_a_network() {
+fn founding_takes_three_commands_each() {
     let mut town = Town::unfounded(4);
-    run_recipe(&Recipe::load("docs/founding.md", "Founding"), &town.nodes);
-    start(&mut town.nodes[1..3]);
-    let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
+    let (commands, invitations) = found(&Recipe::load("docs/founding.md", "Founding"), &mut town);
+    assert_eq!(commands, [3, 3, 3]);
+    assert!(invitations.iter().all(|it| *it == invitations[0]));
+
+    let [uelzen, luechow, coesfeld, reader] = &town.nodes[..] else {
         unreachable!()
     };
+    town.nodes[..3].iter().for_each(Node::wait_ready);
     luechow.publish_service("raeume", "Räume");
-    coesfeld.wait_title("luechow-dannenberg/raeume", "Räume");
+    for node in [uelzen, coesfeld] {
+        node.wait_title("luechow-dannenberg/raeume", "Räume");
+    }
+    reader.run(&["connect", &invitations[0]]).ok();
+    assert_eq!(reader.title("luechow-dannenberg/raeume").unwrap(), "Räume");
 
-    run_line(uelzen, "charter show -o joining.cbor").ok();
-    let made = loerrach.init("08336", &town.folder().join("joining.cbor"));
-    let digits = &data(coesfeld, "charter")["check_digits"];
-    assert_eq!(made.ok().json()["data"]["network"]["check_digits"], *digits);
+    let line = "charter propose -o moved.cbor --address coesfeld=https://kreis-coesfeld.de";
+    let moved = data(uelzen, line)["trustees"].to_string();
+    assert!(moved.contains("/dns/kreis-coesfeld.de/tcp/443/https/p2p/12D3"));
 }
 
 #[test]
@@ -162,16 +191,14 @@ fn trustees_block_a_hijacked_founder() {
 fn two_networks_merge() {
     let mut town = Town::unfounded(6);
     let founding = || Recipe::load("docs/founding.md", "Founding");
-    run_recipe(&founding(), &town.nodes);
-    fs::remove_file(town.folder().join("charter.cbor")).unwrap();
+    found(&founding(), &mut town);
     let south = founding()
         .replace("uelzen", "loerrach")
         .replace("luechow-dannenberg", "bernkastel-wittlich")
         .replace("coesfeld", "potsdam-mittelmark");
-    run_recipe(&south, &town.nodes);
-    for place in [0, 2, 3] {
-        start(&mut town.nodes[place..=place]);
-    }
+    found(&south, &mut town);
+    town.nodes.iter().for_each(Node::wait_ready);
+    run_line(&town.nodes[3], "charter show -o charter.cbor").ok();
     let [uelzen, _, coesfeld, loerrach, ..] = &town.nodes[..] else {
         unreachable!()
     };
@@ -207,7 +234,9 @@ fn invalid_proposals_are_refused() {
         ("--block coesfeld", "needs 3 counties"),
         ("--unblock coesfeld", "does not block"),
         ("--block coesfeld/vertippt", "not_found"),
-        ("--address coesfeld=example.org", "not the address"),
+        ("--address coesfeld=/ip4/nowhere", "not the address"),
+        ("--address coesfeld=127.0.0.1:80", "not an address"),
+        ("--address coesfeld=127.0.0.1:x", "cannot be resolved"),
         ("--merge charter.cbor", "nothing to merge"),
     ] {
         assert_refused(

@@ -214,7 +214,7 @@ fn rejects_conflicting_port_home_or_charter() {
 }
 
 #[test]
-fn stopped_node_is_read_only() {
+fn stopped_node_answers_from_store() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));
@@ -232,8 +232,7 @@ fn stopped_node_is_read_only() {
             .contains("not running"),
         "warns that the data may be stale"
     );
-    node.run(&["publish", "--yes", "--json"])
-        .fails(11, "node_not_running");
+    node.run(&["peers", "--json"]).fails(11, "node_not_running");
     node.start();
     node.wait_ready();
     node.kill();

@@ -53,8 +53,9 @@ fn curl(node: &Node, path: &str, extra: &[&str]) -> Response {
             "--unix-socket",
         ])
         .arg(node.home.join(SOCKET))
+        .args(["-H", "X-Forwarded-For: 10.0.0.7"])
         .args(extra)
-        .arg(format!("http://localhost{path}"))
+        .arg(format!("http://intranet.example{path}"))
         .output()
         .unwrap();
     assert!(output.status.success(), "{path}: {output:?}");
@@ -80,6 +81,7 @@ fn town(count: usize) -> Town {
     let mut town = Town::founded(count);
     for node in &mut town.nodes {
         set(node, "web.socket", SOCKET);
+        set(node, "web.allowed_hosts", "intranet.example");
         set(node, "assets.steward", "false");
         node.start();
     }
@@ -167,7 +169,7 @@ fn serves_hundred_concurrent_readers() {
         .collect();
     for reader in &mut readers {
         reader
-            .write_all(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            .write_all(b"GET / HTTP/1.1\r\nHost: intranet.example\r\nX-Forwarded-For: ::1\r\n\r\n")
             .unwrap();
     }
     for reader in &mut readers {
@@ -298,9 +300,7 @@ fn web_command_opens_the_page_or_explains_why_not() {
     set(uelzen, "web.enabled", "true");
     set(uelzen, "web.listen", &format!("127.0.0.1:{}", free_port()));
     uelzen.run(&["web", "--json"]).fails(11, "node_not_running");
-    set(uelzen, "web.allowed_hosts", "daten.uelzen.example");
     let port = restart_with_web(uelzen);
-    assert!(uelzen.log().contains("web_exposed"));
     let printed = uelzen
         .command(&["web", "--open"])
         .env("BROWSER", &browser)

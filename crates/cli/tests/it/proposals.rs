@@ -11,7 +11,7 @@ use crate::town::{Node, Town, service, wait_for};
 
 /// Headers of a form submission forwarded by the county's web server.
 const BROWSER_HEADERS: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
-    Sec-Fetch-Site: same-origin\r\nRemote-User: m.müller\r\n\
+    Sec-Fetch-Site: same-origin\r\nRemote-User: m.müller\r\nX-Forwarded-For: 10.0.0.7\r\n\
     Content-Type: application/x-www-form-urlencoded\r\n";
 const CONTACT: &str = "contact-role=Fachdienst+Verkehr&contact-email=Verkehr@kreis.example";
 const COST: &str = "costs-0-eur=&costs-1-what=Betrieb&costs-1-eur=3.600,50&\
@@ -250,7 +250,8 @@ fn proposing_needs_login_and_same_origin() {
         ("//intranet.example", "//intranet.example.evil.example", 403),
         ("//intranet.example", "//intranet.example:8443", 403),
         ("same-origin", "same-site", 403),
-        ("intranet.example", "localhost", 403),
+        ("intranet.example", "localhost", 421),
+        ("10.0.0.7", "203.0.113.7", 403),
         ("intranet.example", "evil.example", 421),
         (
             "application/x-www-form-urlencoded",
@@ -330,4 +331,8 @@ fn web_server_examples_match_the_manual() {
             "{example}"
         );
     }
+    let nginx = read("config/nginx.conf");
+    assert!(nginx.contains("deny all;") && read("config/apache.conf").contains("Require ip"));
+    let appended = nginx.matches("X-Forwarded-For $proxy_add_x_forwarded_for;");
+    assert_eq!(appended.count(), nginx.matches("proxy_pass").count());
 }

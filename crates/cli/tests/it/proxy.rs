@@ -255,3 +255,45 @@ fn imports_bundle_from_url_through_proxy() {
     let refused = import("anderswo.de").fails(7, "import_invalid");
     assert!(refused.to_string().contains("403"), "{refused}");
 }
+
+#[test]
+fn reader_connects_through_proxy() {
+    let mut town = Town::founded(1);
+    let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let uelzen = &mut town.nodes[0];
+    set(uelzen, "network.https_listen", &https.to_string());
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Lotse");
+    let on_loopback = crate::connecting::invitation(uelzen);
+    let reader = town.visitor("reader");
+    let authority = town.folder().join("authority.pem");
+    let run = |proxy: &Proxy, password: &str, arguments: &[&str]| {
+        let mut command = reader.command(arguments);
+        let url = format!("http://luechow:{password}@{}", proxy.address);
+        command
+            .env("HTTPS_PROXY", url)
+            .env("SSL_CERT_FILE", &authority);
+        command.env_remove("NO_PROXY").env_remove("no_proxy");
+        crate::town::CommandOutput::from(command.arg("--json").output().unwrap())
+    };
+
+    // A page cannot lead to a private address, unless the settings allow it.
+    let page = Proxy::start(serve_file(on_loopback.clone().into_bytes()), &authority);
+    let url = format!("https://{NAME}/katalog/");
+    let refused = run(&page, "geheim", &["connect", &url]).fails(32, "timeout");
+    assert_eq!(refused["error"]["context"]["reason"], "not_allowed");
+    fs::create_dir(&reader.home).unwrap();
+    set(&reader, "network.private_ranges", "127.0.0.0/8");
+    run(&page, "geheim", &["connect", &url]).ok();
+    fs::remove_dir_all(&reader.home).unwrap();
+
+    let proxy = Proxy::start(https, &authority);
+    let address = format!("/dns/{NAME}/tcp/443/https");
+    let invitation = crate::connecting::with_address(&on_loopback, &address);
+    let refused = run(&proxy, "falsch", &["connect", &invitation]).fails(32, "timeout");
+    assert_eq!(refused["error"]["context"]["reason"], "proxy_password");
+    run(&proxy, "geheim", &["connect", &invitation]).ok();
+    run(&proxy, "geheim", &["sync"]).ok();
+    assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
+}

@@ -25,6 +25,14 @@ impl Recipe {
         Self(self.0.replace(placeholder, value))
     }
 
+    /// Returns the code blocks that are marked as `sh`.
+    pub(crate) fn scripts(&self) -> Vec<&str> {
+        let blocks = self.0.split("```sh\n").skip(1);
+        blocks
+            .map(|block| block.split_once("```").unwrap().0)
+            .collect()
+    }
+
     /// Calls `run` with the county and the arguments of each command, in order.
     pub(crate) fn run(&self, mut run: impl FnMut(&str, Vec<String>)) {
         let lines = self.0.lines().map(str::trim);

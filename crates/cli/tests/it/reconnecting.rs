@@ -20,7 +20,7 @@ fn connected_peers(node: &Node) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// Founds a network following `docs/founding.md`, with one address per node, and publishes the
+/// Founds a network with one address per node, and publishes the
 /// drafts created by `init`.
 fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
     town.found(address);

@@ -20,6 +20,8 @@ const UNCHANGED: &[&str] = &[
     "publisher.",
     "network.",
     "keys.check_digits",
+    // Tested in `syncing`.
+    "reader",
     // Tested in `recovery`.
     "keys.moved",
     "kreisnetz_moved",

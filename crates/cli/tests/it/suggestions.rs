@@ -40,7 +40,7 @@ fn commands_suggest_live_entries() {
         );
     }
     assert_eq!(
-        suggested(neighbour, "show uelzen"),
+        suggested(neighbour, "adopters uelzen"),
         json!(["uelzen/county"])
     );
     assert_eq!(

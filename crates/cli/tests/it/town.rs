@@ -176,7 +176,7 @@ impl Town {
         }
     }
 
-    /// Founds a network following `docs/founding.md`. Each county creates its identity, then the
+    /// Founds a network with explicit multiaddresses. Each county creates its identity, then the
     /// first assembles the charter with one address per county.
     pub(crate) fn found(&mut self, address: impl Fn(usize, &Node) -> String) {
         let file = self.folder.path().join("charter.cbor");
@@ -213,6 +213,11 @@ impl Town {
         for node in &mut self.nodes {
             node.clock_offset_days += days;
         }
+    }
+
+    /// Returns a node whose home does not exist yet, for `connect`.
+    pub(crate) fn visitor(&self, name: &'static str) -> Node {
+        Node::new(name, self.folder().join(name))
     }
 
     /// Returns the parent folder of the homes.
@@ -258,7 +263,7 @@ impl Town {
 }
 
 impl Node {
-    fn new(slug: &'static str, home: PathBuf) -> Self {
+    pub(crate) fn new(slug: &'static str, home: PathBuf) -> Self {
         Self {
             slug,
             home,
@@ -391,6 +396,7 @@ impl Node {
         }
         command
             .env("LANG", "en_GB.UTF-8")
+            .env("PAGER", "")
             .env("KREISNETZ_NODE__RESERVE", "0B");
         if let Some(user) = self.user {
             command.uid(user).gid(user);

@@ -26,7 +26,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
         root,
         body,
         context,
-        modified: modified,
+        modified,
         path: Path::default(),
         issues: Vec::new(),
     };

@@ -5,6 +5,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
+use kreisnetz_admin::backup::{BackupRequest, perform};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;
@@ -12,9 +13,8 @@ use kreisnetz_catalog::{Chain, Conflict, Evidence, Leaf, Proof, Ranked, Since, T
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, founder};
-use kreisnetz_identity::Verified;
-use kreisnetz_admin::backup::{BackupRequest, perform};
 use kreisnetz_home::config::{HomeLocation, Sources, load};
+use kreisnetz_identity::Verified;
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
 use kreisnetz_testkit::{County, START, network, put, put_encoded};
 // This binary is instrumented like the fuzz targets, so the instrumentation runtime must be linked.

@@ -61,9 +61,10 @@ impl LoadedConfig {
 
     fn file(&self, system: bool) -> PathBuf {
         let folder = if system {
-            &self.sources.system
+            let instance = self.sources.instance_folder();
+            instance.unwrap_or_else(|| self.sources.system.clone())
         } else {
-            &self.sources.location.home
+            self.sources.location.home.clone()
         };
         folder.join("config.toml")
     }

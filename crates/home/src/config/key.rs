@@ -164,6 +164,43 @@ pub(super) const OPTIONAL_IP_PORT: Format = Format::new("config_wrong_host_port"
     text.is_empty() || text.parse::<SocketAddr>().is_ok()
 });
 
+pub(super) const IP_PORT_OR_SOCKET: Format = Format::new("config_wrong_listener", |text| {
+    text.starts_with('/') || text.parse::<SocketAddr>().is_ok()
+});
+
+/// An HTTP or HTTPS URL, or empty.
+pub(super) const URL: Format = Format::new("config_wrong_url", |text| {
+    text.is_empty() || split_url(text).is_some() && !text.contains(char::is_whitespace)
+});
+
+/// A URL to which paths can be appended, or empty.
+pub(super) const SITE: Format = Format::new("config_wrong_site", |text| {
+    text.is_empty() || split_url(text).is_some_and(|(_, path)| is_base_path(path))
+});
+
+/// A URL without a path. It is safe to use in a `Content-Security-Policy` header.
+pub(super) const ORIGIN: Format = Format::new("config_wrong_origin", |text| {
+    split_url(text).is_some_and(|(_, path)| matches!(path, "" | "/"))
+});
+
+pub(super) const BASE_PATH: Format = Format::new("config_wrong_base_path", is_base_path);
+
+/// Splits an HTTP or HTTPS URL into its origin and the rest.
+pub(super) fn split_url(text: &str) -> Option<(&str, &str)> {
+    let rest = (text.strip_prefix("https://")).or_else(|| text.strip_prefix("http://"))?;
+    let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-:[]".contains(c);
+    (!host.is_empty() && host.chars().all(is_plain)).then(|| text.split_at(text.len() - path.len()))
+}
+
+/// Whether `text` is empty, or an absolute path that needs no escaping or normalisation.
+fn is_base_path(text: &str) -> bool {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~".contains(c);
+    let mut segments = text.strip_suffix('/').unwrap_or(text).split('/');
+    segments.next() == Some("")
+        && segments.all(|part| !matches!(part, "" | "." | "..") && part.chars().all(is_plain))
+}
+
 impl Key {
     /// Whether the value is free text, which may reveal a name, an address or a password.
     #[must_use]

@@ -12,7 +12,7 @@ use toml::{Table, Value};
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
 use super::location::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
-use crate::{Home, SYSTEM_HOME, is_absent};
+use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
@@ -46,6 +46,12 @@ impl Sources {
             system,
             variables,
         }
+    }
+
+    /// Returns the folder with the system-wide settings that apply only to this home, if it is an
+    /// instance's.
+    pub(super) fn instance_folder(&self) -> Option<PathBuf> {
+        Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
 }
 
@@ -103,17 +109,23 @@ pub fn language(sources: &Sources) -> Option<Language> {
 fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
     if !sources.location.explicit {
-        layers.read(&sources.system.join("config.toml"), SYSTEM)?;
-        for path in fragments(&sources.system.join("conf.d"))? {
-            layers.read(&path, SYSTEM)?;
+        for folder in std::iter::once(sources.system.clone()).chain(sources.instance_folder()) {
+            layers.read(&folder.join("config.toml"), SYSTEM)?;
+            for path in fragments(&folder.join("conf.d"))? {
+                layers.read(&path, SYSTEM)?;
+            }
         }
     }
     Ok(layers)
 }
 
 fn layers(sources: &Sources) -> Result<Layers, Failure> {
+    layers_with_home(sources, &sources.location.home)
+}
+
+fn layers_with_home(sources: &Sources, home: &Path) -> Result<Layers, Failure> {
     let mut layers = system_layers(sources)?;
-    let home = Home::new(&sources.location.home);
+    let home = Home::new(home);
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
     if !home.is_used_by_root() {
@@ -184,9 +196,8 @@ impl LoadedConfig {
     /// Returns the settings that would result from using the `config.toml` in `folder`. Fails like
     /// [`load`].
     pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
-        let mut sources = self.sources.clone();
-        folder.clone_into(&mut sources.location.home);
-        Ok(finish(layers(&sources)?, self.sources.clone())?.config)
+        let layers = layers_with_home(&self.sources, folder)?;
+        Ok(finish(layers, self.sources.clone())?.config)
     }
 
     /// Returns the settings that would result from using `text` as the home's `config.toml`. Fails
@@ -232,10 +243,38 @@ impl LoadedConfig {
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
-    /// Returns the path of a read-only socket for the node's group. That group has no access to the
+    /// Returns the path of the public page's socket, if that page is enabled and uses one.
+    #[must_use]
+    pub fn public_socket(&self) -> Option<PathBuf> {
+        let web = &self.config.web;
+        (!web.public.is_empty() && web.public_listen.starts_with('/'))
+            .then(|| PathBuf::from(&web.public_listen))
+    }
+
+    /// Checks that a public page has the links that the law requires.
+    ///
+    /// # Errors
+    ///
+    /// `config_invalid`.
+    pub fn require_public_links(&self) -> Result<(), Failure> {
+        let web = &self.config.web;
+        let links = [
+            ("web.legal_notice", &web.legal_notice),
+            ("web.privacy_statement", &web.privacy_statement),
+        ];
+        match links.into_iter().find(|(_, url)| url.is_empty()) {
+            Some((key, _)) if !web.public.is_empty() => Err(Failure::new(ErrorCode::ConfigInvalid)
+                .detail("public_links")
+                .hint("public_links")
+                .with("key", key)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the path of a read-only socket for the node's group, which has no access to the
     /// home.
     ///
-    /// The socket exists for the system-wide node, or if systemd sets `RUNTIME_DIRECTORY`. An
+    /// The socket exists for system-wide nodes, or if systemd sets `RUNTIME_DIRECTORY`. An
     /// explicitly named home has no such socket, since the variable may be inherited from another
     /// service.
     #[must_use]
@@ -245,6 +284,8 @@ impl LoadedConfig {
             || (self.home() == Path::new(SYSTEM_HOME)).then(|| PathBuf::from(SYSTEM_RUNTIME_DIR));
         if self.sources.location.explicit {
             None
+        } else if let Some(instance) = Instance::of_home(self.home()) {
+            Some(instance.runtime_folder().join(GROUP_SOCKET))
         } else {
             Some(given().or_else(machine)?.join(GROUP_SOCKET))
         }
@@ -270,6 +311,11 @@ impl LoadedConfig {
         if web.enabled && metrics.enabled && web.listen == metrics.listen {
             return conflict("metrics.listen", metrics.listen.clone());
         }
+        let is_taken = web.enabled && web.listen == web.public_listen
+            || metrics.enabled && metrics.listen == web.public_listen;
+        if !web.public.is_empty() && is_taken {
+            return conflict("web.public_listen", web.public_listen.clone());
+        }
         let mut seen = BTreeSet::new();
         match self.sockets().find(|(_, path)| !seen.insert(path.clone())) {
             Some((key, path)) => conflict(key, path.display().to_string()),
@@ -284,6 +330,7 @@ impl LoadedConfig {
             ("control.read_socket", Some(self.read_socket())),
             ("web.socket", self.web_socket()),
             ("web.proposals", self.proposals_socket()),
+            ("web.public_listen", self.public_socket()),
         ]
         .into_iter()
         .filter_map(|(key, path)| Some((key, path?)))

@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use rustix::process::geteuid;
 use uzers::os::unix::UserExt;
 
-use crate::SYSTEM_HOME;
+use crate::{Home, Instance, SYSTEM_HOME};
 
 /// The home folder and how it was chosen.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
     pub home: PathBuf,
-    /// Whether the home was set by `--home` or `KREISNETZ_HOME`. If so, system-wide config files
-    /// are ignored.
+    /// Whether the home was set by `--home` or `KREISNETZ_HOME`, other than to an [`Instance`]. If
+    /// so, system-wide config files are ignored.
     pub explicit: bool,
 }
 
@@ -20,6 +21,7 @@ pub struct HomeLocation {
 ///
 /// In order of precedence: the flag, `KREISNETZ_HOME`, `STATE_DIRECTORY`, `/var/lib/kreisnetz` (if
 /// it or `system` exists), and the user's data directory (XDG Base Directory Specification 0.8).
+/// For users other than root, the last comes before `/var/lib/kreisnetz` if it has a charter.
 #[must_use]
 pub fn find_home(
     flag: Option<&Path>,
@@ -36,9 +38,10 @@ pub fn find_home(
         .map(Path::to_path_buf)
         .or_else(|| variable("KREISNETZ_HOME"))
     {
+        let instance = Instance::of_home(&home);
         return HomeLocation {
-            home,
-            explicit: true,
+            explicit: instance.is_none(),
+            home: instance.map_or(home, |instance| instance.home()),
         };
     }
     let state = first_folder(variables, "STATE_DIRECTORY");
@@ -48,23 +51,40 @@ pub fn find_home(
             .any(|path| path.exists())
             .then(|| PathBuf::from(SYSTEM_HOME))
     };
-    let user = || variable("XDG_DATA_HOME").map(|data| data.join("kreisnetz"));
-    // Never resolve relative to the working directory.
-    let user_home = || {
-        variable("HOME")
-            .filter(|home| home.is_absolute())
-            .or_else(passwd_home)
-            .unwrap_or_else(|| "/".into())
-    };
-    let fallback = || user_home().join(".local/share/kreisnetz");
-    let home = state
-        .or_else(machine)
-        .or_else(user)
-        .unwrap_or_else(fallback);
+    let own = user_home(variables);
+    let is_own_in_use = !geteuid().is_root() && Home::new(&own).charter().exists();
+    let machine = || machine().filter(|_| !is_own_in_use);
     HomeLocation {
-        home,
+        home: state.or_else(machine).unwrap_or(own),
         explicit: false,
     }
+}
+
+impl HomeLocation {
+    /// Switches from the system-wide home to the user's, unless the user may write to the former.
+    /// [`find_home`] returns the user's home as soon as it has a charter.
+    pub fn prefer_writable(&mut self, variables: &BTreeMap<String, String>) {
+        let is_system = !self.explicit && self.home == Path::new(SYSTEM_HOME);
+        if is_system && !geteuid().is_root() && !Home::new(&self.home).is_own() {
+            self.home = user_home(variables);
+        }
+    }
+}
+
+/// Returns the home in the user's data directory.
+fn user_home(variables: &BTreeMap<String, String>) -> PathBuf {
+    let variable = |name: &str| {
+        let value = variables.get(name).filter(|value| !value.is_empty());
+        value.map(PathBuf::from)
+    };
+    // Never resolve relative to the working directory.
+    let fallback = || {
+        let home = variable("HOME").filter(|home| home.is_absolute());
+        let home = home.or_else(passwd_home).unwrap_or_else(|| "/".into());
+        home.join(".local/share")
+    };
+    let data = variable("XDG_DATA_HOME").unwrap_or_else(fallback);
+    data.join("kreisnetz")
 }
 
 /// Returns the current user's home directory from passwd(5).

@@ -11,8 +11,9 @@ use serde::Deserialize;
 
 use super::key::Kind::{Bool, Choice, Count, Duration, List, Text};
 use super::key::{
-    ADDRESS, ANY, HOST_PORT, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY, OPTIONAL_IP_PORT, PEER,
-    PROXY, RANGE, RATE, SHARE, SIZE, Section, settings,
+    ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY,
+    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, SHARE, SITE, SIZE, Section, URL, settings,
+    split_url,
 };
 use super::units::{Rate, Share, Size, Span};
 use crate::Home;
@@ -104,8 +105,8 @@ settings! {
         read_socket: PathBuf = "run/read.sock", Text(NON_EMPTY), Restart;
     }
 
-    /// The pages for the staff, and the catalog for data portals. The pages have no login, so
-    /// expose only `/dcat/` and `/api/` to the internet.
+    /// The pages for the staff, the catalog for data portals, and the public page. The staff pages
+    /// have no login and answer only on the intranet.
     web: Web {
         /// Serve on `listen`.
         enabled: bool = false, Bool, Restart;
@@ -117,8 +118,24 @@ settings! {
         /// Unix socket for the proposal forms, to be put behind the login of that web server, such
         /// as "/run/kreisnetz-web/proposals.sock". Empty to disable.
         proposals: PathBuf = "", Text(ANY), Restart;
-        /// Accepted host names, in addition to loopback names.
+        /// Host names of the staff pages. Loopback names need no entry, but work only on this
+        /// machine and without a proxy.
         allowed_hosts: Vec<String> = [], List(ANY), Restart;
+        /// CIDR ranges that may read the staff pages, in addition to private addresses.
+        allowed_clients: Vec<String> = [], List(RANGE), Restart;
+        /// Path below which your web server shows the staff pages, such as "/katalog".
+        base_path: String = "", Text(BASE_PATH), Restart;
+        /// Portals that may show the pages in a frame, such as `https://intranet.kreis.example`.
+        frame_ancestors: Vec<String> = [], List(ORIGIN), Restart;
+        /// URL of the public page, such as `https://www.kreis.example/katalog/`. It shows the
+        /// members' catalogs and nothing local. Independent of `enabled`. Empty to disable.
+        public: String = "", Text(SITE), Restart;
+        /// IP address and port of the public page, or the absolute path of a Unix socket.
+        public_listen: String = "127.0.0.1:8482", Text(IP_PORT_OR_SOCKET), Restart;
+        /// URL of your legal notice (Impressum). Required for the public page.
+        legal_notice: String = "", Text(URL), Restart;
+        /// URL of your privacy statement. Required for the public page.
+        privacy_statement: String = "", Text(URL), Restart;
         /// Default language of the pages; "auto" follows the browser.
         lang: String = "auto", Choice(&["auto", "de", "en"]), Reload;
         /// Mailbox for feedback on the pages and their accessibility. Empty for `node.contact`.
@@ -200,6 +217,15 @@ pub enum LogAddresses {
     Short,
     Full,
     None,
+}
+
+impl Web {
+    /// Returns the origin of the public page and its path without a trailing slash, or `None` if
+    /// the page is disabled.
+    #[must_use]
+    pub fn public_site(&self) -> Option<(&str, &str)> {
+        split_url(self.public.trim_end_matches('/'))
+    }
 }
 
 impl Backup {

@@ -114,6 +114,25 @@ fn ignores_empty_unknown_section() {
 }
 
 #[test]
+fn rejects_malformed_web_addresses() {
+    for (text, is_valid) in [
+        ("public = 'https://kreis.example:8443/a/b/'", true),
+        ("public = 'kreis.example'", false),
+        ("public = 'https://kreis.example/?a'", false),
+        ("base_path = '/kreise/'", true),
+        ("base_path = '//evil.example'", false),
+        ("base_path = '/a/../b'", false),
+        ("legal_notice = 'https://kreis.example/?id=7'", true),
+        ("legal_notice = 'javascript:alert(1)'", false),
+        ("frame_ancestors = ['https://portal.example']", true),
+        ("frame_ancestors = ['https://a; script-src *']", false),
+    ] {
+        let home = home(&format!("[web]\n{text}"));
+        assert_eq!(load(sources(home.path(), &[])).is_ok(), is_valid, "{text}");
+    }
+}
+
+#[test]
 fn listeners_cannot_share_an_address() {
     for (text, key) in [
         (
@@ -492,4 +511,34 @@ fn single_list_item_needs_no_brackets() {
     for text in ["10.0.0.0/8", "[\"10.0.0.0/8\"]"] {
         assert_eq!(key.parse(text), toml::Value::from(vec!["10.0.0.0/8"]));
     }
+}
+
+#[test]
+fn instance_settings_override_shared_ones() {
+    let system = tempfile::tempdir().unwrap();
+    let own = system.path().join("instances/uelzen");
+    std::fs::create_dir_all(&own).unwrap();
+    let shared = "backup.keep = 3\nbackup.dir = \"/shared\"";
+    std::fs::write(system.path().join("config.toml"), shared).unwrap();
+    let load_home = |home: &str| {
+        let variables = [("RUNTIME_DIRECTORY".to_owned(), "/run/agent".to_owned())].into();
+        let location = super::find_home(Some(home.as_ref()), &variables, system.path());
+        let sources = super::Sources {
+            location,
+            system: system.path().into(),
+            variables,
+        };
+        super::load(sources).unwrap()
+    };
+    let uelzen = load_home("@uelzen");
+    uelzen.set("backup.dir", "/own", true, false).unwrap();
+    for home in ["@uelzen", "/var/lib/kreisnetz@uelzen/"] {
+        let loaded = load_home(home);
+        assert_eq!(loaded.home().as_os_str(), "/var/lib/kreisnetz@uelzen");
+        assert_eq!(loaded.config.backup.keep, 3);
+        assert_eq!(loaded.config.backup.dir.as_os_str(), "/own");
+        let socket = "/run/kreisnetz@uelzen/read.sock";
+        assert_eq!(loaded.group_socket(), Some(socket.into()));
+    }
+    assert_eq!(load_home("@celle").config.backup.dir.as_os_str(), "/shared");
 }

@@ -1,13 +1,13 @@
 //! Handles commands from the rest of the node.
 
-use kreisnetz_protocol::Input;
+use kreisnetz_protocol::{Input, SyncCommand};
 use libp2p::PeerId;
 use libp2p::swarm::DialError;
 
 use super::Driver;
 use crate::addresses::AddressSource;
 use crate::dial_failure::DialFailure;
-use crate::handle::{Command, NetworkStatus, PeerReport};
+use crate::handle::{Command, NetworkStatus, PeerReport, SyncReport};
 use crate::peer_address::Contact;
 use crate::reputation::POINTS_MIN;
 use crate::swarm::DialRefused;
@@ -54,6 +54,7 @@ impl Driver {
                 let _ = done.send(());
             }
             Command::ReconcileNow { reply } => drop(reply.send(self.reconcile_now())),
+            Command::Sync { command, reply } => drop(reply.send(self.sync(command))),
             Command::Dial { contact, reply } => drop(reply.send(self.dial_by_hand(&contact))),
             Command::Connect { contact, reply } => {
                 let _ = reply.send(self.visit(contact.peer(), contact.addresses()));
@@ -90,6 +91,22 @@ impl Driver {
             }
             Command::Heard { publisher, reply } => drop(reply.send(self.arrivals.of(&publisher))),
             Command::Memory { reply } => drop(reply.send(self.memory())),
+        }
+    }
+
+    fn sync(&mut self, command: Option<SyncCommand>) -> SyncReport {
+        if command == Some(SyncCommand::Start) {
+            self.dialler.retry_if_alone();
+        }
+        if let Some(command) = command {
+            self.feed(Input::Sync(command));
+        }
+        self.dial_due_peers();
+        let limits = &self.swarm.behaviour().limits;
+        SyncReport {
+            status: self.engine.sync_status(),
+            is_dialling: self.dialler.is_busy(|peer| limits.is_banned(peer))
+                || (self.peers.connected_peers()).any(|peer| self.greetings.is_deferred(&peer)),
         }
     }
 

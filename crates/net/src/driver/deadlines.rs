@@ -15,6 +15,10 @@ impl Deadlines {
         self.0.insert(peer, until);
     }
 
+    pub(super) fn contains(&self, peer: &PeerId) -> bool {
+        self.0.contains_key(peer)
+    }
+
     /// Removes a peer's deadline and returns whether it had one.
     pub(super) fn remove(&mut self, peer: &PeerId) -> bool {
         self.0.remove(peer).is_some()

@@ -31,6 +31,10 @@ impl Greetings {
         self.due.set(peer, now + SUBSCRIBED_WITHIN);
     }
 
+    pub(super) fn is_deferred(&self, peer: &PeerId) -> bool {
+        self.due.contains(peer)
+    }
+
     /// Removes the peer's pending greeting and returns whether there was one.
     pub(super) fn cancel(&mut self, peer: &PeerId) -> bool {
         self.due.remove(peer)

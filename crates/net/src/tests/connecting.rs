@@ -146,7 +146,7 @@ async fn limits_pending_connections_per_address() {
     let address = uelzen.address().await;
     let target = ([127, 0, 0, 1], port(&address)).into();
     let mut sockets = Vec::new();
-    for _ in 0..9 {
+    for _ in 0..25 {
         let socket = TcpSocket::new_v4().unwrap();
         socket.bind(([127, 0, 0, 9], 0).into()).unwrap();
         sockets.push(socket.connect(target).await.unwrap());
@@ -161,10 +161,10 @@ async fn limits_pending_connections_per_address() {
             } => refused += 1,
             _ => {}
         }
-        (pending + refused == 9).then_some(())
+        (pending + refused == 25).then_some(())
     })
     .await;
-    assert_eq!((pending, refused), (8, 1));
+    assert_eq!((pending, refused), (24, 1));
 
     let mut coesfeld = Node::new(settings("Coesfeld", &[]));
     let address = format!("/ip4/127.0.0.1/tcp/{}", port(&address));

@@ -6,7 +6,7 @@ use std::task::{Context, Poll, Waker};
 use std::time::Duration;
 
 use libp2p::core::ConnectedPoint;
-use libp2p::swarm::behaviour::{ConnectionEstablished, ListenFailure};
+use libp2p::swarm::behaviour::{ConnectionClosed, ConnectionEstablished, ListenFailure};
 use libp2p::swarm::{ConnectionId, FromSwarm, ListenError, NetworkBehaviour, ToSwarm};
 use libp2p::{Multiaddr, PeerId};
 
@@ -80,17 +80,17 @@ fn yielded(limits: &mut ConnectionLimits) -> Vec<PeerId> {
 fn limits_handshakes_per_address() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     let stranger = address("127.0.0.9");
-    for number in 0..8 {
+    for number in 0..24 {
         assert!(begins(&mut limits, number, &stranger));
     }
-    assert!(!begins(&mut limits, 8, &stranger));
+    assert!(!begins(&mut limits, 28, &stranger));
     assert!(
-        begins(&mut limits, 9, &address("127.0.0.8")),
+        begins(&mut limits, 29, &address("127.0.0.8")),
         "another address passes"
     );
     let quic = "/ip4/127.0.0.9/udp/4480/quic-v1".parse().unwrap();
     assert!(
-        begins(&mut limits, 10, &quic),
+        begins(&mut limits, 30, &quic),
         "datagrams are counted apart"
     );
     limits.on_swarm_event(FromSwarm::ListenFailure(ListenFailure {
@@ -100,14 +100,14 @@ fn limits_handshakes_per_address() {
         connection_id: ConnectionId::new_unchecked(0),
         peer_id: None,
     }));
-    assert!(begins(&mut limits, 11, &stranger));
+    assert!(begins(&mut limits, 31, &stranger));
 }
 
 #[test]
 fn limits_guests_per_address() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
-    for number in 0..16 {
+    for number in 0..24 {
         assert!(arrives(
             &mut limits,
             "127.0.0.9",
@@ -115,9 +115,44 @@ fn limits_guests_per_address() {
             numbered(number as u64)
         ));
     }
-    assert!(!arrives(&mut limits, "127.0.0.9", 16, numbered(16)));
-    assert!(arrives(&mut limits, "127.0.0.8", 17, numbered(17)));
-    assert!(arrives(&mut limits, "127.0.0.9", 18, peer(UELZEN)));
+    assert!(!arrives(&mut limits, "127.0.0.9", 26, numbered(26)));
+    assert!(arrives(&mut limits, "127.0.0.8", 27, numbered(27)));
+    assert!(arrives(&mut limits, "127.0.0.9", 28, peer(UELZEN)));
+}
+
+#[test]
+fn twenty_guests_behind_one_address_start_at_once() {
+    const CENTRE: &str = "84.10.0.1";
+    let mut limits = limits(EXEMPT, Clock::new(|| Duration::ZERO));
+    limits.set_members(Arc::new([peer(UELZEN)].into()));
+    // The second start follows at once, as after an upgrade.
+    for numbers in [0..20, 20..40] {
+        for number in numbers.clone() {
+            assert!(begins(&mut limits, number, &address(CENTRE)), "{number}");
+        }
+        for number in numbers.clone() {
+            let peer = numbered(number as u64 % 20);
+            assert!(arrives(&mut limits, CENTRE, number, peer), "{number}");
+        }
+        for (offset, other) in [(100, numbered(100)), (200, peer(UELZEN))] {
+            let number = offset + numbers.start;
+            assert!(begins(&mut limits, number, &address("84.10.0.2")));
+            assert!(arrives(&mut limits, "84.10.0.2", number, other));
+        }
+        assert_eq!(yielded(&mut limits), []);
+        for number in numbers {
+            limits.on_swarm_event(FromSwarm::ConnectionClosed(ConnectionClosed {
+                peer_id: numbered(number as u64 % 20),
+                connection_id: ConnectionId::new_unchecked(number),
+                endpoint: &ConnectedPoint::Listener {
+                    local_addr: address(CENTRE),
+                    send_back_addr: address(CENTRE),
+                },
+                cause: None,
+                remaining_established: 0,
+            }));
+        }
+    }
 }
 
 #[test]
@@ -196,7 +231,8 @@ fn handshake_flood_does_not_affect_members_or_other_carriers() {
         begin(quic(&format!("127.0.1.{last}")));
     }
     assert!(!begin(quic("127.0.2.1")));
-    assert!(begin(quic("127.0.0.9")), "a member's address");
+    let of_member = (0..24).filter(|_| begin(quic("127.0.0.9")));
+    assert_eq!(of_member.count(), 8);
     for attempt in 0..256 {
         begin(address(&format!("127.0.1.{}", attempt / 8)));
     }

@@ -89,7 +89,13 @@ impl Paper {
             language,
             letterhead: language.text(
                 "paper-letterhead",
-                &args!["county" => &data.county, "day" => day(language, data.day)],
+                &match &data.county {
+                    Some(county) => args!["county" => county, "day" => day(language, data.day)],
+                    None => {
+                        let county = language.say("paper-county-blank");
+                        args!["county" => county, "day" => day(language, data.day)]
+                    }
+                },
             ),
             title,
             sections: sections

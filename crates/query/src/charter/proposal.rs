@@ -150,11 +150,13 @@ impl TermsBuilder<'_> {
     fn set_addresses(&mut self, inputs: &[String]) -> Result<(), Failure> {
         let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
         for text in inputs {
-            let (name, address) = (text.split_once('='))
-                .filter(|(_, address)| address.is_empty() || Contact::parse(address).is_ok())
-                .ok_or_else(|| usage("charter_address").with("value", text))?;
-            let list = addresses.entry(self.trustee(name)?).or_default();
-            list.extend((!address.is_empty()).then(|| address.to_owned()));
+            let invalid = || usage("charter_address").with("value", text);
+            let (name, address) = text.split_once('=').ok_or_else(invalid)?;
+            let id = self.trustee(name)?;
+            let list = addresses.entry(id).or_default();
+            if !address.is_empty() {
+                list.push(self.with_peer(&id, address).ok_or_else(invalid)?);
+            }
         }
         for trustee in &mut self.terms.trustees {
             if let Some(list) = addresses.remove(&trustee.publisher()) {
@@ -162,6 +164,16 @@ impl TermsBuilder<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Completes an address that has no peer id with that of the trustee's known node.
+    fn with_peer(&self, id: &PublisherId, address: &str) -> Option<String> {
+        if Contact::parse(address).is_ok() {
+            return Some(address.to_owned());
+        }
+        let known = Contact::parse(self.terms.trustee(id)?.addresses.first()?).ok()?;
+        let address = format!("{address}/p2p/{}", known.peer());
+        Contact::parse(&address).is_ok().then_some(address)
     }
 
     fn trustee(&self, name: &str) -> Result<PublisherId, Failure> {

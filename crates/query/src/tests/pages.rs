@@ -9,6 +9,7 @@ mod hostile;
 mod html;
 mod invariants;
 mod names;
+mod public;
 mod routes;
 mod site;
 mod states;

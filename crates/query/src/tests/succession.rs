@@ -315,7 +315,7 @@ fn vouching_is_not_suggested_for_a_replaced_identity() {
             .find(|it| it.id == world.id(UELZEN).to_string())
             .unwrap();
         assert_eq!((old.standing, &old.next), (standing, &None));
-        let pending = catalogs.members(catalogs.own().unwrap()).pending;
+        let pending = catalogs.members(catalogs.own().ok()).pending;
         assert_eq!(pending == 0, standing == PendingStatus::Replaced);
     }
 }

@@ -296,7 +296,7 @@ pub(super) fn network() -> kreisnetz_identity::NetworkId {
     kreisnetz_identity::NetworkId::derive("probe", &salt)
 }
 
-fn signer(ags: &str) -> Signer {
+pub(super) fn signer(ags: &str) -> Signer {
     let [root, key] = [1, 2].map(|purpose| prefixed_key(ags.as_bytes(), purpose));
     let ags = ags.trim_end_matches('b');
     let name = match ags {

@@ -10,10 +10,13 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
+/// The own publisher of a reader. Ids are digests of inceptions, so no publisher has this one.
+pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
+
 /// The result of admission on this node, with its input.
 #[derive(Clone, Debug)]
 pub struct MembershipView {
-    /// Our own publisher.
+    /// Our own publisher, or [`NOBODY`].
     pub own: PublisherId,
     /// The current charter.
     pub charter: Arc<Chain>,
@@ -44,8 +47,13 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether a publisher is a member or is our own publisher. Searches include only the catalogs
-    /// of these publishers.
+    /// Whether this node has no identity.
+    #[must_use]
+    pub fn is_reader(&self) -> bool {
+        self.own == NOBODY
+    }
+
+    /// Whether a publisher is a member or our own. Only these catalogs are included in searches.
     #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()

@@ -47,6 +47,17 @@ impl Suggester<'_> {
         let mut failure = failure.with_suggestions(self.references(input));
         if failure.code() == ErrorCode::NotFound && !input.contains('/') {
             failure = failure.detail("bare").with("typed", input);
+            let slug = split_reference(input)
+                .map(|(_, slug)| slug)
+                .unwrap_or_default();
+            let end = format!("/{slug}");
+            let publishers: Vec<_> = (failure.suggestions().iter())
+                .filter_map(|reference| reference.strip_suffix(&end))
+                .collect();
+            if !publishers.is_empty() {
+                let publishers = publishers.join(", ");
+                failure = failure.with("publishers", publishers);
+            }
         }
         match split_reference(input) {
             Some((_, slug)) if !slug.is_empty() => failure.with("words", slug.replace('-', " ")),

@@ -3,9 +3,12 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::num::NonZero;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock};
+use std::thread;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, parse_head};
 use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
@@ -18,42 +21,26 @@ use super::known_publisher::ISSUED_MAX;
 use super::succession::Lineage;
 use super::{Adoption, Derived, Judgement, KnownPublisher, Postdated, Repository, Subject};
 use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::panics::catch_silently;
+
+/// Maximum number of threads that read the store at startup.
+const THREADS_MAX: usize = 4;
+/// Minimum number of publishers for which a thread is worthwhile.
+const PUBLISHERS_PER_THREAD_MIN: usize = 32;
+
+static REPOSITORY_KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
-    let mut derived = Derived::default();
-    for publisher in reader.publishers().map_err(read_failure)? {
-        let Some(identity) = reader.identity(&publisher).map_err(read_failure)? else {
-            continue;
-        };
-        let head = reader.head_with_identity(&identity).map_err(read_failure)?;
-        let conflict = reader.conflict(&identity).map_err(read_failure)?;
-        let history = reader
-            .history(&publisher, ISSUED_MAX)
-            .map_err(read_failure)?;
-        let epoch = head.as_ref().map(|head| head.epoch);
-        // Oldest first, so that the higher-ranked head wins if two share a sequence number.
-        let issued = (history.iter().rev())
-            .filter_map(|bytes| parse_head(bytes).ok())
-            .filter(|head| Some(head.claims().epoch) == epoch)
-            .map(|head| (head.claims().seq, head.claims().issued));
-        let postdated = reader
-            .peer_state(&Postdated::key(&publisher))
-            .map_err(read_failure)?;
-        let mut known = KnownPublisher {
-            postdated: postdated.and_then(|bytes| serde_json::from_slice(&bytes).ok()),
-            head,
-            issued: Arc::new(issued.collect()),
-            ..KnownPublisher::new(Arc::new(identity))
-        };
-        if let Some(conflict) = conflict {
-            known.set_conflict(conflict);
-        }
+    let (mut derived, mut relevant) = (Derived::default(), Vec::new());
+    for (known, leaves) in scan_in_parallel(reader)? {
+        let publisher = known.identity.publisher();
         derived.publishers.insert(publisher, known);
+        relevant.push((publisher, leaves));
     }
-    let publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
-    for publisher in publishers {
-        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
+    relevant.sort_by_key(|(publisher, _)| *publisher);
+    for (publisher, leaves) in relevant {
+        for leaf in leaves {
             let subject = (publisher, leaf.slug().clone());
             if affects_derived(leaf.kind()) {
                 update_statements(&subject, &mut derived, reader)?;
@@ -68,6 +55,71 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
         }
     }
     Ok(derived)
+}
+
+/// A publisher, and those of its leaves that affect the derived state.
+type Scanned = (KnownPublisher, Vec<Leaf>);
+
+/// Scans all publishers. Every command on a stopped node waits for this.
+fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
+    let publishers = reader.publishers().map_err(read_failure)?;
+    let next = AtomicUsize::new(0);
+    let work = || -> Result<Vec<Scanned>, Failure> {
+        std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
+            .filter_map(|publisher| scan(publisher, reader).transpose())
+            .collect()
+    };
+    let threads = thread::available_parallelism().map_or(1, NonZero::get);
+    let threads = (threads.min(THREADS_MAX)).min(publishers.len() / PUBLISHERS_PER_THREAD_MIN);
+    thread::scope(|scope| {
+        // If a thread cannot be spawned, the others do its share.
+        let spawn = |_| thread::Builder::new().spawn_scoped(scope, || catch_silently(work));
+        let helpers: Vec<_> = (1..threads).flat_map(spawn).collect();
+        let mut scanned = work()?;
+        for helper in helpers {
+            // redb panics on some kinds of damage.
+            let result = helper.join().ok().flatten();
+            scanned.extend(result.ok_or(ErrorCode::StoreDamaged)??);
+        }
+        Ok(scanned)
+    })
+}
+
+fn scan(publisher: &PublisherId, reader: &Reader) -> Result<Option<Scanned>, Failure> {
+    let Some(identity) = reader.identity(publisher).map_err(read_failure)? else {
+        return Ok(None);
+    };
+    let head = reader.head_with_identity(&identity).map_err(read_failure)?;
+    let conflict = reader.conflict(&identity).map_err(read_failure)?;
+    let history = reader
+        .history(publisher, ISSUED_MAX)
+        .map_err(read_failure)?;
+    let epoch = head.as_ref().map(|head| head.epoch);
+    // Oldest first, so that the higher-ranked head wins if two share a sequence number.
+    let issued = (history.iter().rev())
+        .filter_map(|bytes| parse_head(bytes).ok())
+        .filter(|head| Some(head.claims().epoch) == epoch)
+        .map(|head| (head.claims().seq, head.claims().issued));
+    let postdated = reader
+        .peer_state(&Postdated::key(publisher))
+        .map_err(read_failure)?;
+    let mut known = KnownPublisher {
+        postdated: postdated.and_then(|bytes| serde_json::from_slice(&bytes).ok()),
+        head,
+        issued: Arc::new(issued.collect()),
+        ..KnownPublisher::new(Arc::new(identity))
+    };
+    if let Some(conflict) = conflict {
+        known.set_conflict(conflict);
+    }
+    let leaves = reader.leaves(publisher).map_err(read_failure)?;
+    let (mut relevant, others): (Vec<_>, _) =
+        (leaves.into_iter()).partition(|leaf| affects_derived(leaf.kind()));
+    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || REPOSITORY_KEY.find(bytes).is_some();
+    let others = reader.filter_by_entry(others, is_relevant);
+    relevant.extend(others.map_err(read_failure)?);
+    relevant.sort_by(|a, b| a.slug().cmp(b.slug()));
+    Ok(Some((known, relevant)))
 }
 
 /// Whether entries of this kind affect the derived state.
@@ -175,8 +227,6 @@ pub(crate) fn update_repository(
     derived: &mut Derived,
     reader: &Reader,
 ) -> Result<Vec<Subject>, Failure> {
-    static KEY: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("repository"));
-
     let released = derived.mirrors_of(subject).collect();
     let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
     let bytes = match leaf.and_then(Leaf::entry) {
@@ -194,7 +244,7 @@ pub(crate) fn update_repository(
     }
     // Check the raw bytes for `repository` before parsing. Only software has a repository, and
     // parsing an entry is slower than storing it.
-    let bytes = bytes.filter(|bytes| is_kind(Kind::Asset) && KEY.find(bytes).is_some());
+    let bytes = bytes.filter(|bytes| is_kind(Kind::Asset) && REPOSITORY_KEY.find(bytes).is_some());
     let (mirrored, original) = match bytes.and_then(|bytes| Entry::parse(&bytes).ok()) {
         Some(entry) if entry.mirror().is_some() => (Repository::from_entry(&entry), None),
         Some(entry) => (None, Repository::from_entry(&entry)),

@@ -6,7 +6,7 @@ use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_identity::{Delegation, Identity, PublisherId, Signed};
+use kreisnetz_identity::{Delegation, Identity, PublisherId, Signed, Signer};
 use kreisnetz_protocol::StoreOutcome;
 use tokio::sync::mpsc;
 
@@ -24,16 +24,16 @@ use kreisnetz_home::store;
 const THREAD_NAME: &str = "storage";
 
 impl Storage {
-    /// Returns our own identity.
+    /// Returns our own identity, or `None` for a reader.
     #[must_use]
-    pub const fn identity(&self) -> &Arc<Identity> {
-        self.signer.identity()
+    pub fn identity(&self) -> Option<&Arc<Identity>> {
+        self.signer.as_ref().map(Signer::identity)
     }
 
-    /// Returns the delegation under which this node signs.
+    /// Returns the delegation under which this node signs, or `None` for a reader.
     #[must_use]
-    pub const fn delegation(&self) -> &Signed<Delegation> {
-        self.signer.delegation()
+    pub fn delegation(&self) -> Option<&Signed<Delegation>> {
+        self.signer.as_ref().map(Signer::delegation)
     }
 
     /// Pauses indexing, so that its cost can be measured. Our own entries are still indexed. The
@@ -49,8 +49,7 @@ impl Storage {
     ///
     /// Returns `internal` if a thread cannot be spawned.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
-        let (handle, queue) =
-            StorageHandle::new(self.store.reader().clone(), self.signer.publisher());
+        let (handle, queue) = StorageHandle::new(self.store.reader().clone(), self.own());
         let storage = handle.downgrade();
         let wake = move || {
             if let Some(storage) = storage.upgrade() {
@@ -117,9 +116,7 @@ impl Storage {
                     self.dispatch(command, batch)?;
                 }
             }
-            Command::PutUnverified { delta, reply }
-                if delta.head.publisher == self.signer.publisher() =>
-            {
+            Command::PutUnverified { delta, reply } if delta.head.publisher == self.own() => {
                 self.commit_batch(std::mem::take(batch))?;
                 match self.repair(*delta) {
                     Ok(outcome) => respond(reply, outcome)?,
@@ -216,7 +213,12 @@ impl Storage {
                     Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
                 }
             }
-            Exclusive::Admit { policy, reply } => respond_or_stop(self.admit(policy), reply),
+            Exclusive::Admit { policy, reply } => {
+                if let Some(policy) = policy {
+                    self.admission.set_policy(policy);
+                }
+                respond_or_stop(self.readmit(), reply)
+            }
             Exclusive::Sweep { is_settled, reply } => {
                 respond_or_stop(self.sweep(is_settled), reply)
             }
@@ -274,8 +276,7 @@ impl Storage {
     /// Deletes an identity. The identity is kept if it is ours, if it has a catalog, or if a vouch,
     /// the charter or the policy refers to it.
     fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
-        let is_bare =
-            |known: &KnownPublisher| known.head.is_none() && *publisher != self.signer.publisher();
+        let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
         let is_removable = self
             .derived
             .borrow()

@@ -99,7 +99,8 @@ pub(crate) enum Exclusive {
         reply: oneshot::Sender<Result<WitnessResult, Failure>>,
     },
     Admit {
-        policy: Policy,
+        /// `None` keeps the current policy.
+        policy: Option<Policy>,
         reply: oneshot::Sender<Result<Arc<MembershipView>, Failure>>,
     },
     Sweep {

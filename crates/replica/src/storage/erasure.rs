@@ -119,7 +119,7 @@ impl Storage {
     /// Returns a publisher's slugs that may still have stored bytes, including pinned versions.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
-        let pinned = pinned_versions(&self.derived.borrow(), self.signer.publisher()).into_iter();
+        let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();
         let pinned = pinned.filter_map(|(id, slug, _)| (id == *publisher).then_some(slug));
         let leaves = reader.leaves(publisher).map_err(read_failure)?;
         let listed = leaves.iter().map(|leaf| leaf.slug().clone());
@@ -152,7 +152,7 @@ impl Storage {
 
     /// Whether this publisher's catalogs must be rejected.
     pub(super) fn rejects(&self, publisher: &PublisherId) -> bool {
-        *publisher != self.signer.publisher() && self.membership.borrow().is_blocked(publisher)
+        *publisher != self.own() && self.membership.borrow().is_blocked(publisher)
     }
 
     fn has_blocked(&self) -> bool {

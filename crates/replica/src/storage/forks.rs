@@ -26,8 +26,11 @@ impl Storage {
             .frontier_without(head.publisher)
             .collect();
         let now = self.clock.now();
-        let repaired = Failpoint::Replication
-            .during(|| repair(&mut self.store, &self.signer, delta, now, seen));
+        let Some(signer) = &self.signer else {
+            return Ok(StoreOutcome::Failed);
+        };
+        let repaired =
+            Failpoint::Replication.during(|| repair(&mut self.store, signer, delta, now, seen));
         let outcome = match repaired {
             Ok(RepairOutcome::Unchanged) => StoreOutcome::Superseded,
             Ok(RepairOutcome::Adopted(update)) => {
@@ -63,7 +66,14 @@ impl Storage {
 
     pub(super) fn examine(&mut self, head: &Verified<Head>) -> Result<HeadInspection, Failure> {
         let known = self.foreign_count()?;
-        let examined = inspect_head(&mut self.store, &self.signer, head, self.clock.now());
+        let Some(signer) = &self.signer else {
+            let conflict = self.store.reader().find_conflict(head);
+            return Ok(HeadInspection {
+                conflict: conflict.map_err(read_failure)?,
+                is_unmerged: false,
+            });
+        };
+        let examined = inspect_head(&mut self.store, signer, head, self.clock.now());
         let examined = examined.map_err(publish::failure)?;
         if self.warn_if_foreign(head, known)? {
             self.notify_forks();
@@ -135,8 +145,9 @@ impl Storage {
     }
 
     fn warn_if_moved(&self) {
-        if let Some(head) = self.derived.borrow().head(&self.signer.publisher())
-            && !head.has_delegation(self.signer.delegation())
+        if let Some(signer) = &self.signer
+            && let Some(head) = self.derived.borrow().head(&signer.publisher())
+            && !head.has_delegation(signer.delegation())
         {
             tracing::warn!(
                 event = "moved",

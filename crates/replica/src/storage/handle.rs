@@ -293,6 +293,18 @@ impl StorageHandle {
     ///
     /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
+        let policy = Some(policy);
+        self.call_exclusive(|reply| Exclusive::Admit { policy, reply })
+            .await?
+    }
+
+    /// Like [`Self::admit`], under the current policy.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::admit`].
+    pub async fn readmit(&self) -> Result<Arc<MembershipView>, Failure> {
+        let policy = None;
         self.call_exclusive(|reply| Exclusive::Admit { policy, reply })
             .await?
     }

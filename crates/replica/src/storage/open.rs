@@ -3,27 +3,28 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
+use kreisnetz_identity::Signer;
 use tokio::sync::watch;
 
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
-use crate::derived::Subject;
 use crate::derived::update::derive;
+use crate::derived::{NOBODY, Subject};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use crate::index::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
 use crate::storage::admission::AdmissionTracker;
 use crate::storage::pinned_entries::pinned_versions;
-use kreisnetz_home::Home;
 use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{self, read_failure};
 use kreisnetz_home::system::clock::Clock;
+use kreisnetz_home::{Home, charter_file};
 
 /// Maximum number of changes indexed synchronously at startup. A larger backlog is processed in the
 /// background.
@@ -57,15 +58,14 @@ pub fn open_with_lag(
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
     let mut store = store::open(home)?;
-    let identity = store::read_own_identity(store.reader())?;
-    if identity.network() != charter.network() {
-        let failure = Failure::new(ErrorCode::NetworkMismatch)
-            .with("expected", identity.network())
-            .with("found", charter.network());
-        return Err(failure.with("name", &charter.name));
-    }
-    let own = identity.publisher();
-    let signer = home.read_signer(Arc::new(identity))?;
+    charter_file::require_network(&charter, store.reader().network())?;
+    let signer = if home.is_reader() {
+        None
+    } else {
+        let identity = store::read_own_identity(store.reader())?;
+        Some(home.read_signer(Arc::new(identity))?)
+    };
+    let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
     let mut derived = derive(store.reader())?;
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));

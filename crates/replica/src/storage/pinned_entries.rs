@@ -72,9 +72,9 @@ impl Storage {
     /// Pins the versions that `changes` reference. This happens before signing, since a publisher
     /// may replace its version at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let mut versions = pinned_versions(&self.derived.borrow(), self.signer.publisher());
+        let mut versions = pinned_versions(&self.derived.borrow(), self.own());
         let before = versions.len();
-        versions.extend(versions_in(changes, self.signer.publisher()));
+        versions.extend(versions_in(changes, self.own()));
         if versions.len() == before {
             return Ok(());
         }
@@ -86,7 +86,7 @@ impl Storage {
 
     /// Unpins versions that our entries no longer reference.
     pub(crate) fn unpin_unreferenced(&mut self) -> Result<(), Failure> {
-        let versions = pinned_versions(&self.derived.borrow(), self.signer.publisher());
+        let versions = pinned_versions(&self.derived.borrow(), self.own());
         self.store
             .set_pinned(&versions)
             .map(|_| ())

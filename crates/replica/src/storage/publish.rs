@@ -76,9 +76,10 @@ pub(super) fn failure(error: PublishError) -> Failure {
 impl Storage {
     /// Returns the position of our next head.
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
+        let signer = self.signer.as_ref().ok_or_else(store::needs_identity)?;
         let derived = self.derived.borrow();
-        let seq = match derived.head(&self.signer.publisher()) {
-            Some(head) if !head.has_delegation(self.signer.delegation()) => {
+        let seq = match derived.head(&signer.publisher()) {
+            Some(head) if !head.has_delegation(signer.delegation()) => {
                 return Err(failure(PublishError::DelegationChanged {
                     epoch: head.epoch,
                 }));
@@ -87,7 +88,7 @@ impl Storage {
             None => 1,
         };
         Ok(Position {
-            epoch: self.signer.epoch(),
+            epoch: signer.epoch(),
             seq,
         })
     }
@@ -99,7 +100,7 @@ impl Storage {
         reply: oneshot::Sender<Result<PublishedHead, Failure>>,
     ) -> Step {
         let derived = self.derived.borrow().clone();
-        let own = self.signer.publisher();
+        let own = self.own();
         let based_on = request.based_on;
         if let Err(failure) = self.next_position() {
             return respond(reply, Err(failure));
@@ -127,8 +128,10 @@ impl Storage {
             issued: self.clock.now(),
             seen: derived.frontier_without(own).collect(),
         };
-        match Failpoint::Publication.during(|| publish(&mut self.store, &self.signer, publication))
-        {
+        let Some(signer) = &self.signer else {
+            return respond(reply, Err(store::needs_identity()));
+        };
+        match Failpoint::Publication.during(|| publish(&mut self.store, signer, publication)) {
             Ok(update) => {
                 let applied = self
                     .apply_stored([], [&update])

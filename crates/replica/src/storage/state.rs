@@ -15,7 +15,7 @@ use super::admission::AdmissionTracker;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use crate::derived::update::{needs_update, update_repository, update_statements};
-use crate::derived::{Derived, KnownPublisher, MembershipView, Postdated, Subject};
+use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use kreisnetz_home::disk_space::DiskSpace;
@@ -29,7 +29,8 @@ pub struct Storage {
     /// Detects deletion or replacement of the store file.
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
-    pub(crate) signer: Signer,
+    /// `None` for a reader.
+    pub(crate) signer: Option<Signer>,
     /// See [`StoreView::fork_changes`](super::StoreView::fork_changes).
     pub(crate) forks: watch::Sender<()>,
     pub(crate) indexer: Option<Indexer>,
@@ -48,6 +49,10 @@ pub struct Storage {
 pub(crate) type Step = ControlFlow<Failure>;
 
 impl Storage {
+    pub(crate) fn own(&self) -> PublisherId {
+        self.signer.as_ref().map_or(NOBODY, Signer::publisher)
+    }
+
     /// Applies newly stored identities and catalogs to the derived state, and notifies the indexer.
     pub(crate) fn apply_stored<'a>(
         &mut self,

@@ -54,12 +54,12 @@ pub(super) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 }
 
 pub(super) fn is_reportable(ui: &Ui<'_>, entry: &Entry) -> bool {
-    entry.is_adoptable() && entry.publisher.id != ui.overview.own.id
+    entry.is_adoptable() && entry.publisher.id != ui.own_id()
 }
 
 /// Returns a link to this county's existing adoption of the entry, if any.
 pub(super) fn own_adoption(ui: &Ui<'_>, about: &ShowData) -> Option<Link> {
     let mut adopters = about.adopters_list.iter().chain(&about.ended_list);
-    let own = adopters.find(|adopter| adopter.publisher.id == ui.overview.own.id)?;
+    let own = adopters.find(|adopter| adopter.publisher.id == ui.own_id())?;
     ui.entry_link(&own.experience.adoption_ref)
 }

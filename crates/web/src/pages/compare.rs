@@ -80,7 +80,10 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         let mut table_row = Row::new(cells(ui, data, &row), false);
         let (group, _) = position(row.key);
         if are_solutions && last_group.replace(group) != Some(group) {
-            table_row.group = ui.say(GROUPS[group].0);
+            table_row.group = match GROUPS[group].0 {
+                key @ "web-compare-costs" => ui.say_ours(key, "web-costs"),
+                key => ui.say(key),
+            };
         }
         rows.push(table_row);
     }
@@ -153,14 +156,16 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     if references.len() > COLUMNS_MAX {
         return Err(Failure::new(ErrorCode::Usage));
     }
-    Ok(ui
+    let mut data = ui
         .source
         .compare(&CompareRequest {
             references,
             only_diff: false,
             lang: ui.lang(),
         })?
-        .data)
+        .data;
+    (data.rows).retain(|row| row.key != "like_mine" || ui.has_county());
+    Ok(data)
 }
 
 /// Returns the index of a row's group, and the row's index within it.

@@ -60,6 +60,19 @@ struct Finding {
 }
 
 impl Page<'_> {
+    /// Returns the entry's type in the vocabulary of schema.org.
+    fn schema_type(&self) -> &'static str {
+        let subtype = self.data.body.get("type").and_then(|term| term.as_str());
+        match (self.data.entry.kind.as_str(), subtype) {
+            ("asset", Some("software")) => "SoftwareApplication",
+            ("asset", Some("dataset")) => "Dataset",
+            ("service", _) => "GovernmentService",
+            ("training", _) => "Course",
+            ("pilot" | "evaluation", _) => "Report",
+            _ => "CreativeWork",
+        }
+    }
+
     /// Returns a link to another page about this entry.
     fn about(&self, path: &str) -> String {
         self.ui
@@ -189,7 +202,8 @@ fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
 
 /// Returns the contact of the most similar adopter, falling back to the publisher's.
 fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
-    let adopter = data.closest_adopter().and_then(|adopter| {
+    let closest = data.closest_adopter().filter(|_| ui.has_county());
+    let adopter = closest.and_then(|adopter| {
         Some(Detail::contact(
             ui.fill("web-step-closest", &adopter.publisher.name),
             adopter.experience.contact.as_ref()?,
@@ -207,6 +221,10 @@ fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
 /// out, or if the file list is not stored yet.
 fn files(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let reference = &data.entry.reference;
+    if ui.is_public() && data.files.is_empty() {
+        let text = ui.say("web-public-files-elsewhere");
+        return vec![Link::new(text, ui.to("/connect"))];
+    }
     let is_partial = data.files.is_empty() || data.files.len() > LISTED_MAX;
     let all = is_partial.then(|| {
         Link::new(

@@ -67,6 +67,22 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     })
 }
 
+/// Lists the files that the public page offers.
+pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
+    let data = ui.show(reference)?.data;
+    if data.files.is_empty() {
+        return Err(ErrorCode::NotFound.into());
+    }
+    let reference = &data.entry.reference;
+    Response::html(&Page {
+        ui,
+        title: ui.fill("web-download-title-list", &data.entry.title),
+        text: ui.say("web-public-files"),
+        entry: ui.entry_link(reference),
+        files: (data.files.iter().map(|file| link(ui, reference, file))).collect(),
+    })
+}
+
 pub(crate) fn link(ui: &Ui<'_>, reference: &str, file: &File) -> Link {
     let path = format!(
         "/entries/{reference}/files/{}",

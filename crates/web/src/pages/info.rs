@@ -23,7 +23,11 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         ui,
         name,
         title: ui.say(&format!("web-info-title-{name}")),
-        body: ui.say(&format!("web-info-text-{name}")),
+        body: if ui.is_public() {
+            ui.say(&format!("web-public-text-{name}"))
+        } else {
+            ui.say(&format!("web-info-text-{name}"))
+        },
         mailbox: ui
             .feedback()
             .map(|address| Link::new(&address, mailto(&address))),

@@ -21,8 +21,6 @@ use crate::ui::{Ui, county_of};
 /// county is numbered.
 const NUMBERED_MAX: usize = 12;
 
-const KILOMETRES_PER_DEGREE: f64 = 111.2;
-
 #[derive(Template)]
 #[template(path = "map.html")]
 struct Page<'a> {
@@ -98,6 +96,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let is_numbered = |place: &MapItem| {
         view.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
     };
+    // Distances are measured from the own county.
+    let count = 2 + usize::from(ui.has_county());
+    let columns = |cells: [Cell; 3]| cells.into_iter().take(count).collect();
     let rows = (1..).zip(&view.places).map(|(number, place)| {
         let [name, land, fact, distance] = place.texts(ui);
         let name = if is_numbered(place) {
@@ -106,13 +107,13 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             name
         };
         Row::new(
-            vec![
+            columns([
                 Cell::new(name)
                     .link(ui.publisher_href(&place.publisher))
                     .note(land),
                 Cell::new(fact),
                 Cell::new(distance),
-            ],
+            ]),
             place.publisher.admission == Admission::Own,
         )
     });
@@ -143,8 +144,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
             .collect(),
         table: Table {
-            caption: ui.say("web-map-caption"),
-            headings: vec![name, fact, distance.numeric()],
+            caption: ui.say_ours("web-map-caption", "web-counties"),
+            headings: columns([name, fact, distance.numeric()]),
             rows: rows.collect(),
         },
         zoom: match view.geometry.land {
@@ -310,17 +311,11 @@ impl View {
                 adopters::stage(ui.language, &adopter.stage, adopter.since, true),
             ));
         }
-        if self
-            .places
-            .iter()
-            .all(|place| place.publisher.id != ui.overview.own.id)
+        if let Some(own) = &ui.overview.own
+            && (self.places.iter()).all(|place| place.publisher.id != own.id)
         {
-            self.places.push(MapItem::new(
-                ui,
-                &ui.overview.own,
-                Role::Own,
-                ui.say("web-map-unused"),
-            ));
+            self.places
+                .push(MapItem::new(ui, own, Role::Own, ui.say("web-map-unused")));
         }
         Ok(())
     }
@@ -341,7 +336,7 @@ impl MapItem {
             publisher: publisher.clone(),
             role,
             fact,
-            kilometres: distance_km(&ui.overview.own, publisher),
+            kilometres: (ui.overview.own.as_ref()).and_then(|own| distance_km(own, publisher)),
         }
     }
 
@@ -365,17 +360,11 @@ impl MapItem {
 
 /// Returns the distance between the centres of two counties, rounded up to 10 km.
 pub(super) fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
-    let position = |publisher| {
-        let (latitude, longitude) = county_of(publisher)?.position();
-        Some((
-            latitude.parse::<f64>().ok()?,
-            longitude.parse::<f64>().ok()?,
-        ))
-    };
-    let (one, other) = (position(one)?, position(other)?);
-    let degrees =
-        (one.0 - other.0).hypot((one.1 - other.1) * one.0.midpoint(other.0).to_radians().cos());
-    Some(((degrees * KILOMETRES_PER_DEGREE) as u64).next_multiple_of(10))
+    Some(
+        county_of(one)?
+            .distance_km(county_of(other)?)?
+            .next_multiple_of(10),
+    )
 }
 
 fn parse_facet_value(facet: &str, word: &str) -> Result<String, Failure> {

@@ -59,7 +59,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             quoted_words(ui.language, data.not_found.iter().map(String::as_str)),
         ));
     }
-    let orders = ["relevance", "adopters", "similar", "fresh"].map(|order| {
+    let orders = ["relevance", "adopters", "similar", "fresh"].into_iter();
+    let orders = orders.filter(|order| *order != "similar" || ui.has_county());
+    let orders = orders.map(|order| {
         Link::new(
             ui.say(&format!("web-order-{order}")),
             ui.with_parameter("sort", order),
@@ -79,7 +81,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         notes,
         places: place_shortcuts(ui, words),
         tabs: tabs(ui, data),
-        orders: orders.into(),
+        orders: orders.collect(),
         chosen,
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
@@ -118,7 +120,7 @@ pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::json(&ui.source.search(&request(ui))?)
 }
 
-fn request(ui: &Ui<'_>) -> SearchRequest {
+pub(crate) fn request(ui: &Ui<'_>) -> SearchRequest {
     let request = SearchRequest {
         q: ui.parameter("q").unwrap_or_default().to_owned(),
         all: ui.parameter("all").is_some(),

@@ -22,6 +22,7 @@ const HITS_MAX: u64 = 60;
 #[template(path = "start.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
+    title: String,
     examples: Vec<Link>,
     germany: &'static Geometry,
     members: Vec<&'static Shape>,
@@ -59,8 +60,13 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         kind: kinds.into_iter().map(str::to_owned).collect(),
         ..ui.search_request(ROWS as u64)
     };
+    let (title, proven_title, order) = if ui.has_county() {
+        ("web-start", "web-start-proven", "similar")
+    } else {
+        ("web-public-start", "web-start-used", "adopters")
+    };
     let proven = SearchRequest {
-        sort: Some("similar".to_owned()),
+        sort: Some(order.to_owned()),
         min_adopters: Some(1),
         ..solutions.clone()
     };
@@ -77,6 +83,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let germany = &MAPS[0];
     Response::html(&Page {
         ui,
+        title: ui.say(title),
         examples: examples.collect(),
         germany,
         members: ui
@@ -102,9 +109,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 .note(ui.number(topic.count))
             })
             .collect(),
-        lists: [
-            list("web-start-proven", proven)?,
-            list("web-start-fresh", fresh)?,
-        ],
+        lists: [list(proven_title, proven)?, list("web-start-fresh", fresh)?],
     })
 }

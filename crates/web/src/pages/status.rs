@@ -63,7 +63,10 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 ui.say("web-status-signed"),
                 status.catalog.issued.map(|at| utc_day(ui.language, at)),
             ),
-            Detail::new(ui.say("web-check-digits"), [status.keys.check_digits]),
+            Detail::new(
+                ui.say("web-check-digits"),
+                status.publisher.map(|_| status.keys.check_digits),
+            ),
             Detail::new(ui.say("web-status-version"), [status.version]),
             Detail::new(ui.say("heading-contact"), ui.feedback()),
         ],

@@ -72,6 +72,11 @@ async fn attachment(
         }
         opened => opened?,
     };
+    Ok(named(download::reply(file, size, headers, permit), path))
+}
+
+/// Names a download after the last segment of `path`.
+pub(super) fn named(download: Reply, path: &str) -> Reply {
     // Bidi control characters could disguise the file extension. RFC 8187 does not allow a bare
     // `@`.
     let name = terminal::line(path.rsplit('/').next().unwrap_or(path));
@@ -79,11 +84,7 @@ async fn attachment(
         "attachment; filename*=UTF-8''{}",
         encode_path(&name).replace('@', "%40")
     );
-    Ok((
-        [(header::CONTENT_DISPOSITION, disposition)],
-        download::reply(file, size, headers, permit),
-    )
-        .into_response())
+    ([(header::CONTENT_DISPOSITION, disposition)], download).into_response()
 }
 
 async fn page(shared: &Shared, request: Request, list: Result<FetchData, Failure>) -> Reply {

@@ -27,8 +27,7 @@ impl Hosts {
     /// proxy.
     #[must_use]
     pub fn accepts(&self, host: &str) -> bool {
-        let name = without_port(host).to_ascii_lowercase();
-        matches!(name.as_str(), "localhost" | "127.0.0.1" | "[::1]") || self.0.contains(&name)
+        is_loopback_name(host) || self.is_configured(host)
     }
 
     /// Whether `host` is one of the configured names.
@@ -58,6 +57,11 @@ pub(crate) fn misdirected(host: &str) -> Reply {
     );
     *response.status_mut() = StatusCode::MISDIRECTED_REQUEST;
     response
+}
+
+pub(super) fn is_loopback_name(host: &str) -> bool {
+    let name = without_port(host).to_ascii_lowercase();
+    matches!(name.as_str(), "localhost" | "127.0.0.1" | "[::1]")
 }
 
 fn without_port(host: &str) -> &str {

@@ -105,11 +105,16 @@ pub(super) fn to_reply(page: Response) -> Reply {
 /// names, so it is only logged.
 fn unavailable(failure: &Failure) -> Reply {
     tracing::warn!(event = "page_failed", %failure, "failed to render a page");
+    try_later("web-error-text-failed")
+}
+
+/// Returns a 503 response with the message `advice` in both languages.
+pub(super) fn try_later(advice: &str) -> Reply {
     let text = Language::ALL.map(|language| {
         format!(
             "{}. {}\n",
             language.say("web-error-title-failed"),
-            language.say("web-error-text-failed")
+            language.say(advice)
         )
     });
     (

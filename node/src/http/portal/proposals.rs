@@ -11,14 +11,15 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode};
 use axum::middleware;
 use axum::response::{IntoResponse, Redirect};
-use axum::serve::Listener;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::terminal;
 use kreisnetz_web::{FormRequest, Outcome, Rejection};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::{Hosts, encoding, misdirected, pages};
+use super::access::Access;
+use super::{Hosts, encoding, mount, pages};
+use crate::http::PeerListener;
 use crate::http::reply::{self, Reply};
 use crate::service::Node;
 
@@ -32,28 +33,24 @@ const FORM_MEDIA_TYPE: &str = "application/x-www-form-urlencoded";
 const REFERRER_POLICY: (&str, &str) = ("referrer-policy", "same-origin");
 
 /// Serves until `stop` is cancelled, then completes in-flight responses.
-pub(crate) async fn serve(
-    listener: impl Listener,
-    node: Node,
-    hosts: Hosts,
-    stop: CancellationToken,
-) {
-    let router = Router::new()
+pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: CancellationToken) {
+    let web = node.web_config();
+    let routes = Router::new()
         .fallback(handle)
         .layer(middleware::from_fn(encoding::encode))
-        .with_state((node, hosts));
-    crate::http::serve(listener, router, CONNECTIONS_MAX, stop).await;
+        .with_state((node, Access::new(&web)));
+    let routes = mount::mount(routes, &web.base_path, &web);
+    crate::http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
 }
 
-async fn handle(State((node, hosts)): State<(Node, Hosts)>, request: Request) -> Reply {
-    let mut reply = respond(&node, &hosts, request).await;
+async fn handle(State((node, access)): State<(Node, Access)>, request: Request) -> Reply {
+    let mut reply = match access.refuse(&request) {
+        Some(refusal) => refusal,
+        None => respond(&node, &access.hosts, request).await,
+    };
     let allow =
         (reply.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(("allow", "GET, HEAD, POST"));
-    for (name, value) in kreisnetz_web::HEADERS
-        .into_iter()
-        .chain([REFERRER_POLICY])
-        .chain(allow)
-    {
+    for (name, value) in allow.into_iter().chain([REFERRER_POLICY]) {
         reply
             .headers_mut()
             .insert(name, HeaderValue::from_static(value));
@@ -62,10 +59,6 @@ async fn handle(State((node, hosts)): State<(Node, Hosts)>, request: Request) ->
 }
 
 async fn respond(node: &Node, hosts: &Hosts, request: Request) -> Reply {
-    let host = single_header(request.headers(), "host").unwrap_or_default();
-    if !hosts.accepts(host) {
-        return misdirected(host);
-    }
     let page = pages::request(request.uri(), request.headers());
     let form_request = validate(hosts, request).await.inspect_err(|reason| {
         tracing::info!(

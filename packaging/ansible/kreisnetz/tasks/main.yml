@@ -1,4 +1,3 @@
-# Variables: kreisnetz_deb, the package on the control machine; kreisnetz_settings, optional TOML.
 - name: Copy the package
   ansible.builtin.copy:
     src: "{{ kreisnetz_deb }}"
@@ -17,11 +16,33 @@
 
 - name: Write the settings
   ansible.builtin.copy:
-    content: "{{ kreisnetz_settings | default('') }}\n"
+    content: "{{ kreisnetz_settings }}\n"
     dest: /etc/kreisnetz/conf.d/ansible.toml
     mode: "0644"
   notify: Restart kreisnetz
 
 - name: Check the settings before the node loads them
   ansible.builtin.command: kreisnetz config check
+  changed_when: false
+
+- name: Add the counties
+  ansible.builtin.command:
+    argv: "{{ ['kreisnetz-instance', 'add', item.name | default(item)] + ([item.port | string] if item.port is defined else []) }}"
+  # Fixed ports first, so that no other county takes them.
+  loop: "{{ kreisnetz_counties | selectattr('port', 'defined') | list + kreisnetz_counties | rejectattr('port', 'defined') | list }}"
+  register: kreisnetz_added
+  changed_when: "'Added' in kreisnetz_added.stdout"
+
+- name: Write the settings of the counties
+  ansible.builtin.copy:
+    content: "{{ item.settings | default('') }}\n"
+    dest: /etc/kreisnetz/instances/{{ item.name | default(item) }}/conf.d/ansible.toml
+    mode: "0644"
+  loop: "{{ kreisnetz_counties }}"
+  register: kreisnetz_written
+  notify: Restart the changed counties
+
+- name: Check the settings of the counties
+  ansible.builtin.command: kreisnetz --home @{{ item.name | default(item) }} config check
+  loop: "{{ kreisnetz_counties }}"
   changed_when: false

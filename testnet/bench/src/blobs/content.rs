@@ -33,7 +33,9 @@ fn write_file(path: &Path, number: u64, bytes: u64) -> anyhow::Result<()> {
     let mut left = bytes;
     while left > 0 {
         piece.clear();
-        let size = usize::try_from(left).unwrap_or(RESERVE_STEP).min(RESERVE_STEP);
+        let size = usize::try_from(left)
+            .unwrap_or(RESERVE_STEP)
+            .min(RESERVE_STEP);
         while piece.len() < size {
             // SplitMix64 (Steele, Lea and Flood 2014).
             state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);

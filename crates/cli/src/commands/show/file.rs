@@ -7,15 +7,15 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{AdoptersRequest, ApiResponse, FetchData, FetchRequest, FileRequest, Source};
+use kreisnetz_api::{ApiResponse, FetchData, FetchRequest, FileRequest, Source};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
-use crate::asset_files::fetch;
-use crate::connect::require_node;
+use crate::asset_files::{fetch, recall_warnings};
+use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -46,7 +46,7 @@ pub(super) async fn run(
     let path = SafePath::parse_lenient(path)
         .map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
     let path = path.as_str();
-    let client = require_node(session).await?;
+    let client = connect_synced(session).await?;
     let request = FetchRequest {
         reference,
         entry: None,
@@ -61,16 +61,7 @@ pub(super) async fn run(
         .first()
         .map(|file| file.sha256.clone())
         .ok_or_else(missing)?;
-    // Adopters keep the files of a recalled entry, so warn about the recall when such a file is
-    // extracted.
-    let usage = AdoptersRequest {
-        reference: fetched.reference.clone(),
-        all: false,
-        lang: session.lang(),
-    };
-    let warnings = client.call(&usage).await.map(|usage| usage.warnings);
-    let mut recall = warnings.unwrap_or_default();
-    recall.retain(|warning| warning.slug == "recalled");
+    let recall = recall_warnings(session, &client, &fetched.reference).await;
     if !dry_run {
         let reader = client
             .file(&FileRequest {

@@ -2,14 +2,17 @@
 
 use std::fmt::Write;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::CheckId;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Check, Level, NodeState, StatusData, terminal};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{ApiResponse, Check, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_home::Instance;
 use kreisnetz_present::wording::heads;
 
-/// Service name shown by the monitoring system.
-const SERVICE: &str = "kreisnetz";
+/// Returns the name shown by the monitoring system, which is that of the node's systemd unit.
+pub(super) fn service_name(instance: Option<&Instance>) -> String {
+    instance.map_or_else(|| "kreisnetz".to_owned(), |it| format!("kreisnetz{it}"))
+}
 
 /// The supported monitoring systems.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -22,23 +25,70 @@ pub(crate) enum Monitor {
 
 /// Service state. Checkmk and Nagios use the same numbering.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-enum State {
+pub(super) enum State {
     Ok,
     Warning,
     Critical,
     Unknown,
 }
 
-/// Returns the output line and exit code. Accepts either a status or the error of a failed status
-/// request.
+impl State {
+    pub(super) fn of(status: Result<&StatusData, &Failure>) -> Self {
+        status.map_or_else(state_without_status, |data| service_state(data.state))
+    }
+
+    /// Orders the states as Checkmk does, with unknown below critical.
+    pub(super) const fn severity(self) -> u8 {
+        match self {
+            Self::Ok => 0,
+            Self::Warning => 1,
+            Self::Unknown => 2,
+            Self::Critical => 3,
+        }
+    }
+
+    const fn label(self) -> &'static str {
+        ["OK", "WARNING", "CRITICAL", "UNKNOWN"][self as usize]
+    }
+}
+
+/// Returns the first line of a Nagios plugin for several nodes. It names those that are not ready.
+pub(super) fn nagios_summary(
+    state: State,
+    nodes: &[(String, Result<&StatusData, &Failure>)],
+    language: Language,
+) -> String {
+    let failing = nodes.iter().filter(|node| State::of(node.1) != State::Ok);
+    let failing: Vec<&str> = failing.map(|(name, _)| name.as_str()).collect();
+    let counts = args!["ready" => nodes.len() - failing.len(), "count" => nodes.len()];
+    let ready = language.text("status-all-ready", &counts);
+    let mut line = format!("KREISNETZ {}: ", state.label());
+    if !failing.is_empty() {
+        line += &(failing.join(", ") + "; ");
+    }
+    line += &ready;
+    let mut separator = " | ";
+    for (node, status) in nodes {
+        for (name, value, unit) in status.map(collect_metrics).unwrap_or_default() {
+            // Writing to a `String` cannot fail.
+            let _ = write!(line, "{separator}'{node} {name}'={value}{unit}");
+            separator = " ";
+        }
+    }
+    line
+}
+
+/// Returns the output line and exit code for a status, or for the error from requesting it.
 pub(crate) fn line(
     monitor: Monitor,
+    service: &str,
     status: Result<&StatusData, &Failure>,
     language: Language,
 ) -> (String, u8) {
-    let (state, text) = match status {
-        Ok(data) => (service_state(data.state), summarize_checks(data, language)),
-        Err(failure) => (state_without_status(failure), failure.message(language)),
+    let state = State::of(status);
+    let text = match status {
+        Ok(data) => summarize_checks(data, language),
+        Err(failure) => failure.message(language),
     };
     let samples = status.map(collect_metrics).unwrap_or_default();
     let code = state as u8;
@@ -56,16 +106,16 @@ pub(crate) fn line(
                 metrics.join("|")
             };
             (
-                format!("{code} \"{SERVICE}\" {metrics} {}", terminal::line(&text)),
+                format!("{code} \"{service}\" {metrics} {}", terminal::line(&text)),
                 0,
             )
         }
         Monitor::Nagios => {
-            let state = ["OK", "WARNING", "CRITICAL", "UNKNOWN"][usize::from(code)];
+            let state = state.label();
             // `|` starts the performance data, so it must not appear in the text.
             let mut line = format!(
                 "{} {state}: {}",
-                SERVICE.to_uppercase(),
+                service.to_uppercase(),
                 terminal::line(&text).replace('|', "/")
             );
             for (index, (name, value, unit)) in samples.iter().enumerate() {
@@ -76,6 +126,17 @@ pub(crate) fn line(
             (line, code)
         }
     }
+}
+
+/// Maps the node's state to an exit code. A response from the store means that no node is running.
+pub(super) fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
+    let slug = match (response.source, response.data.state) {
+        (Source::Store, _) if response.data.reader.is_none() => ErrorCode::NodeNotRunning,
+        (_, NodeState::Ready) => return 0,
+        (_, NodeState::Degraded) => ErrorCode::Degraded,
+        (_, NodeState::NotReady) => ErrorCode::NotReady,
+    };
+    slug.exit()
 }
 
 const fn service_state(state: NodeState) -> State {

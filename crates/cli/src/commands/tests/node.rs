@@ -154,7 +154,12 @@ fn unsaved_entries_are_not_reported_as_saved() {
 
 #[test]
 fn monitoring_reports_foreign_heads() {
-    let (line, code) = monitoring::line(Monitor::Nagios, Ok(&alarmed().data), Language::English);
+    let (line, code) = monitoring::line(
+        Monitor::Nagios,
+        "kreisnetz",
+        Ok(&alarmed().data),
+        Language::English,
+    );
     assert_eq!(code, 1);
     for expected in [
         "kreisnetz acknowledge",

@@ -48,10 +48,14 @@ pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         ),
         figure(
             reported.five_years.map(|sum| costs::money(language, sum)),
-            ui.say("web-figure-costs"),
+            ui.say_ours("web-figure-costs", "web-costs-five"),
             yearly,
         ),
-        figure(days, ui.say("web-figure-effort"), String::new()),
+        figure(
+            days,
+            ui.say_ours("web-figure-effort", "web-costs-effort"),
+            String::new(),
+        ),
         figure(
             Some(ui.fill("web-figure-reports", findings.len())),
             ui.say("web-figure-judged"),
@@ -64,8 +68,9 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     let today = ui.now.day();
     let rows = data.all_adopters().map(|adopter| {
         let experience = &adopter.experience;
-        let distance =
-            distance_km(&ui.overview.own, &adopter.publisher).map(|km| ui.fill("web-away", km));
+        let distance = (ui.overview.own.as_ref())
+            .and_then(|own| distance_km(own, &adopter.publisher))
+            .map(|km| ui.fill("web-away", km));
         let first_stage = experience
             .stages
             .first()

@@ -1,0 +1,128 @@
+//! Asks members for their vouches: writes the e-mail, and submits the identity to their nodes.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+use ipnet::IpNet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Application, AskedMember, InitData};
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::{Home, PLAIN_MODE, identity_file, replace};
+use kreisnetz_identity::{Identity, Timestamp};
+use kreisnetz_net::client::Client;
+use kreisnetz_net::dial_rules::DialRules;
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_protocol::{Request, Response};
+use kreisnetz_query::{StoppedNode, Voucher};
+
+const MAIL_FILE: &str = "buergschaft.txt";
+/// Marks the argument of `vouch` that contains an inception.
+const PREFIX: &str = "kreisnetz-antrag:";
+/// Inception bytes in each line of the e-mail. Mail programs wrap lines at about 72 characters.
+const LINE_BYTES: usize = 32;
+/// Time for reaching all members. Those that take longer still get the e-mail.
+const SUBMIT_TIMEOUT: Duration = Duration::from_secs(8);
+/// Maximum number of nodes tried for one member.
+const NODES_MAX: usize = 2;
+
+/// Prepares the request of the home's publisher. Returns `None` if it is a member already.
+///
+/// # Errors
+///
+/// `home_in_use`, `store_damaged`, or an error writing the e-mail.
+pub fn prepare(
+    loaded: &LoadedConfig,
+    data: &InitData,
+    now: Timestamp,
+) -> Result<Option<Application>, Failure> {
+    let home = Home::new(loaded.home());
+    let Some(vouchers) = StoppedNode::open(&home, &loaded.config, now)?.vouchers_to_ask()? else {
+        return Ok(None);
+    };
+    let identity = identity_file::read(&home.identity())?;
+    let mail = mail(&identity, data, &loaded.config.node.contact, &vouchers);
+    let path = home.resolve(MAIL_FILE);
+    replace(&path, PLAIN_MODE, mail.as_bytes())?;
+    Ok(Some(Application {
+        members: submit(loaded, &identity, vouchers)?,
+        mail,
+        file: path.display().to_string(),
+    }))
+}
+
+/// Extracts the identity from the argument of `vouch` in the e-mail. Returns `None` for any other
+/// argument. Line breaks and the quotation marks of a forwarded e-mail are ignored.
+///
+/// # Errors
+///
+/// `import_invalid`.
+pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
+    let Some(text) = argument.trim_start().strip_prefix(PREFIX) else {
+        return Ok(None);
+    };
+    let digits: String = text.chars().filter(char::is_ascii_hexdigit).collect();
+    let identity = Identity::verify_in_any_network(&hex::decode(digits).unwrap_or_default());
+    identity.map(Some).map_err(|_| {
+        let failure = Failure::new(ErrorCode::ImportInvalid);
+        failure.detail("application").hint("application")
+    })
+}
+
+fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[Voucher]) -> String {
+    let mailboxes = vouchers.iter().filter_map(|it| it.member.email.as_ref());
+    let mailboxes: Vec<_> = mailboxes.map(|it| it.as_untrusted()).collect();
+    let args = args![
+        "addresses" => mailboxes.join(", "),
+        "network" => &data.network.name,
+        "charter" => &data.network.check_digits,
+        "name" => identity.name(),
+        "digits" => &data.check_digits,
+        "contact" => contact,
+    ];
+    let text = |key| Language::German.text(key, &args);
+    let lines: Vec<_> = (identity.bytes().chunks(LINE_BYTES).map(hex::encode)).collect();
+    format!(
+        "{}\n{}\n\nkreisnetz vouch '{PREFIX}\n{}'\n\n{}\n",
+        text("join-mail-to"),
+        text("join-mail-request"),
+        lines.join("\n"),
+        text("join-mail-closing"),
+    )
+}
+
+fn submit(
+    loaded: &LoadedConfig,
+    identity: &Identity,
+    vouchers: Vec<Voucher>,
+) -> Result<Vec<AskedMember>, Failure> {
+    let ranges = loaded.config.network.private_ranges.iter();
+    let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
+    let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
+    let request = Request::Introduce(identity.bytes().to_vec()).encode();
+    let ask = async |Voucher { member, nodes }| {
+        let attempts = nodes.iter().take(NODES_MAX);
+        let attempts = attempts
+            .map(|node| tokio::time::timeout(SUBMIT_TIMEOUT, submit_to(&rules, node, &request)));
+        let results = join_all(attempts).await;
+        AskedMember {
+            notified: results.into_iter().any(|result| result == Ok(true)),
+            ..member
+        }
+    };
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(Failure::internal)?;
+    let members = runtime.block_on(join_all(vouchers.into_iter().map(&ask)));
+    // A name lookup that hangs must not delay the exit.
+    runtime.shutdown_background();
+    Ok(members)
+}
+
+async fn submit_to(rules: &DialRules, node: &Contact, request: &[u8]) -> bool {
+    let Ok(mut client) = Client::connect(rules, node.addresses()).await else {
+        return false;
+    };
+    client.peer() == node.peer() && matches!(client.ask(request).await, Ok((Response::End, _)))
+}

@@ -1,0 +1,247 @@
+//! Finds a network's charter from an invitation, a public page or a bundle, and prepares a home for
+//! reading it.
+
+use std::io::BufReader;
+use std::path::{Path, PathBuf};
+
+use ipnet::IpNet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_bundle::{OpenError, Reader};
+use kreisnetz_catalog::Chain;
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::{Home, Scratch, charter_file, io_failure, open_file, reader};
+use kreisnetz_net::dial_rules::{DialRules, display_address};
+use kreisnetz_net::https::download;
+use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_replica::address_book::AddressBook;
+
+/// Path of the invitation below a public page.
+const PAGE_PATH: &str = "/invitation";
+const PAGE_BYTES_MAX: u64 = 4096;
+
+/// Who chose the addresses of an invitation.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Origin {
+    /// The user, who may name private addresses.
+    Typed,
+    /// A web server, which may not.
+    Page,
+}
+
+/// A charter, and the means to reach its network.
+#[derive(Debug)]
+pub struct Network {
+    pub charter: Chain,
+    /// The nodes that sent the charter.
+    pub contacts: Vec<Contact>,
+    /// Private IPs among `contacts` that the settings do not allow yet.
+    pub private_ranges: Vec<String>,
+}
+
+/// Whether `text` is meant as an invitation, even if it is damaged.
+#[must_use]
+pub fn is_invitation(text: &str) -> bool {
+    let text: String = text.split_whitespace().collect();
+    text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
+}
+
+/// Returns an invitation with the trustees' addresses, if there are any.
+#[must_use]
+pub fn invitation_of(charter: &Chain) -> Option<String> {
+    let nodes = AddressBook::charter_contacts(charter).into_iter();
+    Invitation::new(charter, nodes.map(|node| vec![node])).map(|it| it.to_string())
+}
+
+impl Network {
+    /// Fetches the charter that an invitation names.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for a damaged invitation, `timeout` if no node is reached, `hash_mismatch` if none
+    /// has the charter.
+    pub async fn from_invitation(
+        loaded: &LoadedConfig,
+        text: &str,
+        origin: Origin,
+    ) -> Result<Self, Failure> {
+        let damaged = || Failure::new(ErrorCode::Usage).detail("invitation");
+        let mut invitation = Invitation::parse(text).ok_or_else(damaged)?;
+        let mut shown: Vec<String> = invitation.addresses().iter().map(display_address).collect();
+        shown.dedup();
+        let ranges = loaded.config.network.private_ranges.iter();
+        let mut ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
+        let configured = DialRules::new(&ranges, &[]);
+        match origin {
+            Origin::Typed => ranges.extend(refused_ranges(&configured, invitation.addresses())),
+            Origin::Page => invitation.drop_local_names(),
+        }
+        let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
+        let fetched = invitation
+            .fetch(&rules)
+            .await
+            .map_err(|error| match error {
+                FetchError::OtherCharter => {
+                    Failure::new(ErrorCode::HashMismatch).detail("invitation")
+                }
+                FetchError::Unreachable(reason) => Failure::new(ErrorCode::Timeout)
+                    .detail("invitation")
+                    .with("reason", reason.as_str())
+                    .with("addresses", shown.join(", ")),
+            })?;
+        let reached = fetched.contacts.iter().flat_map(Contact::addresses);
+        let private_ranges = refused_ranges(&configured, reached);
+        Ok(Self {
+            charter: fetched.charter,
+            contacts: fetched.contacts,
+            private_ranges: private_ranges.iter().map(ToString::to_string).collect(),
+        })
+    }
+
+    /// Fetches the invitation of the public page at `url`, and then its charter.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if the page has no invitation, or as [`Self::from_invitation`].
+    pub async fn from_page(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
+        let base = url.split(['?', '#']).next().unwrap_or(url);
+        let base = base.trim_end_matches('/');
+        let url = format!(
+            "{}{PAGE_PATH}",
+            base.strip_suffix(PAGE_PATH).unwrap_or(base)
+        );
+        let failure = Failure::new(ErrorCode::ImportInvalid).with("url", &url);
+        let mut body = Vec::new();
+        if let Err(error) = download(loaded.proxy()?, &url, PAGE_BYTES_MAX, &mut body).await {
+            return Err(failure.detail("invitation_download").with("why", error));
+        }
+        let text = String::from_utf8_lossy(&body);
+        if Invitation::parse(&text).is_none() {
+            return Err(failure.detail("invitation_page"));
+        }
+        Self::from_invitation(loaded, &text, Origin::Page).await
+    }
+
+    /// Reads the charter of a bundle.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if the file is not a bundle or has no charter.
+    pub fn from_bundle(path: &Path) -> Result<Self, Failure> {
+        let charter = open_bundle(path)?.charter();
+        Ok(Self {
+            charter: charter.ok_or_else(|| invalid_bundle(path).detail("bundle_charter"))?,
+            contacts: Vec::new(),
+            private_ranges: Vec::new(),
+        })
+    }
+
+    /// Checks that an existing home belongs to this network. The ID is not enough, because networks
+    /// that were founded separately share it until they merge.
+    ///
+    /// # Errors
+    ///
+    /// `network_mismatch`.
+    pub fn require_same(&self, home: &Home) -> Result<(), Failure> {
+        let own = charter_file::load(home)?;
+        let is_related = own.digests().any(|it| self.charter.contains(&it));
+        if is_related && own.network() == self.charter.network() {
+            return Ok(());
+        }
+        Err(Failure::new(ErrorCode::NetworkMismatch)
+            .detail("connect")
+            .with("home", home.root().display())
+            .with("name", &self.charter.name))
+    }
+
+    /// Returns `loaded` with the private ranges that the contacts need. Writes nothing.
+    #[must_use]
+    pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
+        let mut loaded = loaded.clone();
+        let ranges = &mut loaded.config.network.private_ranges;
+        ranges.extend(self.private_ranges.iter().cloned());
+        loaded
+    }
+
+    /// Adds the contacts and their private ranges to the home's settings. A contact replaces an
+    /// earlier one at the same address.
+    ///
+    /// # Errors
+    ///
+    /// As [`LoadedConfig::set`].
+    pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
+        let set = |key: &str, items: &[String]| {
+            let list: toml_edit::Array = items.iter().map(String::as_str).collect();
+            loaded.set(key, &list.to_string(), false, false).map(drop)
+        };
+        let settings = self.settings(loaded).config.network;
+        if !self.private_ranges.is_empty() {
+            set("network.private_ranges", &settings.private_ranges)?;
+        }
+        let mut bootstrap = settings.bootstrap.clone();
+        for contact in &self.contacts {
+            for address in contact.addresses() {
+                let prefix = format!("{address}/p2p/");
+                bootstrap.retain(|earlier| !earlier.starts_with(&prefix));
+                bootstrap.push(format!("{prefix}{}", contact.peer()));
+            }
+        }
+        if bootstrap != settings.bootstrap {
+            set("network.bootstrap", &bootstrap)?;
+        }
+        Ok(())
+    }
+}
+
+/// A new reader's home. It is removed on drop and on Ctrl-C, unless it is [kept](Self::keep).
+#[must_use]
+pub struct NewHome {
+    home: Option<Home>,
+    created: Vec<PathBuf>,
+    _marks: Vec<Scratch>,
+}
+
+impl NewHome {
+    /// Creates the home. Files that were there before, such as the settings, are never removed.
+    ///
+    /// # Errors
+    ///
+    /// As [`reader::create`].
+    pub fn create(home: &Home, charter: &Chain) -> Result<Self, Failure> {
+        let created = reader::absent_paths(home);
+        let marks = created.iter().map(|path| Scratch::mark(path)).collect();
+        // If this fails, the files may belong to a concurrent `connect`.
+        reader::create(home, charter)?;
+        Ok(Self {
+            home: Some(home.clone()),
+            created,
+            _marks: marks,
+        })
+    }
+
+    pub fn keep(mut self) {
+        self.home = None;
+    }
+}
+
+impl Drop for NewHome {
+    fn drop(&mut self) {
+        if let Some(home) = &self.home {
+            // Fails if another process has opened the home in the meantime, which then keeps it.
+            let _ = reader::remove(home, &self.created);
+        }
+    }
+}
+
+fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure> {
+    let file = open_file(path).map_err(|error| io_failure(path, &error))?;
+    Reader::open(BufReader::new(file)).map_err(|error| match error {
+        OpenError::Source(error) => io_failure(path, &error),
+        OpenError::NotABundle => invalid_bundle(path).detail("bundle"),
+        OpenError::NewerVersion => invalid_bundle(path).detail("bundle_newer"),
+    })
+}
+
+fn invalid_bundle(path: &Path) -> Failure {
+    Failure::new(ErrorCode::ImportInvalid).with("file", path.display())
+}

@@ -1,0 +1,139 @@
+# Beispiele in der Hilfe jedes Befehls. Ein Test prüft ihre Syntax.
+
+help-examples = Beispiele
+
+help-examples-init =
+    kreisnetz einrichten
+    kreisnetz einrichten --county Uelzen --contact digital@kreis.example
+    kreisnetz einrichten --found --address kreisnetz.kreis.example
+
+help-examples-run =
+    kreisnetz starten
+    kreisnetz starten --verbose
+
+help-examples-status =
+    kreisnetz status
+    kreisnetz status --wait --timeout 60s
+
+help-examples-doctor =
+    kreisnetz diagnose
+    kreisnetz diagnose --pre https://kreisnetz.kreis.example
+
+help-examples-publish =
+    kreisnetz veröffentlichen --dry-run
+    kreisnetz veröffentlichen rufbus
+
+help-examples-withdraw =
+    kreisnetz zurückziehen rufbus --reason Irrtum
+
+help-examples-acknowledge =
+    kreisnetz bestätigen --dry-run
+
+help-examples-draft =
+    kreisnetz entwurf neu Dienst rufbus --topic Verkehr
+    kreisnetz entwurf bearbeiten rufbus
+
+help-examples-search =
+    kreisnetz suche Helfer für Vereine
+    kreisnetz suche Buchung --kind Baustein --land NI
+
+help-examples-list =
+    kreisnetz liste themen
+    kreisnetz liste neueste --topic Verkehr
+    kreisnetz liste nachbarn uelzen
+
+help-examples-show =
+    kreisnetz zeige uelzen/kuubu
+    kreisnetz zeige uelzen
+    kreisnetz zeige https://kreis.example/entries/uelzen/kuubu
+
+help-examples-adopt =
+    kreisnetz nachnutzen uelzen/kuubu
+    kreisnetz nachnutzen uelzen/kuubu --stage Betrieb --cost-year 1.200
+
+help-examples-adoptions =
+    kreisnetz nachnutzungen --newer
+
+help-examples-adopters =
+    kreisnetz nachnutzer uelzen/kuubu
+
+help-examples-compare =
+    kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+    kreisnetz vergleiche 1 3 -o vergleich.xlsx
+
+help-examples-paper =
+    kreisnetz vorlage 1 3 -o vorlage.html
+    kreisnetz vorlage uelzen/kuubu -o vorlage.doc
+
+help-examples-inbox =
+    kreisnetz posteingang
+    kreisnetz posteingang clear
+
+help-examples-watch =
+    kreisnetz beobachten --mine
+    kreisnetz beobachten --ref uelzen/kuubu --jsonl
+
+help-examples-publisher =
+    kreisnetz anbieter zeigen uelzen
+
+help-examples-charter =
+    kreisnetz satzung zeigen
+    kreisnetz satzung unterzeichnen charter.cbor
+
+help-examples-vouch =
+    kreisnetz bürgen
+    kreisnetz bürgen coesfeld --method telefonisch
+
+help-examples-pending =
+    kreisnetz aufnahme
+    kreisnetz aufnahme later coesfeld
+
+help-examples-trust =
+    kreisnetz vertrauen coesfeld
+    kreisnetz vertrauen coesfeld --confirm
+
+help-examples-recover =
+    kreisnetz wiederherstellen --sheet blatt.txt --dry-run
+
+help-examples-proof =
+    kreisnetz nachweis uelzen/kuubu -o kuubu.proof
+
+help-examples-verify =
+    kreisnetz prüfen kuubu.proof
+
+help-examples-peers =
+    kreisnetz verbindungen
+
+help-examples-export =
+    kreisnetz exportieren bundle -o kataloge.bundle
+    kreisnetz exportieren csv --topic Verkehr -o verkehr.xlsx
+
+help-examples-import =
+    kreisnetz importieren kataloge.bundle --check
+
+help-examples-backup =
+    kreisnetz sicherung anlegen /var/backups/kreisnetz
+    kreisnetz sicherung prüfen
+
+help-examples-migrate =
+    kreisnetz umstellen --dry-run
+
+help-examples-config =
+    kreisnetz einstellungen zeigen --origin
+    kreisnetz einstellungen setzen ui.lang de
+
+help-examples-web =
+    kreisnetz seite --open
+
+help-examples-version =
+    kreisnetz version --json
+
+help-examples-completions =
+    kreisnetz completions bash
+
+help-examples-man =
+    kreisnetz man --to man1
+
+help-examples-help =
+    kreisnetz hilfe suche
+    kreisnetz hilfe alle

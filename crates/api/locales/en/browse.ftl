@@ -1,0 +1,158 @@
+# `list`, the page of a county in `show`, and hints for commands that other programs have.
+
+list-summary =
+    { $entries ->
+        [one] { $entries } entry
+       *[other] { $entries } entries
+    } in { $catalogs ->
+        [one] { $catalogs } catalog
+       *[other] { $catalogs } catalogs
+    }
+list-topics = Topics
+list-most-used = Most used
+list-newest = Newest
+list-offers = Offers ({ $count })
+list-uses = Uses or plans to use ({ $count })
+list-none = No entries.
+list-no-members = No members.
+list-shown = { $shown } of { $total } shown; more with --limit N or --offset N
+list-shown-county = { $shown } of { $total } shown; kreisnetz list with --publisher or --adopted-by has the rest
+list-neighbours = Members nearest to { $county }, from centre to centre
+list-column-topic = Topic
+list-column-name = Name
+list-column-land = Land
+list-column-distance = km
+list-next-views = kreisnetz list topics (or counties, neighbours, newest, most-used)
+list-next-topic = kreisnetz list { $name }
+list-next-show = kreisnetz show { $name }
+list-next-profile = kreisnetz show { $name }/county
+list-next-all = kreisnetz show { $name } --all
+show-also-county = "{ $name }" is also a publisher: kreisnetz show { $county }/
+show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
+
+error-usage-list = there is no list "{ $value }"
+hint-usage-list =
+    choose topics, counties, neighbours, newest, most-used, all, or name a topic, a kind or a county
+    to search for it: kreisnetz search { $words }
+error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
+hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
+error-usage-page_url = this URL is not the page of an entry: { $value }
+hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
+error-not_found-edit = there is no draft "{ $name }"
+hint-not_found-edit =
+    your drafts: kreisnetz draft list
+    to create it: kreisnetz draft new KIND NAME
+error-usage-editor = the editor failed or is not installed
+error-usage-editor_terminal = an editor needs a terminal
+hint-usage-editor = set EDITOR, or open the file yourself: { $path }
+
+hint-unknown_command-use = use: kreisnetz { $instead }
+hint-unknown_command-start =
+    to run the node in the foreground: kreisnetz run
+    with the package: sudo systemctl start kreisnetz
+    to open the catalog in a browser: kreisnetz web
+hint-unknown_command-stop =
+    with the package: sudo systemctl stop kreisnetz
+    Ctrl-C stops a node that you started with kreisnetz run
+hint-unknown_command-restart =
+    with the package: sudo systemctl restart kreisnetz
+    otherwise press Ctrl-C and repeat kreisnetz run
+hint-unknown_command-join =
+    to read the catalogs, without an account: kreisnetz connect INVITATION
+    to join with your county and publish: kreisnetz init
+hint-unknown_command-leave =
+    there is no login; to stop the node: sudo systemctl stop kreisnetz
+    to remove one of your entries: kreisnetz withdraw NAME
+hint-unknown_command-update =
+    to refresh the catalogs: kreisnetz sync
+    to move to an entry's new version: kreisnetz adopt REF --update
+    to publish changes to your own entry: kreisnetz publish NAME
+hint-unknown_command-upgrade =
+    to list newer versions of what you use: kreisnetz adoptions --newer
+    to move to one: kreisnetz adopt REF --update
+    the program itself is upgraded by your package manager
+hint-unknown_command-fetch =
+    to get the catalogs for the first time: kreisnetz connect INVITATION
+    to save the files of an entry: kreisnetz download REF
+hint-unknown_command-install =
+    to save the files of an entry: kreisnetz download REF
+    to declare that your county uses it: kreisnetz adopt REF
+hint-unknown_command-create =
+    to write an entry: kreisnetz draft new KIND NAME
+    to declare that your county uses an entry: kreisnetz adopt REF
+hint-unknown_command-push =
+    to sign and publish your drafts: kreisnetz publish
+    to write a draft first: kreisnetz draft new KIND NAME
+hint-unknown_command-remove =
+    to withdraw one of your entries: kreisnetz withdraw NAME
+    to end an adoption: kreisnetz adopt REF --stage ended
+hint-unknown_command-remove_draft =
+    a draft is a file that you can delete; its path: kreisnetz draft list --fields slug,path
+    to withdraw a published entry: kreisnetz withdraw NAME
+hint-unknown_command-log =
+    latest changes to the catalogs: kreisnetz list newest
+    versions of an entry: kreisnetz show REF --versions
+    the node's log, with the package: journalctl -u kreisnetz
+hint-unknown_command-diff =
+    two entries side by side: kreisnetz compare REF REF
+    changes since your adoption: kreisnetz show REF --diff
+    your unpublished changes: kreisnetz publish --dry-run
+hint-unknown_command-approve =
+    to list who waits for admission: kreisnetz pending
+    to vouch for one of them: kreisnetz vouch COUNTY
+hint-unknown_command-restore =
+    from a backup: kreisnetz backup restore FILE
+    after a lost or stolen key: kreisnetz recover
+hint-unknown_command-check =
+    the node: kreisnetz doctor
+    your drafts: kreisnetz draft lint
+    a proof file: kreisnetz verify FILE
+hint-unknown_command-follow =
+    to follow changes as they happen: kreisnetz watch --ref REF
+    to get news about an entry, declare your interest: kreisnetz adopt REF
+hint-unknown_command-contact = the entry names whom to ask: kreisnetz show REF
+hint-unknown_command-rate = experience is published as an evaluation: kreisnetz draft new evaluation NAME
+
+help-command-list =
+    kreisnetz list [WHAT]: browse the catalogs; without WHAT, an overview
+
+      topics               topics, with their number of entries
+      counties             all members
+      neighbours [COUNTY]  the members nearest to your county, or to COUNTY
+      newest               entries that were added or changed last
+      most-used            entries that most counties use
+      all                  all entries
+      TOPIC, KIND          its entries, such as mobility or services
+      COUNTY               what it offers and uses
+
+    The flags of search narrow a list:
+      --kind --topic --land --licence --publisher --adopted-by --min-adopters
+      --has --where --since --all --sort --limit --offset --fail-empty -o FILE
+
+help-topic-all =
+    All commands
+
+    Find
+      connect · sync            get the catalogs · refresh them
+      list · search · show      browse · search · show an entry or a county
+      compare · paper           compare entries · write a council paper
+      download · web            save an entry's files · open the pages
+    Reuse
+      adopt                     declare that your county uses an entry
+      adoptions · adopters      list your adoptions · list the users of an entry
+      inbox · watch             read news for your county · follow all changes
+    Publish
+      init · draft              join with your county · create and edit drafts
+      publish · withdraw        sign and publish drafts · withdraw an entry
+    Members and proofs
+      invite · pending · vouch  invite · list applicants · vouch for one
+      publisher · trust         show an identity · set local policy
+      charter                   manage trustees and blocks
+      proof · verify            write a proof file · verify it offline
+    Run a node
+      run · status · doctor · peers · config · backup · recover · migrate
+      acknowledge · export · import · version · completions · man · help
+
+    More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
+    exit-codes, formats, accessibility, admission, reachability, recovery
+man-topic-all = ALL COMMANDS

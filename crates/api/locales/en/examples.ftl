@@ -1,0 +1,139 @@
+# Examples in the help of each command. A test parses them.
+
+help-examples = Examples
+
+help-examples-init =
+    kreisnetz init
+    kreisnetz init --county Uelzen --contact digital@kreis.example
+    kreisnetz init --found --address kreisnetz.kreis.example
+
+help-examples-run =
+    kreisnetz run
+    kreisnetz run --verbose
+
+help-examples-status =
+    kreisnetz status
+    kreisnetz status --wait --timeout 60s
+
+help-examples-doctor =
+    kreisnetz doctor
+    kreisnetz doctor --pre https://kreisnetz.kreis.example
+
+help-examples-publish =
+    kreisnetz publish --dry-run
+    kreisnetz publish rufbus
+
+help-examples-withdraw =
+    kreisnetz withdraw rufbus --reason mistake
+
+help-examples-acknowledge =
+    kreisnetz acknowledge --dry-run
+
+help-examples-draft =
+    kreisnetz draft new service rufbus --topic mobility
+    kreisnetz draft edit rufbus
+
+help-examples-search =
+    kreisnetz search volunteers
+    kreisnetz search booking --kind asset --land NI
+
+help-examples-list =
+    kreisnetz list topics
+    kreisnetz list newest --topic mobility
+    kreisnetz list neighbours uelzen
+
+help-examples-show =
+    kreisnetz show uelzen/kuubu
+    kreisnetz show uelzen
+    kreisnetz show https://kreis.example/entries/uelzen/kuubu
+
+help-examples-adopt =
+    kreisnetz adopt uelzen/kuubu
+    kreisnetz adopt uelzen/kuubu --stage operation --cost-year 1200
+
+help-examples-adoptions =
+    kreisnetz adoptions --newer
+
+help-examples-adopters =
+    kreisnetz adopters uelzen/kuubu
+
+help-examples-compare =
+    kreisnetz compare uelzen/kuubu coesfeld/landraeume
+    kreisnetz compare 1 3 -o comparison.xlsx
+
+help-examples-paper =
+    kreisnetz paper 1 3 -o paper.html
+    kreisnetz paper uelzen/kuubu -o paper.doc
+
+help-examples-inbox =
+    kreisnetz inbox
+    kreisnetz inbox clear
+
+help-examples-watch =
+    kreisnetz watch --mine
+    kreisnetz watch --ref uelzen/kuubu --jsonl
+
+help-examples-publisher =
+    kreisnetz publisher show uelzen
+
+help-examples-charter =
+    kreisnetz charter show
+    kreisnetz charter sign charter.cbor
+
+help-examples-vouch =
+    kreisnetz vouch
+    kreisnetz vouch coesfeld --method phone
+
+help-examples-pending =
+    kreisnetz pending
+    kreisnetz pending later coesfeld
+
+help-examples-trust =
+    kreisnetz trust coesfeld
+    kreisnetz trust coesfeld --confirm
+
+help-examples-recover =
+    kreisnetz recover --sheet sheet.txt --dry-run
+
+help-examples-proof =
+    kreisnetz proof uelzen/kuubu -o kuubu.proof
+
+help-examples-verify =
+    kreisnetz verify kuubu.proof
+
+help-examples-peers =
+    kreisnetz peers
+
+help-examples-export =
+    kreisnetz export bundle -o catalogs.bundle
+    kreisnetz export csv --topic mobility -o mobility.xlsx
+
+help-examples-import =
+    kreisnetz import catalogs.bundle --check
+
+help-examples-backup =
+    kreisnetz backup create /var/backups/kreisnetz
+    kreisnetz backup verify
+
+help-examples-migrate =
+    kreisnetz migrate --dry-run
+
+help-examples-config =
+    kreisnetz config show --origin
+    kreisnetz config set ui.lang de
+
+help-examples-web =
+    kreisnetz web --open
+
+help-examples-version =
+    kreisnetz version --json
+
+help-examples-completions =
+    kreisnetz completions bash
+
+help-examples-man =
+    kreisnetz man --to man1
+
+help-examples-help =
+    kreisnetz help search
+    kreisnetz help all

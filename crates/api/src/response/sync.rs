@@ -1,0 +1,25 @@
+//! `kreisnetz.sync/1`: the progress or the result of a sync.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Document;
+
+/// The progress or the result of a sync.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct SyncData {
+    /// Number of peers whose catalogs were compared with the stored ones.
+    pub peers: u64,
+    /// Number of members' catalogs stored.
+    pub catalogs: u64,
+    /// Number of live entries stored.
+    pub entries: u64,
+    /// Number of catalogs that this sync has added or changed.
+    pub updated: u64,
+    /// Number of catalogs that peers have announced but not delivered yet.
+    pub missing: u64,
+}
+
+impl Document for SyncData {
+    const SCHEMA: &'static str = "kreisnetz.sync/1";
+}

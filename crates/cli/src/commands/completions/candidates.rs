@@ -1,0 +1,232 @@
+//! Finds the words that can follow a partial command line.
+
+use clap::{Arg, Command, FromArgMatches};
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{LeavesRequest, OverviewRequest};
+use kreisnetz_authoring::drafts;
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::county;
+use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_entries::text::slugify;
+
+use crate::args::Global;
+use crate::commands::list::VIEWS;
+use crate::commands::{
+    GRAMMAR, command_names, find_command, flag_with_value, help, parse, synonyms,
+};
+use crate::connect::open;
+use crate::invocation::{Invocation, block_on};
+use crate::process::Process;
+use crate::render::command_names::translate;
+use crate::session::Session;
+use crate::style;
+
+/// Maximum time for a response of the node, so that a key press never blocks for long.
+const TIMEOUT: &str = "2s";
+
+/// Candidates that are read from the home.
+#[derive(Clone, Copy)]
+enum Stored {
+    References,
+    Members,
+    Drafts,
+}
+
+/// Returns the sorted candidates for the last argument of `process`.
+pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
+    // bash passes `--flag=value` as three words.
+    let mut words: Vec<String> = process.args.iter().skip(1).cloned().collect();
+    let current = words.pop().filter(|word| word != "=").unwrap_or_default();
+    words.retain(|word| word != "=");
+    process.args = words.clone();
+    if find_command(&words).is_none() {
+        // `edit` alone lists the drafts, so resolve synonyms as if the argument were complete.
+        words.push("_".to_owned());
+        words = synonyms::resolve(&words).unwrap_or(words);
+        words.pop();
+    }
+    let mut start = 0;
+    if let Some((flag, _)) = current
+        .split_once('=')
+        .filter(|_| current.starts_with("--"))
+    {
+        words.push(flag.to_owned());
+        start = flag.len() + 1;
+    }
+    let start = current
+        .rfind(',')
+        .map_or(start, |comma| start.max(comma + 1));
+    let (kept, typed) = current.split_at(start);
+
+    let mut found = candidates(process, &words, typed);
+    found.retain(|word| word.starts_with(typed));
+    found.sort();
+    found.dedup();
+    found.iter().map(|word| format!("{kept}{word}")).collect()
+}
+
+fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<String> {
+    let mut grammar = GRAMMAR.clone();
+    grammar.build();
+    let (mut command, mut name) = (&grammar, "");
+    let (mut flag, mut arguments) = (None, 0);
+    for word in words {
+        if flag.take().is_some() {
+            continue;
+        }
+        if word.starts_with('-') {
+            flag = flag_with_value(command, word);
+        } else if let Some(next) = command.find_subcommand(slugify(word)) {
+            command = next;
+            name = if name.is_empty() {
+                next.get_name()
+            } else {
+                name
+            };
+        } else {
+            arguments += 1;
+        }
+    }
+    if let Some(flag) = flag {
+        return values(process, name, flag, typed);
+    }
+    if typed.starts_with('-') {
+        let longs = command.get_arguments().filter_map(Arg::get_long);
+        return longs.map(|long| format!("--{long}")).collect();
+    }
+    if command.has_subcommands() {
+        return subcommands(command, style::fallback_language(process), typed);
+    }
+    let repeats = |arg: &&Arg| matches!(arg.get_action(), clap::ArgAction::Append);
+    let argument = (command.get_positionals().nth(arguments))
+        .or_else(|| command.get_positionals().find(repeats));
+    argument.map_or_else(Vec::new, |argument| values(process, name, argument, typed))
+}
+
+/// Returns the English names. German ones are added in German, or if no English one matches.
+fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String> {
+    let mut names: Vec<String> = command
+        .get_subcommands()
+        .map(|sub| sub.get_name().to_owned())
+        .collect();
+    if !names.iter().any(|name| name.starts_with(typed)) {
+        let aliases = command.get_subcommands().flat_map(Command::get_all_aliases);
+        let mut aliases: Vec<String> = aliases.map(str::to_owned).collect();
+        aliases.retain(|alias| alias.starts_with(typed));
+        if !aliases.is_empty() {
+            return aliases;
+        }
+    }
+    if command.get_name() == GRAMMAR.get_name() {
+        names.extend(command_names().iter().map(|name| translate(language, name)));
+    }
+    names
+}
+
+fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> Vec<String> {
+    let owned = |words: Vec<&str>| words.into_iter().map(str::to_owned).collect::<Vec<_>>();
+    let topics = || {
+        Facet::by_name("topic")
+            .map(Facet::values)
+            .unwrap_or_default()
+    };
+    let kinds = || schema::names(|schema| schema.listing != Listing::Hidden);
+    let placeholder = arg
+        .get_value_names()
+        .and_then(<[_]>::first)
+        .map_or("", |name| name.as_str());
+    match (command, arg.get_id().as_str(), placeholder) {
+        ("help", "topic", _) => owned([command_names(), help::TOPICS.to_vec()].concat()),
+        ("list", "words", _) => {
+            let column = usize::from(style::fallback_language(process) == Language::German);
+            let mut found: Vec<&str> = VIEWS.iter().map(|(_, names)| names[column]).collect();
+            if typed.is_empty() {
+                return owned(found);
+            }
+            found.extend(topics().into_iter().chain(kinds()));
+            [owned(found), stored(process, Stored::Members, typed)].concat()
+        }
+        ("init", "county", _) => owned(county::all().iter().map(county::County::slug).collect()),
+        (_, "topic", _) => owned(topics()),
+        (_, "kind", _) => owned(kinds()),
+        (_, _, "REF") => stored(process, Stored::References, typed),
+        (_, "publisher" | "adopted_by", _) | (_, _, "COUNTY") => {
+            stored(process, Stored::Members, typed)
+        }
+        ("draft" | "publish" | "withdraw", _, "SLUG") => stored(process, Stored::Drafts, typed),
+        _ => (arg.get_possible_values().iter())
+            .map(|value| value.get_name().to_owned())
+            .collect(),
+    }
+}
+
+/// Reads candidates from the home. Empty on any error.
+fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
+    let mut flags = vec!["version".to_owned(), format!("--timeout={TIMEOUT}")];
+    // The shell does not expand words for completion.
+    flags.extend(style::flag_value("--home", process).map(|home| {
+        match home.strip_prefix("~/").zip(process.env_var("HOME")) {
+            Some((rest, user)) => format!("--home={user}/{rest}"),
+            None => format!("--home={home}"),
+        }
+    }));
+    let Ok(global) = parse(&flags).and_then(|matches| Global::from_arg_matches(&matches)) else {
+        return Vec::new();
+    };
+    let mut invocation = Invocation {
+        process,
+        global,
+        grammar: &GRAMMAR,
+    };
+    let mut found = Vec::new();
+    // Unlike `drop_root`, this never changes the home's ownership.
+    if invocation.home().become_owner(&[]).is_ok() {
+        let _ = invocation.with_session(|session| {
+            block_on(async {
+                found = read(session, what, typed).await?;
+                Ok(0)
+            })
+        });
+    }
+    found
+}
+
+async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<String>, Failure> {
+    let suffix = match (what, typed.split_once('/')) {
+        (Stored::Drafts, _) => {
+            let listed = drafts::list(&session.drafts()?)?.data.items;
+            return Ok(listed.into_iter().map(|draft| draft.slug).collect());
+        }
+        (Stored::References, Some((county, _))) => return entries(session, county).await,
+        (Stored::References, None) => "/",
+        (Stored::Members, _) => "",
+    };
+    let overview = open(session)
+        .await?
+        .call(&OverviewRequest::default())
+        .await?;
+    let members = overview.data.members.iter();
+    Ok(members
+        .map(|member| format!("{}{suffix}", member.slug))
+        .collect())
+}
+
+/// Returns the references of a publisher's entries. Reads its leaves, which needs no search index.
+async fn entries(session: &Session<'_>, county: &str) -> Result<Vec<String>, Failure> {
+    let request = LeavesRequest {
+        county: county.to_owned(),
+    };
+    let bytes = open(session).await?.call(&request).await?.0;
+    let leaves: Vec<Leaf> =
+        kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
+    let is_listed = |leaf: &&Leaf| {
+        leaf.entry().is_some()
+            && schema::by_name(leaf.kind()).is_none_or(|schema| schema.listing != Listing::Hidden)
+    };
+    let listed = leaves.iter().filter(is_listed);
+    Ok(listed
+        .map(|leaf| format!("{county}/{}", leaf.slug()))
+        .collect())
+}

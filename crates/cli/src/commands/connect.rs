@@ -1,0 +1,193 @@
+//! `connect`: creates a reader's home from an invitation, a public page or a bundle, and fills it.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+
+use kreisnetz_admin::connect::{Network, NewHome, Origin, is_invitation};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, ImportRequest, Source,
+    SyncData, SyncProgressRequest, Unit,
+};
+use kreisnetz_home::Home;
+use kreisnetz_home::config::load;
+
+use super::{import, sync};
+use crate::connect::{Node, embedded, node_or_embedded};
+use crate::embedded::uninterrupted;
+use crate::invocation::{Invocation, block_on};
+use crate::progress::Progress;
+use crate::render::layout::{marked_line, message_line, next_hint};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+use crate::{bundle_file, interrupt};
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "connect", alias = "verbinden")]
+pub(super) struct ConnectArgs {
+    /// Several words if a mail program has wrapped the invitation.
+    #[arg(value_name = "INVITATION", required = true)]
+    words: Vec<String>,
+}
+
+#[derive(Clone, Copy)]
+enum Input<'a> {
+    Invitation(&'a str),
+    Page(&'a str),
+    Bundle(&'a Path),
+}
+
+impl<'a> Input<'a> {
+    fn of(text: &'a str) -> Result<Self, Failure> {
+        if text.starts_with("https://") {
+            Ok(Self::Page(text))
+        } else if Path::new(text).exists() {
+            Ok(Self::Bundle(Path::new(text)))
+        } else if is_invitation(text) {
+            Ok(Self::Invitation(text))
+        } else {
+            let failure = Failure::new(ErrorCode::Usage).detail("connect_source");
+            Err(failure.with("source", text))
+        }
+    }
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Result<u8, Failure> {
+    invocation.drop_root()?;
+    let loaded = invocation.load_with(|mut sources| {
+        sources.location.prefer_writable(&sources.variables);
+        load(sources)
+    })?;
+    let text = args.words.join(" ");
+    invocation.with_settings(&loaded, |session| block_on(run(session, &text)))
+}
+
+async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
+    let (loaded, input) = (session.loaded, Input::of(text)?);
+    let home = Home::new(loaded.home());
+    home.require_owner()?;
+    interrupt::set_home_new(!home.is_initialised());
+    session.start("connect")?;
+    let network = match input {
+        Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
+        Input::Page(url) => Network::from_page(loaded, url).await?,
+        Input::Bundle(path) => Network::from_bundle(path)?,
+    };
+    let is_new = !home.is_initialised();
+    if !is_new {
+        network.require_same(&home)?;
+    }
+    let mut data = ConnectData {
+        dry_run: session.global.dry_run,
+        network: network.charter.name.clone(),
+        check_digits: network.charter.check_digits().to_string(),
+        catalogs: 0,
+        entries: 0,
+        private_ranges: network.private_ranges.clone(),
+    };
+    let (mut imported, mut warnings) = (None, Vec::new());
+    if !data.dry_run {
+        let new_home = is_new.then(|| uninterrupted(|| NewHome::create(&home, &network.charter)));
+        let new_home = new_home.transpose()?;
+        let (totals, report) = fill(session, &network, input).await?;
+        (data.catalogs, data.entries) = (totals.data.catalogs, totals.data.entries);
+        (imported, warnings) = (report, totals.warnings);
+        uninterrupted(|| {
+            network.save(loaded)?;
+            if let Some(new_home) = new_home {
+                new_home.keep();
+            }
+            interrupt::set_home_new(false);
+            Ok::<_, Failure>(())
+        })?;
+    }
+    let has_digest = !is_new || matches!(input, Input::Invitation(_));
+    let flawed =
+        imported.filter(|it| !it.data.refused.is_empty() || it.data.end != BundleIntegrity::Whole);
+    let mut response = ApiResponse::new(data, session.output.now, Source::Node);
+    response.warnings = warnings;
+    session.print(&response, |response, screen| {
+        let flaws = flawed.as_ref().map(|it| import::render(it, screen));
+        flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
+    })?;
+    Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+}
+
+/// Fetches or imports the catalogs. Returns the totals, and the report of an import.
+async fn fill(
+    session: &mut Session<'_>,
+    network: &Network,
+    input: Input<'_>,
+) -> Result<(ApiResponse<SyncData>, Option<ApiResponse<ImportData>>), Failure> {
+    let node = start(session, network).await?;
+    let filled = if let Input::Bundle(path) = input {
+        let imported = import_bundle(session, &node, path).await?;
+        let counts = imported.data.catalogs;
+        if counts.stored + counts.held == 0 {
+            let failure = Failure::new(ErrorCode::HashMismatch).detail("connect_bundle");
+            return Err(failure.with("file", path.display()));
+        }
+        (node.call(&SyncProgressRequest {}).await?, Some(imported))
+    } else {
+        (sync::with_progress(session, &node).await?, None)
+    };
+    node.stop()?;
+    Ok(filled)
+}
+
+/// Returns a node that knows the network's contacts.
+async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
+    if !session.client().is_running().await {
+        let settings = network.settings(session.loaded);
+        return embedded(&settings, network.contacts.clone(), session.timeout());
+    }
+    let node = node_or_embedded(session).await?;
+    for contact in &network.contacts {
+        for address in contact.addresses() {
+            let address = format!("{address}/p2p/{}", contact.peer());
+            // The sync reports it if no node at all is reached.
+            let _ = node.call(&DialRequest { address }).await;
+        }
+    }
+    Ok(node)
+}
+
+async fn import_bundle(
+    session: &mut Session<'_>,
+    node: &Node,
+    path: &Path,
+) -> Result<ApiResponse<ImportData>, Failure> {
+    let (file, bytes) = bundle_file::open(path)?;
+    let (request, sent) = (ImportRequest { check: false }, Arc::new(AtomicU64::new(0)));
+    let importing = node.import(&request, file, Arc::clone(&sent));
+    Progress::start("import", Unit::Bytes, Some(bytes))
+        .track(importing, &sent, session.timeout(), &mut session.output)
+        .await
+}
+
+fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
+    let values = args![
+        "network" => &data.network,
+        "counts" => sync::counts(screen, data.catalogs, data.entries),
+        "digits" => &data.check_digits,
+        "ranges" => data.private_ranges.join(", ")
+    ];
+    let mut out = if data.dry_run {
+        message_line(screen, "connect-would", &values)
+    } else {
+        marked_line(screen, Mark::Success, "connect-done", &values)
+    };
+    if !has_digest {
+        out += &message_line(screen, "connect-digits", &values);
+        out += &message_line(screen, "connect-compare", &values);
+    }
+    if data.dry_run {
+        return out;
+    }
+    if !data.private_ranges.is_empty() {
+        out += &message_line(screen, "connect-private", &values);
+    }
+    out + &next_hint(screen, "connect-next", &Args::default())
+}

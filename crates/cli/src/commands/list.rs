@@ -1,0 +1,413 @@
+//! `list`: browses the catalogs by topic, county, date or use. Every list is made of the results
+//! of the `search` and `overview` queries.
+
+pub(super) mod county;
+mod members;
+
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, Language, ago, args, integer};
+use kreisnetz_api::{ApiResponse, Document, FacetValue, SearchData, SearchHit, SearchRequest};
+use kreisnetz_entries::lenient;
+use kreisnetz_entries::schema::{self, Listing, Schema};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::{labels, notices};
+use serde::Serialize;
+
+use super::search::{self, Query, Sort};
+use crate::connect::{Backend, open};
+use crate::output::OutputFormat;
+use crate::render::layout::{hanging, message_line, next_hints};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
+use crate::session::Session;
+
+/// Number of entries in each section of the overview.
+const OVERVIEW_ROWS: u64 = 3;
+/// Number of topics in the overview.
+const OVERVIEW_TOPICS: usize = 6;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "list", alias = "liste")]
+pub(super) struct ListArgs {
+    #[command(flatten)]
+    query: Query,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum View {
+    Topics,
+    Counties,
+    Neighbours,
+    Newest,
+    MostUsed,
+    All,
+    Mine,
+}
+
+/// The names of each view: English, German, then others that people try.
+#[rustfmt::skip]
+pub(super) const VIEWS: &[(View, &[&str])] = &[
+    (View::Topics, &["topics", "themen", "handlungsfelder", "categories", "kategorien", "tags"]),
+    (View::Counties, &["counties", "kreise", "landkreise", "members", "mitglieder", "publishers", "anbieter", "districts", "catalogs", "kataloge"]),
+    (View::Neighbours, &["neighbours", "nachbarn", "neighbors", "nearby", "nachbarkreise"]),
+    (View::Newest, &["newest", "neueste", "new", "latest", "recent", "neu", "neuste"]),
+    (View::MostUsed, &["most-used", "meistgenutzt", "meistgenutzte", "popular", "top", "beliebt", "beliebteste"]),
+    (View::All, &["all", "alle", "alles", "entries", "eintraege", "solutions", "loesungen", "angebote", "software", "apps", "projects", "projekte"]),
+    (View::Mine, &["mine", "meine", "own", "eigene"]),
+];
+
+impl View {
+    pub(crate) fn by_name(name: &str) -> Option<Self> {
+        let name = slugify(name);
+        let found = VIEWS
+            .iter()
+            .find(|(_, names)| names.contains(&name.as_str()));
+        found.map(|(view, _)| *view)
+    }
+}
+
+/// The output of `list` without arguments.
+#[derive(Serialize)]
+struct Overview {
+    entries: u64,
+    catalogs: u64,
+    topics: Vec<FacetValue>,
+    most_used: Vec<SearchHit>,
+    newest: Vec<SearchHit>,
+}
+
+impl Document for Overview {
+    const SCHEMA: &'static str = "kreisnetz.list/1";
+}
+
+#[derive(Serialize)]
+struct Topics {
+    items: Vec<FacetValue>,
+}
+
+impl Document for Topics {
+    const SCHEMA: &'static str = "kreisnetz.list.topics/1";
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8, Failure> {
+    session.start("list")?;
+    browse(session, args.query).await
+}
+
+/// Prints the list that `query.words` names.
+pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Result<u8, Failure> {
+    let words = std::mem::take(&mut query.words);
+    let name = words.join(" ");
+    let has_flags = query != Query::default();
+    // Further words name a county after `neighbours`, and otherwise a topic or a kind.
+    let (view, rest) = match words.split_first() {
+        None if !has_flags => return overview(session).await,
+        None => (View::All, String::new()),
+        Some((first, rest)) => match (View::by_name(&name), View::by_name(first)) {
+            (Some(view), _) => (view, String::new()),
+            (None, Some(view)) => (view, rest.join(" ")),
+            (None, None) => (View::All, name.clone()),
+        },
+    };
+    if view != View::Neighbours && !rest.is_empty() && !add_filter(&mut query, &rest) {
+        let backend = open(session).await?;
+        let publisher = (county::find(&backend, &rest).await).map_err(|failure| {
+            if county::is_official(&rest) || failure.code() != ErrorCode::NotFound {
+                return failure;
+            }
+            Failure::new(ErrorCode::Usage)
+                .detail("list")
+                .with("value", &name)
+                .with("words", search::shell_safe(&rest))
+        })?;
+        if rest == name && !has_flags {
+            return county::print(session, &backend, publisher, false).await;
+        }
+        query.publisher.push(publisher.publisher.slug);
+    }
+    match view {
+        View::Topics => topics(session, query).await,
+        View::Counties => members::all(session, query).await,
+        View::Neighbours => members::neighbours(session, query, &rest).await,
+        View::Newest => entries(session, &name, query, Sort::Fresh).await,
+        View::All => entries(session, &name, query, Sort::Adopters).await,
+        View::MostUsed => {
+            query.min_adopters.get_or_insert(1);
+            entries(session, &name, query, Sort::Adopters).await
+        }
+        View::Mine => {
+            query.publisher.push("self".to_owned());
+            entries(session, &name, query, Sort::Fresh).await
+        }
+    }
+}
+
+/// Narrows `query` to the kind, topic or Land called `name`. Returns false if there is none.
+fn add_filter(query: &mut Query, name: &str) -> bool {
+    let wanted = slugify(name);
+    let is_named = |schema: &&Schema| {
+        let labels = Language::ALL.map(|language| schema.label(language.tag()));
+        (labels
+            .iter()
+            .flat_map(|label| [label.singular, label.plural]))
+        .chain([schema.name])
+        .any(|label| slugify(label) == wanted)
+    };
+    if let Some(schema) = schema::all().find(is_named) {
+        query.kind.push(schema.name.to_owned());
+    } else if let Some(topic) = Facet::by_name("topic").and_then(|facet| facet.value(name)) {
+        query.topic.push(topic);
+    } else if let Some(land) = lenient::land(name).filter(|_| !county::is_official(name)) {
+        query.land.push(land);
+    } else {
+        return false;
+    }
+    true
+}
+
+/// Unless `query` names kinds, restricts it to what publishers offer. That omits county profiles
+/// and adoptions, which appear with the county and the adopted entry.
+fn offers(mut query: Query) -> Query {
+    let names_kind = |filter: &String| {
+        let facet = filter.split('=').next().and_then(Facet::by_label);
+        facet.is_some_and(|facet| facet.name == "kind")
+    };
+    if query.kind.is_empty() && !query.facet.iter().any(names_kind) {
+        let kinds = schema::names(|schema| schema.listing >= Listing::Publisher);
+        let kinds = kinds
+            .into_iter()
+            .chain([kreisnetz_api::facets::OTHER_KINDS]);
+        query.kind = kinds.map(str::to_owned).collect();
+    }
+    query
+}
+
+/// Wraps `data` in the envelope of the response that it was derived from.
+fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
+    let mut response = ApiResponse::new(data, from.as_of, from.source);
+    response.warnings = from.warnings;
+    response
+}
+
+async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
+    let backend = open(session).await?;
+    let request = |sort, min_adopters| {
+        let query = Query {
+            sort: Some(sort),
+            min_adopters,
+            limit: Some(OVERVIEW_ROWS),
+            ..Query::default()
+        };
+        search::request(session, offers(query))
+    };
+    let most_used = backend.call(&request(Sort::Adopters, Some(1))).await?;
+    let mut newest = backend.call(&request(Sort::Fresh, None)).await?;
+    let data = Overview {
+        entries: newest.data.total,
+        catalogs: newest.data.catalogs,
+        topics: newest.data.facets.remove("topic").unwrap_or_default(),
+        most_used: most_used.data.items,
+        newest: std::mem::take(&mut newest.data.items),
+    };
+    remember(session, "list", data.most_used.iter().chain(&data.newest));
+    session.print(&derived(data, newest), |response, screen| {
+        render_overview(&response.data, screen)
+    })?;
+    Ok(0)
+}
+
+fn render_overview(data: &Overview, screen: &Screen) -> String {
+    let language = screen.language;
+    let sections = [
+        (language.say("list-most-used"), data.most_used.as_slice()),
+        (language.say("list-newest"), data.newest.as_slice()),
+    ];
+    let counts = args!["entries" => data.entries, "catalogs" => data.catalogs];
+    let mut text = message_line(screen, "list-summary", &counts);
+    if !data.topics.is_empty() {
+        let topics = data.topics.iter().take(OVERVIEW_TOPICS).map(|topic| {
+            let count = integer(language, topic.count);
+            format!("{} ({count})", labels::topic(language, &topic.value))
+        });
+        let more = (data.topics.len() > OVERVIEW_TOPICS).then(|| "…".to_owned());
+        let topics = join_nonempty(topics.chain(more), " · ");
+        let heading = language.say("list-topics");
+        text += &hanging(screen, "", 2, &format!("{heading}: {topics}"), None);
+    }
+    let mut first_row = 1;
+    for (heading, hits) in sections.iter().filter(|(_, hits)| !hits.is_empty()) {
+        text += &format!(
+            "\n{}\n{}",
+            screen.bold(heading),
+            render_hits(hits, first_row, screen)
+        );
+        first_row += hits.len();
+    }
+    let next = next_hints(screen, &["list-next-views"], &Args::default());
+    if next.is_empty() {
+        text
+    } else {
+        text + "\n" + &next
+    }
+}
+
+async fn entries(
+    session: &mut Session<'_>,
+    name: &str,
+    mut query: Query,
+    sort: Sort,
+) -> Result<u8, Failure> {
+    query.sort.get_or_insert(sort);
+    let query = offers(query);
+    if query.file.is_some() {
+        return search::table::run(session, query).await;
+    }
+    let fail_empty = query.fail_empty;
+    let request = search::request(session, query);
+    let response = open(session).await?.call(&request).await?;
+    require_rows(fail_empty, response.data.items.len())?;
+    remember(
+        session,
+        format!("list {name}").trim_end(),
+        response.data.items.iter(),
+    );
+    session.print(&response, |response, screen| {
+        render_entries(&response.data, screen)
+    })?;
+    note_omitted(session, response.data.items.len(), response.data.total);
+    Ok(0)
+}
+
+fn render_entries(data: &SearchData, screen: &Screen) -> String {
+    let table = render_hits(&data.items, 1, screen);
+    let first = match (screen.layout(), data.items.first()) {
+        (Layout::Pipe, _) => return table,
+        (_, None) => return message_line(screen, "list-none", &Args::default()),
+        (Layout::Terminal, Some(_)) => "1",
+        (Layout::Accessible, Some(hit)) => &hit.entry.reference,
+    };
+    table + &next_hints(screen, &["list-next-show"], &args!["name" => first])
+}
+
+/// Renders entries in two lines each, numbered from `first_row`. Pipes and screen readers get the
+/// columns of `search`.
+fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String {
+    if screen.layout() != Layout::Terminal {
+        return search::table(hits, screen);
+    }
+    let language = screen.language;
+    let columns = vec![
+        Column::row_number(),
+        Column::reference(screen, "column-entry"),
+        Column::text(screen, "column-kind"),
+        Column::text(screen, "column-updated"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for (number, hit) in (first_row..).zip(hits) {
+        let entry = &hit.entry;
+        let cells = vec![
+            Cell::literal(number.to_string()),
+            Cell::literal(&entry.reference),
+            Cell::literal(labels::kind(language, &entry.kind)),
+            Cell::literal(ago(language, entry.updated, screen.now)),
+        ];
+        let disputed = (entry.publisher.disputed).then(|| language.say("admission-disputed"));
+        let badges = disputed.into_iter().chain(notices::badges(language, hit));
+        let notes = join_nonempty(badges.chain([labels::mirror(language, entry)]), " · ");
+        table.row_with_details(cells, &line(&entry.title), &[notes]);
+    }
+    table.render()
+}
+
+fn remember<'a>(session: &Session<'_>, list: &str, hits: impl Iterator<Item = &'a SearchHit>) {
+    session.remember_rows(list, hits.map(|hit| hit.entry.reference.clone()));
+}
+
+fn note_omitted(session: &mut Session<'_>, shown: usize, total: u64) {
+    if (shown as u64) < total && session.output.format == OutputFormat::Text {
+        let note = (session.output.language)
+            .text("list-shown", &args!["shown" => shown, "total" => total]);
+        if session.output.is_terminal && session.global.fields.is_empty() {
+            // On stderr it would appear above the pager. A failed write has already been reported.
+            let _ = session.output.wrapped_text(&note);
+        } else {
+            session.output.note(&note);
+        }
+    }
+}
+
+fn require_rows(fail_empty: bool, rows: usize) -> Result<(), Failure> {
+    if fail_empty && rows == 0 {
+        return Err(ErrorCode::NoHits.into());
+    }
+    Ok(())
+}
+
+/// Runs `query` for its facets only. Rejects the flags that apply only to lists of entries.
+async fn count(
+    session: &Session<'_>,
+    backend: &Backend,
+    query: &Query,
+    view: &str,
+) -> Result<ApiResponse<SearchData>, Failure> {
+    let flags = [
+        ("-o", query.file.is_some()),
+        ("--sort", query.sort.is_some()),
+    ];
+    for (flag, is_set) in flags {
+        crate::args::reject(is_set, flag, &format!("list {view}"))?;
+    }
+    let request = SearchRequest {
+        limit: Some(0),
+        offset: 0,
+        ..search::request(session, offers(query.clone()))
+    };
+    backend.call(&request).await
+}
+
+/// Applies `--offset`, `--limit` and `--fail-empty` to rows that are not entries.
+fn select_rows<T>(rows: Vec<T>, query: &Query) -> Result<Vec<T>, Failure> {
+    let size = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
+    let rest = rows.into_iter().skip(query.offset.map_or(0, size));
+    let rows: Vec<T> = rest.take(query.limit.map_or(usize::MAX, size)).collect();
+    require_rows(query.fail_empty, rows.len())?;
+    Ok(rows)
+}
+
+async fn topics(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
+    let mut found = count(session, &open(session).await?, &query, "topics").await?;
+    let items = select_rows(
+        found.data.facets.remove("topic").unwrap_or_default(),
+        &query,
+    )?;
+    session.print(&derived(Topics { items }, found), |response, screen| {
+        render_topics(&response.data.items, screen)
+    })?;
+    Ok(0)
+}
+
+fn render_topics(topics: &[FacetValue], screen: &Screen) -> String {
+    let columns = vec![
+        Column::reference(screen, "list-column-name"),
+        Column::number(screen, "column-entries"),
+        Column::text(screen, "list-column-topic"),
+    ];
+    let mut table = Table::new(screen, columns);
+    for FacetValue { value, count } in topics {
+        table.row(vec![
+            Cell::literal(value),
+            Cell::new(integer(screen.language, *count), count.to_string()),
+            Cell::literal(labels::topic(screen.language, value)),
+        ]);
+    }
+    match topics.first() {
+        Some(first) => {
+            let name = search::shell_safe(&first.value);
+            table.render() + &next_hints(screen, &["list-next-topic"], &args!["name" => name])
+        }
+        None if screen.layout() == Layout::Pipe => String::new(),
+        None => message_line(screen, "list-none", &Args::default()),
+    }
+}

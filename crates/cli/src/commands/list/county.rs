@@ -1,0 +1,132 @@
+//! `show COUNTY` and `list COUNTY`: what a publisher offers and uses.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::{
+    Document, Moment, Publisher, PublisherData, PublisherKind, PublisherRequest, SearchHit,
+};
+use kreisnetz_entries::county::{self, CountyError};
+use kreisnetz_present::wording::labels;
+use kreisnetz_search::limits::HITS_MAX;
+use serde::Serialize;
+
+use super::{Query, Sort, derived, offers, remember, render_hits, search};
+use crate::connect::Backend;
+use crate::render::layout::{marked_line, message_line, next_hints};
+use crate::render::screen::{Layout, Mark, Screen};
+use crate::session::Session;
+
+/// Number of entries in each section on a terminal, unless `--all` is given.
+const ROWS: u64 = 20;
+
+#[derive(Serialize)]
+struct County {
+    publisher: Publisher,
+    silent_since: Option<Moment>,
+    offers: Section,
+    uses: Section,
+}
+
+impl Document for County {
+    const SCHEMA: &'static str = "kreisnetz.county/1";
+}
+
+#[derive(Serialize)]
+struct Section {
+    /// Number of entries, including those that `items` omits.
+    total: u64,
+    items: Vec<SearchHit>,
+}
+
+pub(crate) async fn find(backend: &Backend, name: &str) -> Result<PublisherData, Failure> {
+    let county = name.to_owned();
+    Ok(backend.call(&PublisherRequest { county }).await?.data)
+}
+
+/// Whether the official list has a county of this name, member or not.
+pub(crate) fn is_official(name: &str) -> bool {
+    !matches!(county::find(name), Err(CountyError::NotFound { .. }))
+}
+
+pub(crate) async fn print(
+    session: &mut Session<'_>,
+    backend: &Backend,
+    found: PublisherData,
+    all: bool,
+) -> Result<u8, Failure> {
+    let slug = &found.publisher.slug;
+    let is_complete = all || !session.output.is_terminal || session.global.json;
+    let by_use = Query {
+        sort: Some(Sort::Adopters),
+        limit: Some(if is_complete { HITS_MAX as u64 } else { ROWS }),
+        ..Query::default()
+    };
+    let offered = offers(Query {
+        publisher: vec![slug.clone()],
+        ..by_use.clone()
+    });
+    let used = Query {
+        adopted_by: Some(slug.clone()),
+        ..by_use
+    };
+    let mut offered = backend.call(&search::request(session, offered)).await?;
+    let used = backend.call(&search::request(session, used)).await?.data;
+    remember(
+        session,
+        &format!("show {slug}"),
+        offered.data.items.iter().chain(&used.items),
+    );
+    let data = County {
+        publisher: found.publisher,
+        silent_since: found.silent_since,
+        offers: Section {
+            total: offered.data.total,
+            items: std::mem::take(&mut offered.data.items),
+        },
+        uses: Section {
+            total: used.total,
+            items: used.items,
+        },
+    };
+    session.print(&derived(data, offered), |response, screen| {
+        render(&response.data, screen)
+    })?;
+    Ok(0)
+}
+
+fn render(data: &County, screen: &Screen) -> String {
+    let (publisher, language) = (&data.publisher, screen.language);
+    let mut text = format!("{}\n", screen.bold(&labels::publisher(publisher)));
+    if publisher.disputed {
+        text += &marked_line(
+            screen,
+            Mark::Warning,
+            "publisher-disputed",
+            &Args::default(),
+        );
+    }
+    if let Some(since) = data.silent_since {
+        let day = args!["day" => utc_day(language, since)];
+        text += &marked_line(screen, Mark::Warning, "freshness-silent", &day);
+    }
+    let mut first_row = 1;
+    let mut next = Vec::new();
+    for (key, section) in [("list-offers", &data.offers), ("list-uses", &data.uses)] {
+        let heading = language.text(key, &args!["count" => section.total]);
+        text += &format!("\n{}\n", screen.bold(&heading));
+        text += &render_hits(&section.items, first_row, screen);
+        first_row += section.items.len();
+        if section.items.len() as u64 == ROWS && section.total > ROWS {
+            text += "…\n";
+            next = vec!["list-next-all"];
+        } else if (section.items.len() as u64) < section.total {
+            let counts = args!["shown" => section.items.len(), "total" => section.total];
+            text += &message_line(screen, "list-shown-county", &counts);
+        }
+    }
+    next.extend((publisher.kind != PublisherKind::Partner).then_some("list-next-profile"));
+    match screen.layout() {
+        Layout::Pipe => text,
+        _ => text + "\n" + &next_hints(screen, &next, &args!["name" => &publisher.slug]),
+    }
+}

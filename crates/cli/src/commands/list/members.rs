@@ -1,0 +1,183 @@
+//! `list counties` and `list neighbours`.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Admission, ApiResponse, Document, OverviewRequest, Publisher, PublisherKind};
+use kreisnetz_entries::county::{self, County, CountyError};
+use kreisnetz_present::wording::labels;
+use kreisnetz_search::limits::FACET_VALUES_MAX;
+use serde::Serialize;
+
+use super::{Query, count, derived, select_rows};
+use crate::connect::open;
+use crate::render::layout::{message_line, next_hints};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
+use crate::session::Session;
+
+/// Default number of neighbours.
+const NEIGHBOURS: u64 = 10;
+/// Length of a county's AGS, with which the AGS of its municipalities begins.
+const COUNTY_DIGITS: usize = 5;
+
+#[derive(Serialize)]
+struct Members {
+    items: Vec<Member>,
+}
+
+impl Document for Members {
+    const SCHEMA: &'static str = "kreisnetz.list.counties/1";
+}
+
+#[derive(Serialize)]
+struct Member {
+    #[serde(flatten)]
+    publisher: Publisher,
+    /// Number of entries that it offers. `None` if the search does not count that many publishers.
+    entries: Option<u64>,
+    /// Only in a list of neighbours.
+    distance_km: Option<u64>,
+}
+
+pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
+    let (mut response, _) = members(session, &query, "counties").await?;
+    response.data.items = select_rows(response.data.items, &query)?;
+    session.print(&response, |response, screen| {
+        render(&response.data.items, screen)
+    })?;
+    Ok(0)
+}
+
+/// Lists the member counties nearest to the county `name`, or to the own one if `name` is empty.
+pub(super) async fn neighbours(
+    session: &mut Session<'_>,
+    mut query: Query,
+    name: &str,
+) -> Result<u8, Failure> {
+    let (mut response, own) = members(session, &query, "neighbours").await?;
+    let centre = if name.is_empty() {
+        own.ok_or_else(|| Failure::new(ErrorCode::MissingInput).detail("neighbours"))?
+    } else {
+        county::find_by_prefix(name).map_err(|error| unknown_county(name, error))?
+    };
+    let mut items = response.data.items;
+    for member in &mut items {
+        let is_county = member.publisher.kind == PublisherKind::County;
+        let other =
+            county_of(&member.publisher).filter(|other| is_county && other.ags() != centre.ags());
+        member.distance_km = other.and_then(|other| centre.distance_km(other));
+    }
+    items.retain(|member| member.distance_km.is_some());
+    items.sort_by_key(|member| member.distance_km);
+    query.limit.get_or_insert(NEIGHBOURS);
+    response.data.items = select_rows(items, &query)?;
+    session.print(&response, |response, screen| {
+        let heading = match screen.layout() {
+            Layout::Pipe => String::new(),
+            _ => message_line(
+                screen,
+                "list-neighbours",
+                &args!["county" => centre.full_name()],
+            ),
+        };
+        heading + &render(&response.data.items, screen)
+    })?;
+    Ok(0)
+}
+
+/// Returns the members and the own county. If `query` has filters, omits members without a match.
+async fn members(
+    session: &Session<'_>,
+    query: &Query,
+    view: &str,
+) -> Result<(ApiResponse<Members>, Option<&'static County>), Failure> {
+    let backend = open(session).await?;
+    let mut found = count(session, &backend, query, view).await?;
+    let counts = found.data.facets.remove("publisher").unwrap_or_default();
+    let overview = backend.call(&OverviewRequest::default()).await?.data;
+    let own = (overview.members.iter()).find(|member| member.admission == Admission::Own);
+    let own = own.and_then(county_of);
+    let unfiltered = Query {
+        limit: query.limit,
+        offset: query.offset,
+        all: query.all,
+        fail_empty: query.fail_empty,
+        ..Query::default()
+    };
+    let items = overview.members.into_iter().map(|publisher| {
+        let counted = counts
+            .iter()
+            .find(|count| count.value == publisher.stable_slug());
+        let entries = counted.map(|counted| counted.count);
+        Member {
+            entries: entries.or((counts.len() < FACET_VALUES_MAX).then_some(0)),
+            publisher,
+            distance_km: None,
+        }
+    });
+    let items = items.filter(|member| *query == unfiltered || member.entries != Some(0));
+    Ok((
+        derived(
+            Members {
+                items: items.collect(),
+            },
+            found,
+        ),
+        own,
+    ))
+}
+
+fn county_of(publisher: &Publisher) -> Option<&'static County> {
+    county::find(publisher.ags.as_deref()?.get(..COUNTY_DIGITS)?).ok()
+}
+
+fn unknown_county(name: &str, error: CountyError) -> Failure {
+    match error {
+        CountyError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
+            .with("name", name)
+            .with("candidates", slugs.join(", ")),
+        CountyError::NotFound { nearest } => {
+            let failure = Failure::new(ErrorCode::NotFound).with("county", name);
+            match nearest {
+                Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+                None => failure,
+            }
+        }
+    }
+}
+
+fn render(members: &[Member], screen: &Screen) -> String {
+    let Some(first) = members.first() else {
+        return match screen.layout() {
+            Layout::Pipe => String::new(),
+            _ => message_line(screen, "list-no-members", &Args::default()),
+        };
+    };
+    let mut columns = vec![
+        Column::reference(screen, "column-publisher"),
+        Column::number(screen, "column-entries"),
+        Column::text(screen, "list-column-name"),
+        Column::text(screen, "list-column-land"),
+    ];
+    columns.extend((first.distance_km).map(|_| Column::number(screen, "list-column-distance")));
+    let mut table = Table::new(screen, columns);
+    for member in members {
+        let publisher = &member.publisher;
+        let land = publisher.land.as_deref().unwrap_or_default();
+        let mut cells = vec![
+            Cell::literal(&publisher.slug),
+            Cell::literal(
+                member
+                    .entries
+                    .map(|count| count.to_string())
+                    .unwrap_or_default(),
+            ),
+            Cell::literal(publisher.name.as_untrusted()),
+            Cell::new(labels::land(land), land),
+        ];
+        cells.extend((member.distance_km).map(|km| Cell::literal(km.to_string())));
+        table.row(cells);
+    }
+    let name = args!["name" => &first.publisher.slug];
+    table.render() + &next_hints(screen, &["list-next-show"], &name)
+}

@@ -1,0 +1,263 @@
+//! `status --all`: the state of every node on this machine.
+//!
+//! Each node is queried by a child process. That lets root become the owner of each home, and keeps
+//! a node that hangs from delaying the report on the others.
+
+use std::io::{self, Read};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, Receiver};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{ApiResponse, ApiResult, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_home::Instance;
+use serde_json::{Value, json};
+
+use super::monitoring::{self, Monitor, State};
+use crate::invocation::Invocation;
+use crate::output::{OutputFormat, insert_home_flag};
+
+/// Short, because monitoring agents give up on a check that takes long.
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+const DEFAULT_WAIT: Duration = Duration::from_secs(30);
+
+/// Time beyond the timeout for a child to report it.
+const GRACE: Duration = Duration::from_secs(2);
+
+/// Limit on the output of a child, which runs as another user.
+const OUTPUT_BYTES_MAX: u64 = 4 * 1024 * 1024;
+
+struct Report {
+    /// `None` for the node of `kreisnetz.service`.
+    instance: Option<Instance>,
+    result: ApiResult<StatusData>,
+}
+
+impl Report {
+    fn name(&self) -> String {
+        monitoring::service_name(self.instance.as_ref())
+    }
+
+    fn status(&self) -> Result<&StatusData, &Failure> {
+        self.result.as_ref().map(|response| &response.data)
+    }
+
+    fn state(&self) -> State {
+        State::of(self.status())
+    }
+
+    fn exit_code(&self) -> u8 {
+        let result = self.result.as_ref();
+        result.map_or_else(Failure::exit_code, monitoring::exit_code)
+    }
+
+    /// Adapts the commands that `text` suggests to this node.
+    fn adapt(&self, text: String, grammar: &clap::Command) -> String {
+        match &self.instance {
+            Some(instance) => insert_home_flag(&text, &instance.to_string(), grammar),
+            None => text,
+        }
+    }
+
+    /// Returns the state in a word, and the most serious problem or else the number of peers.
+    fn summary(&self, language: Language) -> (String, String) {
+        let response = match &self.result {
+            Ok(response) => response,
+            Err(failure) => return (language.say("status-all-failed"), failure.message(language)),
+        };
+        let data = &response.data;
+        let state = match (response.source, data.state) {
+            (Source::Store, _) => "status-all-stopped",
+            (_, NodeState::Ready) => "status-state-ready",
+            (_, NodeState::Degraded) => "status-state-degraded",
+            (_, NodeState::NotReady) => "status-state-not-ready",
+        };
+        let first = |level| data.checks.iter().find(|check| check.level == level);
+        let detail = match first(Level::Error).or_else(|| first(Level::Warning)) {
+            Some(check) => format!("{}: {}", check.id, check.message),
+            None => language.text("status-peers", &args!["connected" => data.peers.connected]),
+        };
+        (language.say(state), detail)
+    }
+
+    fn json(&self) -> Value {
+        let (name, exit) = (self.name(), self.exit_code());
+        match &self.result {
+            Ok(response) => json!({"name": name, "exit": exit, "status": response.data}),
+            Err(failure) => json!({"name": name, "exit": exit, "error": json!(failure)["error"]}),
+        }
+    }
+}
+
+pub(super) fn run(
+    invocation: &mut Invocation<'_, '_>,
+    monitor: Option<Monitor>,
+    wait: bool,
+) -> Result<u8, Failure> {
+    let global = &invocation.global;
+    global.reject_fields("--all")?;
+    for (is_set, flag) in [(global.home.is_some(), "--home"), (global.jsonl, "--jsonl")] {
+        crate::args::reject(is_set, flag, "--all")?;
+    }
+    let default = if wait { DEFAULT_WAIT } else { DEFAULT_TIMEOUT };
+    let timeout = global.timeout.map_or(default, |span| span.duration());
+    let (quiet, grammar) = (global.quiet, invocation.grammar);
+    let instances = Instance::list(&invocation.process.system_dir)?;
+    let mut output = invocation.output();
+    let language = output.language;
+    // Each line gets the `--home` of its own node.
+    output.home = None;
+
+    let reports = query(instances, language, timeout, wait);
+    let worst = reports
+        .iter()
+        .max_by_key(|report| report.state().severity());
+    let exit = worst.map_or(0, Report::exit_code);
+    let Some(monitor) = monitor else {
+        if output.format == OutputFormat::Json {
+            let items: Vec<Value> = reports.iter().map(Report::json).collect();
+            output.json(&json!({"schema": "kreisnetz.status-all/1", "data": {"items": items}}))?;
+        } else {
+            let shown = reports.iter().filter(|it| !quiet || it.exit_code() != 0);
+            output.text(&table(shown, language, grammar))?;
+        }
+        return Ok(exit);
+    };
+    let mut lines: Vec<String> = Vec::new();
+    let mut exit = 0;
+    if monitor == Monitor::Nagios {
+        let state = worst.map_or(State::Ok, Report::state);
+        let nodes: Vec<_> = reports.iter().map(|it| (it.name(), it.status())).collect();
+        lines.push(monitoring::nagios_summary(state, &nodes, language));
+        exit = state as u8;
+    }
+    for report in &reports {
+        let (line, _) = monitoring::line(monitor, &report.name(), report.status(), language);
+        // The summary carries the performance data of all nodes.
+        let line = match line.split_once(" | ") {
+            Some((text, _)) if monitor == Monitor::Nagios => text.to_owned(),
+            _ => line,
+        };
+        lines.push(report.adapt(line, grammar));
+    }
+    output.text(&lines.join("\n")).map(|()| exit)
+}
+
+fn table<'a>(
+    reports: impl Iterator<Item = &'a Report>,
+    language: Language,
+    grammar: &clap::Command,
+) -> String {
+    let rows: Vec<[String; 3]> = reports
+        .map(|report| {
+            let (state, detail) = report.summary(language);
+            [report.name(), state, report.adapt(detail, grammar)].map(|it| terminal::line(&it))
+        })
+        .collect();
+    let [names, states] = [0, 1].map(|column| {
+        let widths = rows.iter().map(|row| row[column].chars().count());
+        widths.max().unwrap_or_default()
+    });
+    let lines = rows
+        .iter()
+        .map(|[name, state, detail]| format!("{name:names$}  {state:states$}  {detail}"));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// Queries all nodes concurrently. A `timeout` of zero means none.
+fn query(
+    instances: Vec<Instance>,
+    language: Language,
+    timeout: Duration,
+    wait: bool,
+) -> Vec<Report> {
+    let has_instances = !instances.is_empty();
+    let nodes = std::iter::once(None).chain(instances.into_iter().map(Some));
+    let start = |nodes: Vec<Option<Instance>>, wait| -> Vec<Report> {
+        let queries: Vec<_> = nodes
+            .iter()
+            .map(|node| Query::start(node.as_ref(), language, timeout, wait))
+            .collect();
+        let deadline = Instant::now().checked_add(timeout.saturating_add(GRACE));
+        let deadline = deadline.filter(|_| !timeout.is_zero());
+        let results = queries.into_iter().map(|query| match query {
+            Ok(query) => query.finish(deadline, timeout),
+            Err(error) => Err(Failure::internal(format!("starting status: {error}"))),
+        });
+        let reports = nodes.into_iter().zip(results);
+        reports
+            .map(|(instance, result)| Report { instance, result })
+            .collect()
+    };
+    let mut reports = start(nodes.collect(), false);
+    // A machine with instances need not use `kreisnetz.service`.
+    reports.retain(|report| {
+        let is_unused =
+            matches!(report.status(), Err(it) if it.code() == ErrorCode::NotInitialised);
+        !(has_instances && report.instance.is_none() && is_unused)
+    });
+    if wait && reports.iter().any(|report| report.state() != State::Ok) {
+        return start(reports.into_iter().map(|it| it.instance).collect(), true);
+    }
+    reports
+}
+
+/// A running `kreisnetz status --json`.
+struct Query {
+    child: Child,
+    output: Receiver<io::Result<Vec<u8>>>,
+}
+
+impl Query {
+    fn start(
+        instance: Option<&Instance>,
+        language: Language,
+        timeout: Duration,
+        wait: bool,
+    ) -> io::Result<Self> {
+        let mut command = Command::new("/proc/self/exe");
+        command.args(["status", "--json", "--lang", language.tag()]);
+        command.arg(format!(
+            "--timeout={}s",
+            timeout.as_millis().div_ceil(1_000)
+        ));
+        command.args(instance.map(|instance| format!("--home={instance}")));
+        command.args(wait.then_some("--wait"));
+        for name in ["KREISNETZ_HOME", "STATE_DIRECTORY", "RUNTIME_DIRECTORY"] {
+            command.env_remove(name);
+        }
+        let (mut reader, writer) = io::pipe()?;
+        let (sender, output) = mpsc::channel();
+        thread::Builder::new().spawn(move || {
+            let mut bytes = Vec::new();
+            let read = (&mut reader).take(OUTPUT_BYTES_MAX).read_to_end(&mut bytes);
+            // The receiver is gone after a timeout.
+            let _ = sender.send(read.map(|_| bytes));
+        })?;
+        command.stdin(Stdio::null()).stderr(Stdio::null());
+        let child = command.stdout(writer).spawn()?;
+        Ok(Self { child, output })
+    }
+
+    fn finish(mut self, deadline: Option<Instant>, timeout: Duration) -> ApiResult<StatusData> {
+        let output = match deadline {
+            Some(deadline) => {
+                let left = deadline.saturating_duration_since(Instant::now());
+                self.output.recv_timeout(left).ok()
+            }
+            None => self.output.recv().ok(),
+        };
+        // The child is not awaited, because one that is stuck on a disk does not exit.
+        let _ = self.child.kill();
+        let bytes = output
+            .ok_or_else(|| Failure::new(ErrorCode::Timeout).with("seconds", timeout.as_secs()))?
+            .map_err(|error| Failure::internal(format!("reading the status: {error}")))?;
+        serde_json::from_slice::<ApiResponse<StatusData>>(&bytes).map_err(|error| {
+            serde_json::from_slice(&bytes)
+                .unwrap_or_else(|_| Failure::internal(format!("parsing the status: {error}")))
+        })
+    }
+}

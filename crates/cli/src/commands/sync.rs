@@ -1,0 +1,53 @@
+//! `sync`: fetches newer catalogs once, and hands over the own one.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{ApiResponse, ApiResult, SyncData, Unit};
+
+use crate::connect::{self, Node};
+use crate::handover;
+use crate::progress::Progress;
+use crate::render::layout::marked_line;
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "sync", alias = "abgleichen")]
+pub(super) struct SyncArgs {}
+
+pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Failure> {
+    if session.global.dry_run {
+        return Err(Failure::new(ErrorCode::Usage).detail("sync_dry_run"));
+    }
+    session.start("sync")?;
+    let node = connect::node_or_embedded(session).await?;
+    let response = with_progress(session, &node).await?;
+    handover::print(session, node, response, render).await
+}
+
+/// Syncs, showing how many catalogs have arrived.
+pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> ApiResult<SyncData> {
+    // The total is unknown, since each catalog can admit further members.
+    let mut progress = Progress::start("sync", Unit::Publishers, None);
+    let response = node
+        .sync(|data: &SyncData| {
+            // A closed output fails again when the result is printed.
+            let _ = progress.update(&mut session.output, data.updated);
+        })
+        .await;
+    progress.finish(&mut session.output, response.is_ok());
+    response
+}
+
+/// Words the number of catalogs and entries.
+pub(super) fn counts(screen: &Screen, catalogs: u64, entries: u64) -> String {
+    let counts = args!["catalogs" => catalogs, "entries" => entries];
+    screen.language.text("connect-counts", &counts)
+}
+
+fn render(response: &ApiResponse<SyncData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let counts = counts(screen, data.catalogs, data.entries);
+    let values = args!["updated" => data.updated, "counts" => counts];
+    marked_line(screen, Mark::Success, "sync-done", &values)
+}

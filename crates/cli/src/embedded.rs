@@ -1,0 +1,64 @@
+//! The nodes that run inside this process. They are kept here so that Ctrl-C can stop them.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_node::daemon::{Contact, Embedded};
+
+/// The nodes by their homes. The lock is held while a node stops, so that the process cannot exit
+/// before it has.
+static NODES: Mutex<BTreeMap<PathBuf, Embedded>> = Mutex::new(BTreeMap::new());
+
+/// Stops the node of a home when dropped.
+#[derive(Debug)]
+pub(crate) struct Guard(PathBuf);
+
+impl Guard {
+    pub(crate) fn new(home: &Path, node: Embedded) -> Self {
+        nodes().insert(home.to_owned(), node);
+        Self(home.to_owned())
+    }
+
+    /// Starts a node. Ctrl-C waits for that, since a starting node creates files.
+    pub(crate) fn start(loaded: &LoadedConfig, contacts: Vec<Contact>) -> Result<Self, Failure> {
+        let (mut nodes, home) = (nodes(), loaded.home().to_owned());
+        nodes.insert(home.clone(), Embedded::start(loaded.clone(), contacts)?);
+        Ok(Self(home))
+    }
+
+    pub(crate) fn stop(&self) -> Result<(), Failure> {
+        nodes().remove(&self.0).map_or(Ok(()), Embedded::stop)
+    }
+}
+
+impl Drop for Guard {
+    fn drop(&mut self) {
+        // The command is already failing with an error of its own.
+        let _ = self.stop();
+    }
+}
+
+pub(crate) fn is_running(home: &Path) -> bool {
+    nodes().contains_key(home)
+}
+
+/// Stops all nodes and keeps the lock, so that none starts again. The process must exit afterwards.
+pub(crate) fn stop_all() {
+    let mut nodes = nodes();
+    nodes.clear();
+    std::mem::forget(nodes);
+}
+
+/// Runs `work` either entirely before the cleanup after Ctrl-C, or not at all. It must be short,
+/// and must not start or stop a node.
+pub(crate) fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
+    let _nodes = nodes();
+    work()
+}
+
+fn nodes() -> MutexGuard<'static, BTreeMap<PathBuf, Embedded>> {
+    NODES.lock().unwrap_or_else(PoisonError::into_inner)
+}

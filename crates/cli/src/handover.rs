@@ -1,0 +1,262 @@
+//! Publishing without a server: compare with a peer, sign, then stay until others hold the change.
+
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{
+    ApiResponse, Document, HandoverAsset, HandoverData, HandoverRequest, PublishData, Publisher,
+    Unit, Warning, terminal,
+};
+use kreisnetz_home::{EmbeddedMark, Home, reader};
+use serde::Serialize;
+
+use crate::client::Client;
+use crate::connect::{Node, node_or_embedded};
+use crate::output::OutputFormat;
+use crate::progress::Progress;
+use crate::render::layout::{hanging, marked_line};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+/// Delay before the user is told that a comparison is running.
+const NOTE_DELAY: Duration = Duration::from_secs(1);
+/// First pause between two attempts. It doubles up to [`PAUSE_MAX`].
+const PAUSE_MIN: Duration = Duration::from_millis(200);
+/// Peers allow one comparison a second.
+const PAUSE_MAX: Duration = Duration::from_millis(1_200);
+/// Default time without progress after which the handover ends. A steward may first have to wait
+/// for an unreachable holder of other files.
+const STALL_TIMEOUT: Duration = Duration::from_secs(60);
+/// The same once one copy exists, from which the remaining stewards can fetch.
+const STRAGGLER_TIMEOUT: Duration = Duration::from_secs(4);
+/// Limit on the entire handover, since a peer can report progress as slowly as it likes.
+const DURATION_MAX: Duration = Duration::from_hours(1);
+
+/// Connects to the node for a command that signs. Without a permanent node, first catches up, so
+/// that the change builds on the latest catalog.
+pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> {
+    if Home::new(session.home()).is_reader() {
+        return Err(reader::needs_identity());
+    }
+    connect_synced(session).await
+}
+
+/// Connects to the node. Without a permanent one, first tries to catch up, except in a dry run.
+pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
+    let node = node_or_embedded(session).await?;
+    if is_temporary(session, &node) && !session.global.dry_run {
+        catch_up(session, &node).await;
+    }
+    Ok(node)
+}
+
+/// Compares with a peer. A failure is only reported, since commands also work offline.
+pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
+    let language = session.output.language;
+    let mut syncing = std::pin::pin!(node.sync(|_| ()));
+    let result = match tokio::time::timeout(NOTE_DELAY, &mut syncing).await {
+        Ok(result) => result,
+        Err(_) => {
+            if session.output.format == OutputFormat::Text {
+                let phase = language.say("progress-compare");
+                session.output.note(&format!("{phase} …"));
+            }
+            syncing.await
+        }
+    };
+    // After Ctrl-C the node is stopping, and the command does not continue.
+    if let Err(failure) = result
+        && failure.code() != ErrorCode::NodeStarting
+    {
+        let why = args!["why" => failure.message(language)];
+        session
+            .output
+            .note(&language.text("note-not-compared", &why));
+    }
+}
+
+/// Whether the node ends with this command or with another one, such as `web`.
+pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
+    node.is_embedded() || EmbeddedMark::is_set(&Home::new(session.home()))
+}
+
+/// Who holds the own catalog and files after a handover.
+pub(crate) struct Handover {
+    data: HandoverData,
+    /// Why the handover ended early.
+    failure: Option<String>,
+}
+
+/// Hands the own catalog and files over. Returns `None` if there is nothing to hand over, or if a
+/// permanent node does it.
+///
+/// An error is part of the result, because it must not hide that the change is signed and stored.
+pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handover> {
+    let is_reader = Home::new(session.home()).is_reader();
+    if is_reader || session.global.dry_run || !is_temporary(session, node) {
+        return None;
+    }
+    let mut data = HandoverData::default();
+    let failure = wait(session, node, &mut data).await.err();
+    let failure = failure.map(|failure| failure.message(session.output.language));
+    (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
+}
+
+/// Repeats the request until everything is held elsewhere or progress stalls.
+async fn wait(
+    session: &mut Session<'_>,
+    node: &Node,
+    data: &mut HandoverData,
+) -> Result<(), Failure> {
+    let stall_timeout = match session.global.timeout {
+        Some(_) => session.timeout().unwrap_or(DURATION_MAX),
+        None => STALL_TIMEOUT,
+    };
+    let client = Client::clone(node).with_timeout(STALL_TIMEOUT);
+    let (started, mut pause) = (Instant::now(), PAUSE_MIN);
+    let (mut best, mut advanced) = ((0, 0), started);
+    let mut bar: Option<Progress> = None;
+    let result = loop {
+        *data = match client.call(&HandoverRequest {}).await {
+            Ok(response) => response.data,
+            Err(failure) => break Err(failure),
+        };
+        let sum = |field: fn(&HandoverAsset) -> u64| data.assets.iter().map(field).sum::<u64>();
+        let sent = sum(|asset| asset.sent_bytes);
+        let copies = sum(|asset| asset.held_by.len() as u64) + data.held_by.len() as u64;
+        if (sent, copies) > best {
+            (best, advanced) = ((sent, copies), Instant::now());
+        }
+        if advanced.elapsed() >= patience(data, stall_timeout) || started.elapsed() >= DURATION_MAX
+        {
+            break Ok(());
+        }
+        let total = Some(sum(|asset| asset.total_bytes)).filter(|total| *total > 0);
+        if total.is_some() || started.elapsed() >= NOTE_DELAY {
+            bar.get_or_insert_with(|| Progress::start("handover", Unit::Bytes, total))
+                .update(&mut session.output, sent)?;
+        }
+        tokio::time::sleep(pause).await;
+        pause = PAUSE_MAX.min(2 * pause);
+    };
+    if let Some(bar) = bar {
+        bar.finish(&mut session.output, is_complete(data));
+    }
+    result
+}
+
+/// Returns how long to wait for further progress.
+fn patience(data: &HandoverData, stall_timeout: Duration) -> Duration {
+    if data.seq == 0 || !data.is_member || data.connected == 0 {
+        Duration::ZERO
+    } else if !is_complete(data) {
+        stall_timeout
+    } else if data.assets.iter().any(|asset| asset.waiting > 0) {
+        STRAGGLER_TIMEOUT.min(stall_timeout)
+    } else {
+        Duration::ZERO
+    }
+}
+
+fn is_complete(data: &HandoverData) -> bool {
+    !data.held_by.is_empty() && data.assets.iter().all(|asset| !asset.held_by.is_empty())
+}
+
+impl Handover {
+    /// Whether the head and all files have a confirmed copy elsewhere.
+    pub(crate) fn is_complete(&self) -> bool {
+        is_complete(&self.data)
+    }
+
+    /// Adds what was not handed over to a JSON response. [`Self::render`] covers the text form.
+    pub(crate) fn warn<T>(&self, session: &Session<'_>, response: &mut ApiResponse<T>) {
+        if session.output.format != OutputFormat::Text {
+            response.warnings.extend(self.warning());
+        }
+    }
+
+    /// Fills in the holders, which were not yet known when the node responded.
+    pub(crate) fn update(&self, published: &mut PublishData) {
+        published.held_by.clone_from(&self.data.held_by);
+        for change in &mut published.changes {
+            let slug = change.reference.rsplit('/').next();
+            let mut assets = self.data.assets.iter();
+            if let Some(asset) = assets.find(|asset| Some(asset.slug.as_str()) == slug) {
+                change.files_held_by = Some(asset.held_by.len() as u64);
+            }
+        }
+    }
+
+    /// Renders the confirmed holders, and what remains to be handed over.
+    pub(crate) fn render(&self, screen: &Screen) -> String {
+        let HandoverData {
+            held_by, assets, ..
+        } = &self.data;
+        let mut out = String::new();
+        if !held_by.is_empty() {
+            let held = args!["count" => held_by.len(), "names" => names(held_by)];
+            out += &marked_line(screen, Mark::Success, "publish-held", &held);
+        }
+        for asset in assets.iter().filter(|asset| !asset.held_by.is_empty()) {
+            let held = args!["slug" => &asset.slug, "names" => names(&asset.held_by)];
+            out += &marked_line(screen, Mark::Success, "handover-files-held", &held);
+        }
+        if let Some(warning) = self.warning() {
+            let text = warning.text(screen.language);
+            out += &hanging(screen, &screen.mark(Mark::Warning), 2, &text, None);
+        }
+        out
+    }
+
+    fn warning(&self) -> Option<Warning> {
+        let data = &self.data;
+        let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
+        let lacking = Vec::from_iter(lacking.map(|asset| asset.slug.as_str()));
+        let (slug, place) = if self.is_complete() {
+            return None;
+        } else if self.failure.is_some() {
+            ("handover_failed", self.failure.clone())
+        } else if !data.is_member {
+            ("awaits_admission", None)
+        } else if data.held_by.is_empty() {
+            ("not_handed_over", None)
+        } else {
+            ("files_not_handed_over", Some(lacking.join(", ")))
+        };
+        Some(Warning::new(slug, place))
+    }
+}
+
+/// Hands over, then prints `response` followed by the result of the handover.
+pub(crate) async fn print<T: Document + Serialize>(
+    session: &mut Session<'_>,
+    node: Node,
+    mut response: ApiResponse<T>,
+    render: impl FnOnce(&ApiResponse<T>, &Screen) -> String,
+) -> Result<u8, Failure> {
+    let handover = run(session, &node).await;
+    stop(session, node);
+    if let Some(handover) = &handover {
+        handover.warn(session, &mut response);
+    }
+    session.print(&response, |response, screen| {
+        let held = handover.as_ref().map(|handover| handover.render(screen));
+        render(response, screen) + &held.unwrap_or_default()
+    })?;
+    Ok(0)
+}
+
+/// Stops an embedded node. The command's result is already stored, so an error is only reported.
+pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
+    if let Err(failure) = node.stop() {
+        let language = session.output.language;
+        let text = args!["text" => failure.message(language)];
+        session.output.note(&language.text("note-line", &text));
+    }
+}
+
+fn names(publishers: &[Publisher]) -> String {
+    let slugs = publishers.iter().map(|one| terminal::line(&one.slug));
+    Vec::from_iter(slugs).join(", ")
+}

@@ -1,0 +1,102 @@
+//! Reads references from the URLs of web pages. A URL is never fetched, so any host will do.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::reference::from_page_url;
+
+/// Returns the references that the page at `text` shows, or `None` if `text` is not a URL.
+///
+/// # Errors
+///
+/// `usage` for the URL of any other page.
+pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
+    let url = without_brackets(text);
+    let found = from_page_url(url).or_else(|| publisher(url).map(|name| format!("{name}/county")));
+    let found = found.map_or_else(|| query_references(url), |reference| vec![reference]);
+    if found.is_empty() && url.contains("://") {
+        return Err(not_an_entry(text));
+    }
+    Ok((!found.is_empty()).then_some(found))
+}
+
+/// Like [`references`], for a command that takes one entry.
+pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
+    match references(text)? {
+        Some(found) if found.len() > 1 => Err(not_an_entry(text)),
+        found => Ok(found.and_then(|mut found| found.pop())),
+    }
+}
+
+/// Returns the publisher whose page is at `text`.
+pub(crate) fn publisher(text: &str) -> Option<&str> {
+    let url = without_brackets(text);
+    let path = url.split(['?', '#']).next()?.trim_end_matches('/');
+    let (_, name) = path.rsplit_once("/publishers/")?;
+    (!name.contains('/') && from_page_url(url).is_none()).then_some(name)
+}
+
+/// Returns the `ref` parameters, which comparisons, papers and maps have.
+fn query_references(url: &str) -> Vec<String> {
+    let url = url.split('#').next().unwrap_or_default();
+    let query = url.split_once('?').map_or("", |(_, query)| query);
+    let escapes = [("%2F", "/"), ("%2f", "/"), ("%40", "@")];
+    let decode = |value: &str| {
+        (escapes.iter()).fold(value.to_owned(), |text, (escape, plain)| {
+            text.replace(escape, plain)
+        })
+    };
+    let values = query
+        .split('&')
+        .filter_map(|pair| pair.strip_prefix("ref="));
+    values.map(decode).collect()
+}
+
+/// E-mail programs put URLs in angle brackets.
+fn without_brackets(text: &str) -> &str {
+    text.trim().trim_matches(['<', '>'])
+}
+
+fn not_an_entry(text: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("page_url")
+        .with("value", text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_entry_under_any_host_and_path() {
+        for url in [
+            "https://kreis.example/entries/uelzen/kuubu",
+            "<HTTP://[::1]:8480/a/b/entries/uelzen/kuubu/>",
+            "kreis.example/entries/uelzen/kuubu?lang=de&ref=a/b,c#costs",
+            "https://entries/entries/entries/uelzen/kuubu.json",
+            "https://x/entries/uelzen/kuubu/files/entries/other/entry",
+            "https://x/entries/uelzen/kuubu/files/publishers/coesfeld",
+            "https://x/map?show=entry&ref=uelzen%2Fkuubu#top",
+        ] {
+            assert_eq!(reference(url).unwrap().unwrap(), "uelzen/kuubu", "{url}");
+            assert_eq!(publisher(url), None);
+        }
+    }
+
+    #[test]
+    fn reads_comparisons_and_publishers() {
+        let url = "https://x/kn/compare?ref=a%2Fb&ref=c%2Fd";
+        assert_eq!(references(url).unwrap().unwrap(), ["a/b", "c/d"]);
+        assert!(reference(url).is_err());
+        assert_eq!(
+            publisher("https://x/publishers/uelzen?lang=de"),
+            Some("uelzen")
+        );
+    }
+
+    #[test]
+    fn rejects_other_pages_and_keeps_references() {
+        assert!(reference("https://x/entries?q=a/entries/b/c").is_err());
+        for text in ["uelzen/kuubu@2.1#a/entries/b/c", "entries/kuubu", "3"] {
+            assert_eq!(reference(text), Ok(None), "{text}");
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! Shows long output of reading commands in `$PAGER`.
+//!
+//! The pager starts after the command has finished, so that no store or lock stays open while a
+//! person reads.
+
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+use kreisnetz_api::failure::Failure;
+
+use crate::output::write_out;
+use crate::process::Process;
+use crate::{fit, interrupt, style};
+
+/// Commands that print their result once and write no prompt to stdout.
+const PAGED: &[&str] = &[
+    "adopters",
+    "adoptions",
+    "compare",
+    "config",
+    "help",
+    "inbox",
+    "list",
+    "paper",
+    "peers",
+    "publisher",
+    "search",
+    "show",
+];
+
+const DEFAULT_PAGER: &str = "less -FRX";
+
+/// Runs `body`, and pages its output if that is taller than the terminal.
+pub(crate) fn run(
+    process: &mut Process<'_>,
+    command: Option<&str>,
+    body: impl FnOnce(&mut Process<'_>) -> Result<u8, Failure>,
+) -> Result<u8, Failure> {
+    let is_paged = command.is_some_and(|name| PAGED.contains(&name));
+    let pager = pager(process).filter(|_| is_paged);
+    let Some((pager, height)) = pager.zip(style::height(process)) else {
+        return body(process);
+    };
+    let mut buffer = Vec::new();
+    let result = body(&mut process.with_stdout(&mut buffer));
+    let text = String::from_utf8_lossy(&buffer);
+    let fits = fit::rows(&text, style::widths(process, false).stdout) < height;
+    if fits || style::is_accessible(process) || !show(process, &pager, &text) {
+        write_out(process.stdout, &text)?;
+    }
+    result
+}
+
+/// Returns the shell command of the pager, unless the session is not interactive.
+fn pager(process: &Process<'_>) -> Option<String> {
+    let is_interactive = process.owns_signals
+        && process.terminals.stdin
+        && process.env_var("TERM").is_some_and(|term| term != "dumb")
+        && !process.has_arg(&["--json", "--jsonl", "--no-input"]);
+    let pager = process
+        .env
+        .get("PAGER")
+        .map_or(DEFAULT_PAGER, |pager| pager.trim());
+    (is_interactive && !pager.is_empty()).then(|| pager.to_owned())
+}
+
+/// Pipes `text` into the pager. Returns false if the pager is missing or failed.
+fn show(process: &Process<'_>, pager: &str, text: &str) -> bool {
+    let mut command = Command::new("/bin/sh");
+    // Without the trap, Ctrl-C would end the shell and leave the pager on the terminal.
+    command.args(["-c", &format!("trap : INT; {pager}")]);
+    // Suppress "not found" for a pager that nobody asked for.
+    if pager == DEFAULT_PAGER {
+        command.stderr(Stdio::null());
+    }
+    for (name, default) in [("LESS", "FRX"), ("LESSCHARSET", "utf-8")] {
+        command.env(name, process.env_var(name).unwrap_or(default));
+    }
+    // As systemctl does: permission to run this program does not include a shell.
+    if process.env_var("SUDO_USER").is_some() {
+        command.env("LESSSECURE", "1");
+    }
+    interrupt::leave_to_child();
+    let Ok(mut child) = command.stdin(Stdio::piped()).spawn() else {
+        return false;
+    };
+    if let Some(mut input) = child.stdin.take() {
+        // The write fails if the reader quits early.
+        let _ = input.write_all(text.as_bytes());
+    }
+    // Codes above 128 report a signal, such as Ctrl-C.
+    (child.wait()).is_ok_and(|status| !matches!(status.code(), Some(1..=128)))
+}

@@ -1,0 +1,171 @@
+//! Lists, a county's page, URLs as references, completion, the pager and the editor.
+
+use std::process::{Command, Stdio};
+
+use serde_json::{Value, json};
+
+use crate::terminal::Terminal;
+use crate::town::{Node, Town, service, wait_for, wrap_command};
+
+fn data(node: &Node, line: &str) -> Value {
+    let words: Vec<&str> = line.split(' ').chain(["--json"]).collect();
+    node.run(&words).ok().json()["data"].take()
+}
+
+fn column(items: &Value, field: &str) -> Value {
+    let items = items.as_array().unwrap().iter();
+    items.map(|item| item[field].clone()).collect()
+}
+
+/// Returns the node's command with the program's folder first in `PATH`, wrapped in `wrapper`.
+fn with_path(node: &Node, wrapper: &[&str]) -> Command {
+    let inner = node.command(&[]);
+    let folder = std::path::Path::new(inner.get_program()).parent().unwrap();
+    let mut command = wrap_command(wrapper, &inner);
+    command.env(
+        "PATH",
+        format!("{}:{}", folder.display(), std::env::var("PATH").unwrap()),
+    );
+    command
+}
+
+/// Runs the completion function in bash, and returns the candidates for the last word.
+fn complete(node: &Node, line: &str) -> String {
+    let script = r#"source <(kreisnetz completions bash)
+        mapfile -t -d ' ' COMP_WORDS < <(printf 'kreisnetz %s ' "$0")
+        COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _kreisnetz; echo -n "${COMPREPLY[*]}""#;
+    let output = with_path(node, &["bash", "-c", script, line])
+        .output()
+        .unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// Runs a shell command on a terminal of five rows, and returns what it shows.
+fn on_terminal(node: &Node, line: &str) -> String {
+    let script = format!("stty cols 80 rows 5; exec >/dev/tty 2>&1; {line}; echo END");
+    let command = with_path(node, &["sh", "-c", &script]);
+    let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());
+    let shown = terminal.read_until("END");
+    child.wait().unwrap();
+    shown
+}
+
+#[test]
+fn browses_the_catalogs() {
+    let town = Town::started(2);
+    let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
+    uelzen.write_draft("kuubu", &service("Kuubu"));
+    uelzen.write_draft(
+        "lotse",
+        &service("Lotse").replace("education-work", "mobility"),
+    );
+    uelzen.publish();
+    wait_for("the entries", || neighbour.search("Räume").len() == 2);
+    data(
+        neighbour,
+        "adopt uelzen/kuubu --stage operation --operating-model saas --yes",
+    );
+
+    let refs = |line: &str| column(&data(neighbour, line)["items"], "ref");
+    wait_for("the adoption", || {
+        refs("list most-used") == json!(["uelzen/kuubu"])
+    });
+    assert_eq!(refs("ls services"), json!(["uelzen/kuubu", "uelzen/lotse"]));
+    assert_eq!(refs("liste neueste Verkehr"), json!(["uelzen/lotse"]));
+    assert_eq!(data(neighbour, "list")["entries"], 2);
+    assert_eq!(
+        column(&data(neighbour, "topics")["items"], "count"),
+        json!([1, 1])
+    );
+    assert_eq!(
+        column(&data(neighbour, "list counties")["items"], "entries"),
+        json!([0, 2])
+    );
+    let nearest = |line: &str| column(&data(neighbour, line)["items"], "slug");
+    assert_eq!(nearest("list neighbours"), json!(["uelzen"]));
+    assert_eq!(
+        nearest("list neighbours celle"),
+        json!(["uelzen", "luechow-dannenberg"])
+    );
+    assert_eq!(refs("list Bayern"), json!([]));
+    assert!(
+        neighbour
+            .run(&["publisher", "--help"])
+            .stdout
+            .starts_with("kreisnetz publisher")
+    );
+    neighbour
+        .run(&["list", "nonsense", "--json"])
+        .fails(2, "usage");
+
+    let is_node = |line: &str| {
+        refs(line)
+            .as_array()
+            .unwrap()
+            .contains(&json!("uelzen/node"))
+    };
+    assert!(!is_node("search") && is_node("search --kind node"));
+
+    let offers = |line: &str| column(&data(neighbour, line)["offers"]["items"], "ref");
+    assert_eq!(
+        offers("show uelzen"),
+        json!(["uelzen/kuubu", "uelzen/lotse"])
+    );
+    let uses = &data(neighbour, "show Lüchow-Dannenberg")["uses"];
+    assert_eq!(column(&uses["items"], "ref"), json!(["uelzen/kuubu"]));
+    neighbour.publish_service("uelzen", "Bus nach Uelzen");
+    let own = neighbour.run(&["show", "uelzen"]).ok();
+    assert!(
+        own.stdout.contains("Bus nach Uelzen") && own.stderr.contains("show uelzen/"),
+        "{own:?}"
+    );
+    assert_eq!(
+        offers("show uelzen/"),
+        offers("show https://x.invalid/publishers/uelzen")
+    );
+    assert_eq!(
+        data(
+            neighbour,
+            "adopters https://x.invalid/a/entries/uelzen/kuubu?lang=de#top"
+        ),
+        data(neighbour, "adopters uelzen/kuubu")
+    );
+
+    for (line, candidates) in [
+        ("sho", "show"),
+        ("show ue", "uelzen/"),
+        ("info uelzen/", "uelzen/county uelzen/kuubu uelzen/lotse"),
+        ("search --topic mob", "mobility"),
+        ("search --kind = asset,ser", "asset,service"),
+        ("edit ue", "uelzen"),
+        ("show nowhere/", ""),
+        ("--home /nonexistent show ue", ""),
+        ("show $(id)/", ""),
+    ] {
+        assert_eq!(complete(neighbour, line), candidates, "{line}");
+    }
+
+    let is_paged = |line: &str| {
+        let shown = on_terminal(
+            neighbour,
+            &format!("export PAGER='sed s/^/paged:/'; {line}"),
+        );
+        assert!(shown.contains("uelzen"), "{shown}");
+        shown.contains("paged:")
+    };
+    assert!(is_paged("kreisnetz list"));
+    for line in [
+        "kreisnetz list counties",
+        "kreisnetz list --json",
+        "kreisnetz list | cat",
+        "PAGER=missing-pager kreisnetz list",
+    ] {
+        assert!(!is_paged(line), "{line}");
+    }
+    let edited = on_terminal(
+        uelzen,
+        "VISUAL='sed -i s/saas/unheard-of/' kreisnetz edit lotse",
+    );
+    assert!(edited.contains("unheard-of"), "{edited}");
+}

@@ -1,0 +1,175 @@
+//! `invite`, `connect` and `sync`: reading a network without an identity.
+
+use std::fs;
+use std::io::Read;
+use std::net::TcpListener;
+use std::path::Path;
+
+use crate::assets::write_asset;
+use crate::town::{CommandOutput, Node, Town, free_port};
+
+pub(crate) fn invitation(node: &Node) -> String {
+    node.run(&["invite"]).ok().stdout.trim_end().to_owned()
+}
+
+/// Returns the invitation with its addresses replaced by `address`.
+pub(crate) fn with_address(invitation: &str, address: &str) -> String {
+    let (_, digest) = invitation.rsplit_once(',').unwrap();
+    format!("kreisnetz:{address},{digest}")
+}
+
+fn names(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).unwrap();
+    let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    names.collect()
+}
+
+#[test]
+fn reader_connects_reads_and_syncs() {
+    let mut town = Town::founded(3);
+    // Made while the node is stopped, and before the charter changes.
+    let old = invitation(&town.nodes[0]);
+    town.nodes[0].start();
+    let uelzen = &town.nodes[0];
+    uelzen.wait_ready();
+    let file = town.folder().join("next.cbor").display().to_string();
+    let propose = ["charter", "propose", "-o", &file, "--name", "heide"];
+    uelzen.run(&propose).ok();
+    for trustee in &town.nodes[..2] {
+        let sign = ["charter", "sign", &file, "--sheet", &trustee.sheet(), "-y"];
+        trustee.run(&sign).ok();
+    }
+    uelzen.run(&["charter", "take", &file, "--yes"]).ok();
+    assert_ne!(invitation(uelzen), old);
+    uelzen.publish_service("lotse", "Lotse");
+    uelzen.publish_service("landraeume", "LandRäume");
+
+    // No flags: the home is the user's default.
+    let mut reader = town.visitor("user");
+    let user = reader.home.clone();
+    reader.home = user.join(".local/share/kreisnetz");
+    let unconnected = reader.run(&["search", "Lotse"]).stderr;
+    let position = |text| unconnected.find(text).unwrap();
+    assert!(position("kreisnetz connect") < position("kreisnetz init"));
+    let (start, end) = old.split_at(40);
+    let mut connect = reader.command(&["connect", start, &format!("{end}."), "--json"]);
+    if !Path::new("/etc/kreisnetz").exists() && !Path::new("/var/lib/kreisnetz").exists() {
+        connect.env_remove("KREISNETZ_HOME").env("HOME", &user);
+        connect
+            .env_remove("XDG_DATA_HOME")
+            .env_remove("STATE_DIRECTORY");
+    }
+    let connected = CommandOutput::from(connect.output().unwrap()).ok().json();
+    assert_eq!(connected["data"]["network"], "heide", "{connected}");
+    assert_eq!(connected["data"]["catalogs"], 1, "{connected}");
+    assert_eq!(connected["data"]["private_ranges"][0], "127.0.0.1/32");
+
+    assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
+    for arguments in [
+        &["show", "uelzen/lotse"][..],
+        &["compare", "uelzen/lotse", "uelzen/landraeume"],
+        &["paper", "uelzen/lotse"],
+    ] {
+        let output = reader.run(arguments).ok();
+        assert!(output.stdout.contains("Lotse"), "{output:?}");
+        assert_eq!(output.stderr, "");
+    }
+    let bare = reader.run(&["show", "lotse"]).stderr;
+    assert!(bare.contains("published by uelzen"), "{bare}");
+    assert!(bare.contains("show uelzen/lotse"), "{bare}");
+    assert!(reader.run(&["whoami"]).ok().stdout.contains("heide"));
+    let files = names(&reader.home);
+    assert!(!files.iter().any(|name| name.contains("key")), "{files:?}");
+    assert_eq!(invitation(&reader), invitation(uelzen));
+
+    let mut later = reader.command(&["search", "Lotse"]);
+    let later = CommandOutput::from(later.env("KREISNETZ_TEST_NOW", "+3d").output().unwrap());
+    assert!(later.stderr.contains("kreisnetz sync"), "{later:?}");
+
+    write_asset(uelzen, 4, 1_000);
+    uelzen.publish();
+    assert_eq!(reader.title("uelzen/kuubu"), None);
+    let synced = reader.run(&["sync", "--json"]).ok().json();
+    assert_eq!(synced["data"]["updated"], 1, "{synced}");
+    assert!(reader.title("uelzen/kuubu").is_some());
+
+    // The only running member moves, and a new invitation leads to it.
+    let uelzen = &mut town.nodes[0];
+    uelzen.stop();
+    uelzen.port = free_port();
+    uelzen.listen();
+    uelzen.start();
+    uelzen.wait_ready();
+    let moved = with_address(&old, &format!("/ip4/127.0.0.1/tcp/{}", uelzen.port));
+    reader.run(&["connect", &moved]).ok();
+    uelzen.publish_service("fahrplan", "Fahrplan");
+    reader.run(&["sync"]).ok();
+    assert_eq!(reader.search("Fahrplan"), ["uelzen/fahrplan"]);
+}
+
+#[test]
+fn failed_connect_leaves_nothing_behind() {
+    let town = Town::started(1);
+    let valid = invitation(&town.nodes[0]);
+    let reader = town.visitor("reader");
+    let fails = |text: &str, code, slug| {
+        let error = reader.run(&["connect", text, "--json"]).fails(code, slug);
+        assert!(!reader.home.exists(), "{error}");
+        error
+    };
+    let (addresses, _) = valid.rsplit_once(',').unwrap();
+    fails(
+        &format!("{addresses},{}", "7".repeat(64)),
+        20,
+        "hash_mismatch",
+    );
+    fails(&valid[..valid.len() - 1], 2, "usage");
+    let at = |port: u16| with_address(&valid, &format!("/ip4/127.0.0.1/tcp/{port}"));
+    let closed = fails(&at(free_port()), 32, "timeout");
+    assert_eq!(closed["error"]["context"]["reason"], "refused");
+
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port();
+    std::thread::spawn(move || {
+        let (mut stream, _) = listener.accept().unwrap();
+        let _ = std::io::copy(&mut std::io::repeat(0xff).take(1 << 20), &mut stream);
+    });
+    fails(&at(port), 32, "timeout");
+}
+
+#[test]
+fn connects_from_bundle_and_refuses_another_network() {
+    let mut town = Town::started(1);
+    town.nodes[0].publish_service("lotse", "Lotse");
+    let bundle = town.folder().join("kreise.bundle");
+    let path = bundle.to_str().unwrap();
+    town.nodes[0].run(&["export", "bundle", "-o", path]).ok();
+    town.nodes[0].stop();
+
+    // The charter is intact, so the home is created before the catalog turns out to be invalid.
+    let mut bytes = fs::read(&bundle).unwrap();
+    let title = bytes.windows(5).position(|it| it == b"Lotse").unwrap();
+    bytes[title] = b'M';
+    let forged = town.folder().join("forged.bundle");
+    fs::write(&forged, bytes).unwrap();
+    let reader = town.visitor("reader");
+    let connect_forged = || {
+        let arguments = ["connect", forged.to_str().unwrap(), "--json"];
+        reader.run(&arguments).fails(20, "hash_mismatch");
+    };
+    connect_forged();
+    assert!(!reader.home.exists());
+    fs::create_dir(&reader.home).unwrap();
+    fs::write(reader.home.join("config.toml"), "").unwrap();
+    connect_forged();
+    assert_eq!(names(&reader.home), ["config.toml"]);
+
+    let connected = reader.run(&["connect", path]).ok();
+    assert!(connected.stdout.contains("Check digits"), "{connected:?}");
+    assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
+
+    // The same network ID, but founded separately.
+    let other = Town::founded(1);
+    let refused = other.nodes[0].run(&["connect", path, "--json"]);
+    refused.fails(13, "network_mismatch");
+}

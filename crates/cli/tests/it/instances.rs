@@ -1,0 +1,67 @@
+//! Several nodes on one machine. `packaging/trial` covers their units.
+
+use std::process::{Child, Command};
+
+use crate::prerequisites::require_root;
+use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, wait_for, wrap_command};
+
+struct Running(Child);
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+#[test]
+#[ignore = "needs root and namespaces"]
+fn status_of_all_instances_survives_broken_ones() {
+    require_root();
+    let mut town = Town::founded(1);
+    town.nodes[0].chown_to(NOBODY);
+    let script = "set -e; for f in /run /var/lib /etc; do mount -t tmpfs -o mode=755 tmpfs $f; done; \
+                  for n in faulty missing running stopped; do mkdir -p /etc/kreisnetz/instances/$n; done; \
+                  for n in faulty running stopped; do cp -a \"$0\" /var/lib/kreisnetz@$n; done; \
+                  install -d -o 65534 -g 65534 -m 750 /run/kreisnetz@running; \
+                  echo nonsense >/etc/kreisnetz/instances/faulty/config.toml; echo; exec sleep infinity";
+    let machine = Tmpfs::unshare(&["--mount", "sh", "-c", script], &town.nodes[0].home);
+    let holder = machine.pid().to_string();
+    let command_as = |user: u32, line: &str| {
+        let mut call = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
+        call.args(line.split(' ')).args(["--lang", "en"]);
+        call.env("KREISNETZ_NODE__RESERVE", "0B");
+        let prefix = format!("nsenter --mount --target {holder} -S {user} -G {user}");
+        wrap_command(&prefix.split(' ').collect::<Vec<_>>(), &call)
+    };
+    let command = |line: &str| command_as(0, line);
+    let run = |line: &str| CommandOutput::from(command(line).output().unwrap());
+    let node = Running(command_as(NOBODY, "--home @running run").spawn().unwrap());
+    wait_for("the node", || {
+        run("--home @running status --json").json()["source"] == "node"
+    });
+
+    let all = run("status --all --json --timeout 0").json();
+    let items = all["data"]["items"].as_array().unwrap();
+    let names: Vec<_> = items.iter().map(|item| item["name"].clone()).collect();
+    let expected = ["faulty", "missing", "running", "stopped"].map(|it| format!("kreisnetz@{it}"));
+    assert_eq!(names, expected, "{all}");
+    assert_eq!(items[0]["error"]["slug"], "config_invalid");
+    assert_eq!(items[1]["error"]["slug"], "not_found");
+    assert!(items[2]["status"]["uptime_s"].is_u64(), "{all}");
+    assert_eq!(items[3]["exit"], 11);
+    let text = command("status --all --timeout 0").output().unwrap();
+    assert_eq!(text.status.code(), Some(11));
+    assert_eq!(String::from_utf8_lossy(&text.stdout).lines().count(), 4);
+
+    let mut stop = Command::new("kill");
+    let stopped = stop.args(["-STOP", &node.0.id().to_string()]).status();
+    assert!(stopped.unwrap().success());
+    let checkmk = run("status --all --format checkmk --timeout 1s").ok();
+    for expected in [
+        "2 \"kreisnetz@running\" - no answer within 1 s",
+        "\"kreisnetz@stopped\"",
+    ] {
+        assert!(checkmk.stdout.contains(expected), "{checkmk:?}");
+    }
+}

@@ -1,0 +1,106 @@
+//! Joining from a machine that never runs a node, as docs/founding.md describes it.
+
+use std::fs;
+
+use crate::recipes::Recipe;
+use crate::town::{Node, Town, wait_for};
+
+/// Extracts the argument of `vouch` from the e-mail.
+fn vouch_argument(mail: &str) -> &str {
+    let (_, command) = mail.split_once("kreisnetz vouch '").unwrap();
+    command.split_once('\'').unwrap().0
+}
+
+fn vouch(members: &[Node], mail: &str) {
+    let argument = vouch_argument(mail);
+    let truncated = &argument[..argument.len() - 2];
+    let refused = members[0].run(&["vouch", truncated, "--yes", "--json"]);
+    assert_eq!(refused.json()["error"]["slug"], "import_invalid");
+    for member in members {
+        member.run(&["vouch", argument, "--yes"]).ok();
+    }
+    for member in members {
+        wait_for("the admission", || {
+            member.status()["members"]["admitted"] == 4
+        });
+    }
+}
+
+#[test]
+fn joining_takes_four_commands_and_no_server() {
+    let mut town = Town::started(3);
+    for node in &town.nodes {
+        node.publish();
+    }
+    for county in ["luechow-dannenberg/county", "coesfeld/county"] {
+        wait_for("the profile", || town.nodes[0].title(county).is_some());
+    }
+    let invitation = town.nodes[0].run(&["invite", "--json"]).ok().json();
+    let invitation = invitation["data"]["invitation"].as_str().unwrap();
+    // Coesfeld learns about the newcomer only from the e-mail.
+    town.nodes[2].stop();
+    let outside = Town::unfounded(4);
+    let newcomer = &outside.nodes[3];
+    let unconnected = newcomer.run(&["init"]);
+    assert!(
+        unconnected.stderr.contains("kreisnetz connect"),
+        "{unconnected:?}"
+    );
+
+    let (mut commands, mut digits) = (0, String::new());
+    let recipe = Recipe::load("docs/founding.md", "Joining later");
+    recipe.replace("INVITATION", invitation).run(|_, words| {
+        commands += 1;
+        let (mut words, sheet) = (
+            Vec::from_iter(words.iter().map(String::as_str)),
+            newcomer.sheet(),
+        );
+        match words[0] {
+            "init" => words.extend([
+                "--county",
+                "loerrach",
+                "--contact",
+                "it@loerrach.example",
+                "--sheet",
+                &sheet,
+                "--json",
+            ]),
+            "publish" => {
+                let mail = fs::read_to_string(newcomer.home.join("buergschaft.txt")).unwrap();
+                assert!(
+                    mail.contains(&digits) && mail.contains("digital@coesfeld.example"),
+                    "{mail}"
+                );
+                wait_for("the request", || {
+                    let inbox = town.nodes[0].run(&["inbox", "--json"]).ok().json();
+                    let item = &inbox["data"]["items"][0];
+                    item["what"] == "vouch_request" && item["reason"] == digits.as_str()
+                });
+                town.nodes[2].start();
+                town.nodes[2].wait_ready();
+                town.nodes.rotate_right(1);
+                vouch(&town.nodes, &mail);
+                words.push("--yes");
+            }
+            _ => {}
+        }
+        let ran = newcomer.run(&words).ok();
+        if words[0] == "init" {
+            let data = &ran.json()["data"];
+            data["check_digits"]
+                .as_str()
+                .unwrap()
+                .clone_into(&mut digits);
+            let members = data["application"]["members"].as_array().unwrap().iter();
+            let notified: Vec<_> = members.map(|member| member["notified"] == true).collect();
+            assert_eq!(notified, [false, true, true], "{data}");
+        }
+    });
+    assert!(commands <= 4, "{commands}");
+    for member in &town.nodes {
+        member.wait_title("loerrach/county", "Landkreis Lörrach");
+    }
+    let inbox = town.nodes[1].run(&["inbox", "--json"]).ok().json();
+    assert_eq!(inbox["data"]["unread"], 0);
+    assert!(newcomer.title("uelzen/county").is_some());
+}

@@ -1,0 +1,132 @@
+//! A municipality takes part without ever running a node.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use crate::assets::DRAFT;
+use crate::portals::get;
+use crate::recipes::Recipe;
+use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
+
+const AGS: &str = "03360002";
+/// GitHub's limit on the size of a secret.
+const SECRET_BYTES_MAX: usize = 48_000;
+
+/// Returns a shell that runs `script` in `folder`, with the program on its path.
+fn shell(script: &str, folder: &Path) -> Command {
+    let programs = Path::new(PROGRAM).parent().unwrap().display();
+    let mut command = Command::new("sh");
+    command
+        .args(["-ec", script, "publish.sh"])
+        .current_dir(folder)
+        .env_clear()
+        .env("PATH", format!("{programs}:/usr/bin:/bin"))
+        .env("KREISNETZ_NODE__RESERVE", "0B")
+        .env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
+    command
+}
+
+fn warnings(output: CommandOutput) -> Vec<String> {
+    let response = output.ok().json();
+    let warnings = response["warnings"].as_array().unwrap().iter();
+    warnings
+        .map(|warning| warning["slug"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+#[test]
+fn municipality_publishes_files_without_a_server() {
+    let mut town = Town::founded(2);
+    let folder = town.folder().to_owned();
+    let [county, third] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    county.start();
+    county.wait_ready();
+    county.publish();
+
+    let answers = format!(
+        "init --county {AGS} --name Bevensen --contact digital@bevensen.example --proxy none \
+         --sheet sheet.txt --no-input --json >init.json --network"
+    );
+    let recipe = Recipe::load("docs/operating.md", "Publishing each release from CI")
+        .replace("init --network", &answers);
+    let [setup, release] = recipe.scripts()[..] else {
+        panic!("expected two scripts")
+    };
+    CommandOutput::from(shell(setup, &folder).output().unwrap()).ok();
+    let secret = fs::read_to_string(folder.join("secret.txt")).unwrap();
+    assert!(secret.len() < SECRET_BYTES_MAX, "{}", secret.len());
+    let laptop = Node::new("bevensen", folder.join("ci"));
+    laptop.listen();
+    let published = laptop.run(&["publish", "--yes", "--json"]);
+    assert_eq!(warnings(published), ["awaits_admission"]);
+
+    let created = fs::read_to_string(folder.join("init.json")).unwrap();
+    let created: serde_json::Value = serde_json::from_str(&created).unwrap();
+    let mail = created["data"]["application"]["mail"].as_str().unwrap();
+    let (_, request) = mail.split_once("vouch '").unwrap();
+    let (request, _) = request.split_once('\'').unwrap();
+    county
+        .run(&["vouch", request, "--method", "phone", "--yes"])
+        .ok();
+    let synced = laptop.run(&["sync"]).ok().stdout;
+    assert!(synced.contains("Held by 1 other node: uelzen"), "{synced}");
+
+    let status = laptop.run(&["status"]).stdout;
+    assert!(status.contains("Last sync"), "{status}");
+
+    // A change made offline is kept, and `sync` hands it over with its files.
+    fs::create_dir_all(laptop.home.join("drafts/karte/daten")).unwrap();
+    fs::write(laptop.home.join("drafts/karte/daten/a.txt"), "Karte").unwrap();
+    laptop.write_draft("karte", DRAFT);
+    let mut offline = laptop.command(&["publish", "--yes", "--json"]);
+    offline.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[]");
+    let published = offline.output().unwrap().into();
+    assert_eq!(warnings(published), ["not_handed_over"]);
+    let synced = laptop.run(&["sync"]).ok().stdout;
+    assert!(synced.contains("karte are held by: uelzen"), "{synced}");
+
+    // Two runs of the recipe, each from the same secret.
+    fs::create_dir(folder.join("dist")).unwrap();
+    fs::write(folder.join("kuubu.toml"), DRAFT.replace("daten", "dist")).unwrap();
+    for tag in ["v1.0.0", "v1.1.0"] {
+        fs::write(folder.join("dist/app.txt"), tag).unwrap();
+        let mut job = shell(release, &folder);
+        let job = job.arg(tag).env("PUBLISHER_SECRET", &secret);
+        let log = CommandOutput::from(job.output().unwrap()).ok().stdout;
+        assert!(log.contains("kuubu are held by: uelzen"), "{log}");
+    }
+    let publisher = county.publisher(AGS);
+    assert_eq!(publisher.get("conflict"), Some(&serde_json::Value::Null));
+
+    // The third member has never run a node either.
+    for (slug, file, content) in [
+        ("kuubu", "dist/app.txt", "v1.1.0"),
+        ("karte", "daten/a.txt", "Karte"),
+    ] {
+        let mut download = third.command(&["get", &format!("{AGS}/{slug}")]);
+        CommandOutput::from(download.current_dir(&folder).output().unwrap()).ok();
+        let saved = fs::read_to_string(folder.join(slug).join(file));
+        assert_eq!(saved.unwrap(), content);
+    }
+
+    // A service that starts while `web` has the home waits for it.
+    let mut web = third.command(&["web"]);
+    let mut web = web.stdout(Stdio::piped()).spawn().unwrap();
+    let mut url = String::new();
+    BufReader::new(web.stdout.take().unwrap())
+        .read_line(&mut url)
+        .unwrap();
+    let port = url.trim().strip_prefix("http://127.0.0.1:").unwrap();
+    let status = get(port.trim_end_matches('/').parse().unwrap(), "/", &[]).0;
+    third.start();
+    wait_for("the service to wait", || !third.log().is_empty());
+    web.kill().unwrap();
+    web.wait().unwrap();
+    assert_eq!(status, 200);
+    assert!(third.log().contains("waiting_for_command"));
+    third.wait_ready();
+}

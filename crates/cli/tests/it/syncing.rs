@@ -1,0 +1,126 @@
+//! Reader homes, the embedded node and the completion of a sync.
+
+use std::net::TcpListener;
+use std::os::unix::process::ExitStatusExt;
+use std::process::Stdio;
+
+use kreisnetz_home::{Home, reader};
+use serde_json::Value;
+
+use crate::synthetic::{charter_of, edit_charter};
+use crate::town::{Node, Town, wait_for};
+
+const STRANGER: &str = "bernkastel-wittlich";
+
+fn reader_of(town: &Town) -> Node {
+    let node = town.visitor("reader");
+    reader::create(&Home::new(&node.home), &charter_of(&town.nodes[0].home)).unwrap();
+    node.listen();
+    node
+}
+
+fn sync(node: &Node) -> Value {
+    node.run(&["sync", "--json"]).ok().json()["data"].clone()
+}
+
+fn is_on_disk(node: &Node, text: &str) -> bool {
+    let store = std::fs::read(node.home.join("store.redb")).unwrap();
+    store.windows(text.len()).any(|it| it == text.as_bytes())
+}
+
+#[test]
+fn reader_follows_vouches_and_blocks() {
+    let mut town = Town::started(3);
+    town.join("07231", STRANGER);
+    town.nodes[3].publish_service("landraeume", "Moselwein");
+    for node in &town.nodes[..3] {
+        let vouch = ["vouch", STRANGER, "--yes", "--no-input"];
+        wait_for("the vouch", || node.run(&vouch).code == 0);
+    }
+    let reference = format!("{STRANGER}/landraeume");
+    for node in &town.nodes[..3] {
+        node.wait_title(&reference, "Moselwein");
+    }
+
+    // One sync finds a member that only the vouches in other catalogs admit.
+    let mut reader = reader_of(&town);
+    assert_eq!(reader.status()["reader"]["synced"], Value::Null);
+    let first = sync(&reader);
+    assert_eq!([&first["catalogs"], &first["updated"]], [4, 4], "{first}");
+    assert_eq!(reader.search("Moselwein"), [reference.as_str()]);
+    assert_eq!(sync(&reader)["updated"], 0);
+    let home = Home::new(&reader.home);
+    let sequence = kreisnetz_home::open_reader(&home).unwrap().sequence();
+    let index = kreisnetz_search::Index::open_read_only(&home.index()).unwrap();
+    assert_eq!(index.watermark().unwrap(), sequence.unwrap());
+    assert!(!home.keys().exists());
+
+    let status = reader.run(&["status", "--json"]).ok().json();
+    assert_eq!(status["data"]["publisher"], Value::Null);
+    assert_eq!(status["data"]["reader"]["synced"], status["as_of"]);
+    for arguments in [
+        &["publish", "--yes"][..],
+        &["adopt", &reference, "--stage", "interest", "--yes"],
+        &["vouch", "uelzen", "--yes"],
+        &["backup", "create"],
+        &["recover"],
+    ] {
+        let refused = reader.run(arguments);
+        assert_eq!(refused.code, 10, "{arguments:?}: {refused:?}");
+        assert!(refused.stderr.contains("kreisnetz init"), "{refused:?}");
+    }
+
+    // A newer charter blocks the entry.
+    assert!(is_on_disk(&reader, "Moselwein"));
+    let uelzen = &town.nodes[0];
+    let file = town.folder().join("next.cbor").display().to_string();
+    let propose = ["charter", "propose", "-o", &file, "--block", &reference];
+    uelzen.run(&propose).ok();
+    for node in &town.nodes[..2] {
+        let sign = ["charter", "sign", &file, "--sheet", &node.sheet(), "--yes"];
+        node.run(&sign).ok();
+    }
+    uelzen.run(&["charter", "take", &file, "--yes"]).ok();
+    for node in &town.nodes[1..] {
+        wait_for("the charter", || charter_of(&node.home).number() == 2);
+    }
+    sync(&reader);
+    assert_eq!(charter_of(&reader.home).number(), 2);
+    assert!(reader.search("Moselwein").is_empty());
+    assert!(!is_on_disk(&reader, "Moselwein"));
+
+    // A reader can also keep a node running.
+    reader.start();
+    reader.wait_ready();
+    uelzen.publish_service("lotse", "Lotse");
+    reader.wait_title("uelzen/lotse", "Lotse");
+    assert_eq!(reader.failing_checks(), [""; 0]);
+    assert_eq!(reader.stop(), 0);
+}
+
+#[test]
+fn failed_sync_is_not_recorded() {
+    let town = Town::founded(1);
+    let reader = reader_of(&town);
+    let home = Home::new(&reader.home);
+    // Without its QUIC address, the stopped node refuses at once.
+    edit_charter(&reader.home, |terms| {
+        (terms.trustees[0].addresses).retain(|address| address.contains("/tcp/"));
+    });
+    let failure = reader.run(&["sync", "--json"]).fails(32, "timeout");
+    assert_eq!(failure["error"]["context"]["detail"], "sync", "{failure}");
+
+    // Ctrl-C while a silent peer holds up the sync.
+    let silent = TcpListener::bind(("127.0.0.1", town.nodes[0].port)).unwrap();
+    let mut command = reader.command(&["sync"]);
+    let child = command.stderr(Stdio::piped()).spawn().unwrap();
+    let _connection = silent.accept().unwrap();
+    wait_for("the node", || reader.run(&["peers"]).code == 0);
+    let pid = rustix::process::Pid::from_child(&child);
+    rustix::process::kill_process(pid, rustix::process::Signal::INT).unwrap();
+    let output = child.wait_with_output().unwrap();
+    assert_eq!(output.status.signal(), Some(2), "{output:?}");
+    // After a crash, the store would need a repair.
+    redb::ReadOnlyDatabase::open(home.store()).unwrap();
+    assert_eq!(reader::last_sync(&home), None);
+}

@@ -1,0 +1,197 @@
+//! Reader homes: a charter and a store, but no identity and no key.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::Chain;
+use kreisnetz_identity::Timestamp;
+use kreisnetz_store::Store;
+
+pub use crate::store::needs_identity;
+use crate::store::open_failure;
+use crate::{
+    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, create_folder, io_failure, read_file, read_text,
+    replace, require_absent, sync_parent,
+};
+
+/// Maximum size of the file with the time of the last sync.
+const SYNC_RECORD_BYTES_MAX: u64 = 32;
+
+/// Creates a reader home for a charter that the caller has verified.
+///
+/// The store is created last and makes the home initialised, so an interrupted call can be
+/// repeated.
+///
+/// # Errors
+///
+/// `exists` if the home has a store, a key, another charter or other files that would be
+/// overwritten, `home_in_use`, or an I/O error.
+pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
+    require_absent_or_equal(&home.charter(), &charter.encode())?;
+    require_absent_or_equal(&home.reader_marker(), b"")?;
+    if !home.reader_marker().exists() {
+        require_absent(&home.sync_record())?;
+        require_absent(&home.reserve())?;
+        // The node deletes an index that it cannot open.
+        if std::fs::read_dir(home.index()).is_ok_and(|mut files| files.next().is_some()) {
+            require_absent(&home.index())?;
+        }
+    }
+    create_folder(home.root(), FOLDER_MODE)?;
+    let _lock = HomeLock::acquire(home)?;
+    for path in [home.store(), home.signing_key(), home.identity()] {
+        require_absent(&path)?;
+    }
+    let (path, unfinished) = (home.store(), home.run_dir().join("store.unfinished"));
+    remove_file(&unfinished)?;
+    remove_file(&home.sync_record())?;
+    replace(&home.charter(), PLAIN_MODE, &charter.encode())?;
+    replace(&home.reader_marker(), PLAIN_MODE, b"")?;
+    Store::create(&unfinished, charter.network())
+        .map(drop)
+        .map_err(|error| open_failure(&unfinished, &error))?;
+    std::fs::rename(&unfinished, &path).map_err(|error| io_failure(&path, &error))?;
+    sync_parent(&path)
+}
+
+/// Returns the paths that [`create`] and a sync would add to the file system, in the order in which
+/// to delete them.
+#[must_use]
+pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
+    let mut paths = vec![
+        home.store(),
+        home.sync_record(),
+        home.reserve(),
+        home.charter(),
+        home.config(),
+        home.reader_marker(),
+        home.index(),
+        home.blobs(),
+        home.run_dir(),
+        home.root().to_owned(),
+    ];
+    paths.retain(|path| path.symlink_metadata().is_err());
+    paths
+}
+
+/// Deletes `created`, which [`absent_paths`] returned before [`create`]. Does nothing unless the
+/// home is a reader's.
+///
+/// # Errors
+///
+/// `home_in_use`, or an I/O error.
+pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
+    if !home.reader_marker().exists() {
+        return Ok(());
+    }
+    let _lock = HomeLock::acquire(home)?;
+    // `init` may have held the lock.
+    if !home.reader_marker().exists() {
+        return Ok(());
+    }
+    for path in created {
+        if path == home.root() {
+            // Fails if the folder contains other files, which are not ours to delete.
+            let _ = std::fs::remove_dir(path);
+        } else if path.is_dir() {
+            std::fs::remove_dir_all(path).map_err(|error| io_failure(path, &error))?;
+        } else {
+            remove_file(path)?;
+        }
+    }
+    Ok(())
+}
+
+/// Makes the home a publisher's. The caller must hold the home lock, and must have written the
+/// identity and the keys.
+///
+/// # Errors
+///
+/// See [`io_failure`].
+pub fn promote(home: &Home) -> Result<(), Failure> {
+    remove_file(&home.reader_marker())
+}
+
+/// Returns the time of the last successful sync, or `None` if none is on record.
+#[must_use]
+pub fn last_sync(home: &Home) -> Option<Timestamp> {
+    let text = read_text(&home.sync_record(), SYNC_RECORD_BYTES_MAX).ok()?;
+    text.trim().parse().ok().map(Timestamp::from_seconds)
+}
+
+/// Records that the store was current at the given time.
+///
+/// # Errors
+///
+/// See [`io_failure`].
+pub fn record_sync(home: &Home, at: Timestamp) -> Result<(), Failure> {
+    let line = format!("{}\n", at.as_seconds());
+    replace(&home.sync_record(), PLAIN_MODE, line.as_bytes())
+}
+
+fn require_absent_or_equal(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    if read_file(path, bytes.len() as u64 + 1).is_ok_and(|found| found == bytes) {
+        return Ok(());
+    }
+    require_absent(path)
+}
+
+fn remove_file(path: &Path) -> Result<(), Failure> {
+    match std::fs::remove_file(path) {
+        Ok(()) => sync_parent(path),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(io_failure(path, &error)),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+
+    use kreisnetz_api::failure::ErrorCode;
+    use kreisnetz_identity::NetworkId;
+
+    use super::*;
+
+    fn charter() -> Chain {
+        Chain::unfounded(NetworkId::production(), "heide")
+    }
+
+    fn write(path: &Path, bytes: &[u8]) {
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, bytes).unwrap();
+    }
+
+    #[test]
+    fn remove_keeps_earlier_files() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        let earlier = [
+            home.run_dir().join("mine"),
+            home.blobs().join("mine"),
+            home.charter(),
+        ];
+        for path in &earlier {
+            write(path, &charter().encode());
+        }
+        let created = absent_paths(&home);
+        create(&home, &charter()).unwrap();
+        remove(&home, &created).unwrap();
+        assert!(earlier.iter().all(|path| path.exists()));
+        assert!(!home.store().exists() && !home.reader_marker().exists());
+    }
+
+    #[test]
+    fn create_refuses_to_overwrite() {
+        for name in ["charter.cbor", "reader", "synced", "reserve", "index/mine"] {
+            let folder = tempfile::tempdir().unwrap();
+            let path = folder.path().join(name);
+            write(&path, b"mine");
+            let failure = create(&Home::new(folder.path()), &charter()).unwrap_err();
+            assert_eq!(failure.code(), ErrorCode::Exists, "{name}");
+            assert_eq!(fs::read(&path).unwrap(), b"mine");
+        }
+    }
+}

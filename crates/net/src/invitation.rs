@@ -1,0 +1,300 @@
+//! Invitations: the digest of a charter, and addresses at which to fetch it.
+//!
+//! `kreisnetz:/ip4/203.0.113.10/tcp/4480,/dns/kreisnetz.landkreis-x.de/tcp/443/https,DIGEST`
+//!
+//! There are no peer IDs. The digest authenticates the charter, and the charter everything else.
+
+use std::fmt;
+use std::io;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
+use ipnet::IpNet;
+use kreisnetz_catalog::{Chain, Charter};
+use kreisnetz_identity::Digest;
+use kreisnetz_protocol::limits::CHARTER_DIGESTS_MAX;
+use kreisnetz_protocol::{Request, Response};
+use libp2p::Multiaddr;
+use libp2p::multiaddr::Protocol;
+use libp2p::swarm::DialError;
+use tokio::time::timeout;
+
+use super::client::{Client, DIAL_TIMEOUT};
+use super::dial_failure::{DialFailure, DialOutcome};
+use super::dial_rules::{DialRules, Refusal};
+use super::peer_address::Contact;
+use super::web_address::WebAddress;
+
+pub const PREFIX: &str = "kreisnetz:";
+/// Number of members named in a new invitation, each with up to two addresses.
+const MEMBERS_MAX: usize = 4;
+const ADDRESSES_MAX: usize = 2 * MEMBERS_MAX;
+const DIGEST_CHARS: usize = 64;
+/// Maximum number of responses read from one node. Each has up to 64 versions and 256 KiB.
+const PAGES_MAX: usize = 32;
+const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
+/// How long to wait for the other nodes after the first has sent the charter.
+const GRACE: Duration = Duration::from_millis(300);
+
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Invitation {
+    addresses: Vec<Multiaddr>,
+    charter: Digest,
+}
+
+/// The verified charter, and the nodes that sent it.
+#[derive(Debug)]
+pub struct Fetched {
+    pub charter: Chain,
+    pub contacts: Vec<Contact>,
+}
+
+/// Error fetching the charter, most informative first.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum FetchError {
+    /// A node responded, but without the version that the invitation names.
+    OtherCharter,
+    Unreachable(DialFailure),
+}
+
+impl Invitation {
+    /// Creates an invitation from the nodes of `members`, which are in order of preference. Returns
+    /// `None` if none has a usable address.
+    ///
+    /// Private addresses are used only if the charter has no public one.
+    pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
+        let rules = DialRules::default();
+        let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
+        let is_public_network = (charter.trustees.iter())
+            .flat_map(|trustee| &trustee.addresses)
+            .filter_map(|address| Contact::parse(address).ok())
+            .any(|contact| contact.addresses().iter().any(is_public));
+        let is_usable = |address: &&Multiaddr| {
+            let is_dialable = matches!(rules.check(address), Ok(()) | Err(Refusal::NotPublic(_)));
+            is_public(address) || (is_dialable && !is_public_network)
+        };
+        let (mut addresses, mut named) = (Vec::new(), 0);
+        for nodes in members {
+            let usable = nodes.iter().flat_map(Contact::addresses).filter(is_usable);
+            let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
+                usable.partition(|address| is_web(address));
+            // IPv4 and TCP pass most firewalls, and some proxies pass only web addresses.
+            let direct = direct.into_iter().min_by_key(|address| {
+                let is_udp = address.iter().any(|it| matches!(it, Protocol::Udp(_)));
+                let is_ipv6 = address.iter().any(|it| matches!(it, Protocol::Ip6(_)));
+                (is_udp, is_ipv6)
+            });
+            let best = web.first().copied().into_iter().chain(direct);
+            let new: Vec<Multiaddr> = best
+                .filter(|it| !addresses.contains(*it))
+                .cloned()
+                .collect();
+            let is_reserved_for_web = named + 1 == MEMBERS_MAX && !addresses.iter().any(is_web);
+            if new.is_empty() || (is_reserved_for_web && web.is_empty()) {
+                continue;
+            }
+            addresses.extend(new);
+            named += 1;
+            if named == MEMBERS_MAX {
+                break;
+            }
+        }
+        (!addresses.is_empty()).then(|| Self {
+            addresses,
+            charter: charter.digest(),
+        })
+    }
+
+    /// Finds an invitation in `text`, ignoring the line breaks and quoting that mail programs add.
+    /// Skips addresses that this version cannot parse.
+    pub fn parse(text: &str) -> Option<Self> {
+        let is_significant = |it: &char| it.is_ascii_alphanumeric() || "/.:,-".contains(*it);
+        let text: String = text.chars().filter(is_significant).collect();
+        let text = text.to_ascii_lowercase();
+        let (_, rest) = text.split_once(&format!("{PREFIX}/"))?;
+        let rest = format!("/{rest}");
+        let is_address = |part: &&str| part.starts_with('/');
+        let digest = rest.split(',').find(|part| !is_address(part))?;
+        let addresses = rest.split(',').take_while(is_address);
+        let addresses = addresses.filter_map(|address| address.parse().ok());
+        let addresses: Vec<Multiaddr> = addresses.take(ADDRESSES_MAX).collect();
+        let charter = digest.get(..DIGEST_CHARS)?.parse().ok()?;
+        (!addresses.is_empty()).then_some(Self { addresses, charter })
+    }
+
+    pub fn addresses(&self) -> &[Multiaddr] {
+        &self.addresses
+    }
+
+    /// Drops names that could lead a proxy to a host on the intranet.
+    pub fn drop_local_names(&mut self) {
+        self.addresses.retain(|address| !is_local(address));
+    }
+
+    /// Asks all addresses for the charter, as a guest. The result may be newer than the invitation.
+    ///
+    /// # Errors
+    ///
+    /// If no node sends the version that the invitation names.
+    pub async fn fetch(&self, rules: &DialRules) -> Result<Fetched, FetchError> {
+        let allowed = self.addresses.iter().filter(|it| rules.check(it).is_ok());
+        let mut attempts: FuturesUnordered<_> = allowed
+            .flat_map(|address| rules.routes(address).map(move |route| (address, route)))
+            .map(|(address, route)| self.fetch_from(rules, address, route))
+            .collect();
+        let mut error = FetchError::Unreachable(DialFailure::NotAllowed);
+        let (mut charter, contact) = loop {
+            match attempts.next().await {
+                Some(Ok(first)) => break first,
+                Some(Err(other)) => error = error.min(other),
+                None => return Err(error),
+            }
+        };
+        let mut contacts = vec![contact];
+        let others = async {
+            while let Some(attempt) = attempts.next().await {
+                if let Ok((other, contact)) = attempt {
+                    charter.extend(other.versions().cloned());
+                    contacts.push(contact);
+                }
+            }
+        };
+        let _ = timeout(GRACE, others).await;
+        Ok(Fetched {
+            charter,
+            contacts: Contact::merged(contacts),
+        })
+    }
+
+    async fn fetch_from(
+        &self,
+        rules: &DialRules,
+        address: &Multiaddr,
+        route: Multiaddr,
+    ) -> Result<(Chain, Contact), FetchError> {
+        let timed_out = FetchError::Unreachable(DialFailure::TimedOut);
+        let dialled = timeout(DIAL_TIMEOUT, Client::dial(rules, route)).await;
+        let mut client = dialled.map_err(|_| timed_out)?.map_err(unreachable)?;
+        let versions = timeout(FETCH_TIMEOUT, read_versions(&mut client)).await;
+        let versions = versions.map_err(|_| timed_out)?.map_err(unreachable)?;
+        let charter = Chain::anchored(&self.charter, &versions).ok_or(FetchError::OtherCharter)?;
+        Ok((charter, Contact::new(client.peer(), vec![address.clone()])))
+    }
+}
+
+impl fmt::Display for Invitation {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(PREFIX)?;
+        for address in &self.addresses {
+            write!(formatter, "{address},")?;
+        }
+        write!(formatter, "{}", self.charter)
+    }
+}
+
+/// Returns a range of one IP for each of `addresses` that `rules` refuse for being private.
+pub fn refused_ranges<'a>(
+    rules: &DialRules,
+    addresses: impl IntoIterator<Item = &'a Multiaddr>,
+) -> Vec<IpNet> {
+    let refused = |address: &Multiaddr| match rules.check(address) {
+        Err(Refusal::NotPublic(ip)) => Some(ip),
+        _ => None,
+    };
+    let mut ips: Vec<IpAddr> = addresses.into_iter().filter_map(refused).collect();
+    ips.sort_unstable();
+    ips.dedup();
+    ips.into_iter().map(IpNet::from).collect()
+}
+
+/// Reads a node's charter versions, oldest first. They are not verified.
+async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
+    let mut versions: Vec<Charter> = Vec::new();
+    for _ in 0..PAGES_MAX {
+        let known = versions.iter().rev().map(Charter::digest);
+        let request = Request::Charter(known.take(CHARTER_DIGESTS_MAX).collect());
+        let (Response::Charters(page), _) = client.ask(&request.encode()).await? else {
+            break;
+        };
+        let before = versions.len();
+        for version in page.iter().filter_map(|bytes| Charter::parse(bytes).ok()) {
+            if versions.iter().all(|it| it.digest() != version.digest()) {
+                versions.push(version);
+            }
+        }
+        if versions.len() == before {
+            break;
+        }
+    }
+    Ok(versions)
+}
+
+fn unreachable(error: io::Error) -> FetchError {
+    let dial_error = error
+        .get_ref()
+        .and_then(|it| it.downcast_ref::<DialError>());
+    let failure = match dial_error.map(DialOutcome::from) {
+        Some(DialOutcome::Failed(failures)) => failures.into_iter().map(|(_, it)| it).min(),
+        _ => None,
+    };
+    FetchError::Unreachable(failure.unwrap_or_else(|| DialFailure::from(&error)))
+}
+
+fn is_web(address: &Multiaddr) -> bool {
+    WebAddress::of(address).is_some()
+}
+
+fn is_local(address: &Multiaddr) -> bool {
+    WebAddress::of(address).is_some_and(|web| !web.is_public())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_catalog::Chain;
+    use kreisnetz_identity::NetworkId;
+
+    use super::Invitation;
+    use crate::peer_address::Contact;
+    use crate::test_peers::{UELZEN, peer};
+
+    const WEB: &str = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
+    const TCP: &str = "/ip4/84.200.69.80/tcp/4480";
+
+    fn invitation(members: &[&[&str]]) -> Option<Invitation> {
+        let members = members.iter().map(|addresses| {
+            let addresses = addresses.iter().map(|it| it.parse().unwrap());
+            vec![Contact::new(peer(UELZEN), addresses.collect())]
+        });
+        Invitation::new(&Chain::unfounded(NetworkId::production(), "heide"), members)
+    }
+
+    #[test]
+    fn survives_mail() {
+        let invitation = invitation(&[&[TCP, WEB], &["/ip6/2003:e5::1/tcp/443"]]).unwrap();
+        let line = invitation.to_string();
+        for index in 0..line.len() {
+            let (start, end) = line.split_at(index);
+            let mail = format!("> Bitte: kreisnetz connect „{start}\r\n> {end}“. Danke, Ada");
+            assert_eq!(Invitation::parse(&mail).as_ref(), Some(&invitation));
+            assert_eq!(Invitation::parse(start), None, "truncated to {start}");
+        }
+    }
+
+    #[test]
+    fn prefers_tcp_and_keeps_a_slot_for_a_web_address() {
+        let quic = "/ip4/84.200.69.80/udp/4480/quic-v1";
+        let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
+        let members: [&[&str]; 6] = [&[quic, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
+        let invitation = invitation(&members).unwrap();
+        let addresses = invitation.addresses().iter().map(ToString::to_string);
+        assert_eq!(Vec::from_iter(addresses), [TCP, &second, &third, WEB]);
+    }
+
+    #[test]
+    fn needs_a_dialable_address() {
+        assert_eq!(invitation(&[&["/ip4/84.200.69.80/tcp/22"]]), None);
+    }
+}

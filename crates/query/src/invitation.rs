@@ -1,0 +1,74 @@
+//! Chooses the members that an invitation names.
+
+use std::cmp::Reverse;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResult, InvitationData, InvitationRequest};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::invitation::Invitation;
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
+
+use super::{Context, Query, QueryView};
+
+/// Maximum number of members whose addresses are read. Each costs a signature check, and the public
+/// page runs this query for anybody.
+const CANDIDATES_MAX: usize = 64;
+
+impl Query for InvitationRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<InvitationData> {
+        Ok(context.catalogs.respond(context.catalogs.invitation()?))
+    }
+}
+
+impl QueryView {
+    /// Returns an invitation with addresses from `node` entries and the charter. Prefers the own
+    /// node, then members that are not silent, and among those the trustees.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if no member has a usable address.
+    pub fn invitation(&self) -> Result<InvitationData, Failure> {
+        let charter = &self.membership.charter;
+        let trustees = charter.trustees.iter().map(|it| it.publisher());
+        let mut members: Vec<PublisherId> = (self.derived.publishers.keys().copied())
+            .chain(trustees)
+            .filter(|id| self.membership.is_member_or_own(id))
+            .collect();
+        members.sort_by_cached_key(|id| {
+            let known = self.derived.publisher(id);
+            (
+                *id != self.membership.own,
+                known.is_none_or(|it| it.is_silent(self.now)),
+                charter.trustee(id).is_none(),
+                Reverse(known.and_then(|it| it.last_signed())),
+                *id,
+            )
+        });
+        members.dedup();
+        let nodes = members.iter().take(CANDIDATES_MAX);
+        let invitation = Invitation::new(charter, nodes.map(|id| self.member_contacts(id)))
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
+        Ok(InvitationData {
+            invitation: invitation.to_string(),
+            network: charter.name.clone(),
+            check_digits: charter.check_digits().to_string(),
+        })
+    }
+
+    /// Returns the nodes in a member's `node` entry, followed by those in the charter. An
+    /// unreadable entry is skipped, since other members can take its place.
+    fn member_contacts(&self, id: &PublisherId) -> Vec<Contact> {
+        let charter = &self.membership.charter;
+        let slug = NODE_SLUG.parse().ok();
+        let found = slug.and_then(|slug| self.live_entry(&(*id, slug)).ok().flatten());
+        let published = found
+            .iter()
+            .flat_map(|found| AddressBook::nodes(id, &found.entry, charter))
+            .map(|node| node.contact);
+        let listed = (charter.trustee(id).into_iter())
+            .flat_map(|trustee| &trustee.addresses)
+            .filter_map(|address| Contact::parse(address).ok());
+        published.chain(listed).collect()
+    }
+}

@@ -1,0 +1,169 @@
+//! Selects the members that a newcomer asks for a vouch, and lists such requests in their inboxes.
+//!
+//! Both sides compute the selection from the same data, so a request is nothing but the newcomer's
+//! inception, which the node stores for `pending` anyway.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus};
+use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_MAX, VOUCHES_RECOMMENDED};
+use kreisnetz_entries::county::{self, County};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::policy;
+use kreisnetz_home::system::clock::midnight;
+use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
+use kreisnetz_net::peer_address::Contact;
+
+use super::{HomeView, QueryView};
+
+/// Maximum number of requests in the inbox. Anybody can create identities.
+const REQUESTS_MAX: usize = 5;
+
+/// A member to ask for a vouch.
+#[derive(Clone, Debug)]
+pub struct Voucher {
+    pub member: AskedMember,
+    pub nodes: Vec<Contact>,
+}
+
+/// A member county.
+#[derive(Clone, Copy, Debug)]
+struct Candidate {
+    id: PublisherId,
+    county: &'static County,
+    /// Whether it is silent, disputed or has used up its vouches.
+    is_last_resort: bool,
+}
+
+impl QueryView {
+    /// Returns the members that this publisher should ask, or `None` if it is a member.
+    pub(super) fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
+        let (own, admission) = (&self.own()?.identity, &self.membership.admission);
+        if admission.membership(&own.publisher()).is_member() {
+            return Ok(None);
+        }
+        let selected = select(own, &self.voucher_candidates());
+        let vouchers = selected.iter().map(|candidate| self.voucher(candidate));
+        vouchers.collect::<Result<_, _>>().map(Some)
+    }
+
+    fn voucher(&self, candidate: &Candidate) -> Result<Voucher, Failure> {
+        let slug = Kind::County.name().parse().map_err(Failure::internal)?;
+        let profile = self.live_entry(&(candidate.id, slug))?;
+        let mut addresses = self.published_addresses(&candidate.id)?;
+        if let Some(trustee) = self.membership.charter.trustee(&candidate.id) {
+            addresses.extend(trustee.addresses.iter().cloned());
+        }
+        Ok(Voucher {
+            member: AskedMember {
+                name: candidate.county.full_name(),
+                land: candidate.county.land().to_owned(),
+                email: profile.and_then(|it| Some(it.entry.contact()?.email()?.into())),
+                notified: false,
+            },
+            nodes: Contact::merged(addresses.iter().filter_map(|it| Contact::parse(it).ok())),
+        })
+    }
+
+    fn voucher_candidates(&self) -> Vec<Candidate> {
+        let candidate = |id: PublisherId| {
+            let known = self.derived.publisher(&id);
+            let identity = match known {
+                Some(known) => &known.identity,
+                None => &self.membership.charter.trustee(&id)?.identity,
+            };
+            let ags = identity.ags().filter(|_| identity.class() == Class::County);
+            let county = county::by_ags(ags?)?;
+            let vouches = self.derived.vouches.by_author(&id);
+            let vouches = vouches.filter(|(_, vouch)| vouch.class() != Class::Municipality);
+            Some(Candidate {
+                id,
+                county,
+                is_last_resort: vouches.count() >= VOUCHES_MAX
+                    || known.is_some_and(|it| it.is_disputed || it.is_silent(self.now)),
+            })
+        };
+        let members = self.membership.admission.members();
+        members.filter_map(candidate).collect()
+    }
+
+    /// Returns the unread requests that the inbox shows, and the number of further ones.
+    pub(super) fn unread_requests(
+        &self,
+        home: &HomeView,
+    ) -> Result<(Vec<InboxItem>, usize), Failure> {
+        let mut pending = self.pending().data;
+        if pending.items.is_empty() {
+            return Ok((Vec::new(), 0));
+        }
+        let own = self.membership.own.to_string();
+        policy::notes(&home.policy)?.filter_hidden(&mut pending, &own, self.today());
+        let (mut items, read) = (self.requests(pending.items), self.stored_read_ids()?);
+        items.retain(|item| !read.contains(&item.id));
+        let omitted = items.len().saturating_sub(REQUESTS_MAX);
+        items.truncate(REQUESTS_MAX);
+        Ok((items, omitted))
+    }
+
+    /// Returns a message for each newcomer that asks this county. Those with the most vouches come
+    /// first, which a stranger cannot influence, and then those whose AGS nobody else claims.
+    pub(super) fn requests(&self, mut pending: Vec<PendingItem>) -> Vec<InboxItem> {
+        pending.retain(|item| item.standing == PendingStatus::Pending);
+        if pending.is_empty() {
+            return Vec::new();
+        }
+        let (own, candidates) = (self.membership.own, self.voucher_candidates());
+        // The suggested command names the id only if several identities have the same name.
+        let is_contested = |item: &PendingItem| {
+            (item.next.as_ref()).is_some_and(|command| command.ends_with(&item.id))
+        };
+        pending.sort_by_key(|item| (std::cmp::Reverse(item.vouchers.len()), is_contested(item)));
+        let message = |item: PendingItem| {
+            let known = self.derived.publisher(&item.id.parse().ok()?)?;
+            let next = item.next?;
+            let selected = select(&known.identity, &candidates);
+            selected.iter().find(|candidate| candidate.id == own)?;
+            let (name, at) = (known.stable_slug(), midnight(self.today()));
+            Some(InboxItem {
+                reason: Some(item.check_digits),
+                next,
+                ..self.message(InboxKind::VouchRequest, &name, Some(known), at, &item.id)
+            })
+        };
+        pending.into_iter().filter_map(message).collect()
+    }
+}
+
+/// Selects the nearest counties, such that the first [`QUORUM`] span enough Länder. A partner has
+/// no location, so its id determines the order.
+fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
+    let (id, ags) = (newcomer.publisher(), newcomer.ags());
+    let mut rest = candidates.to_vec();
+    if newcomer.class() == Class::Municipality {
+        rest.retain(|it| Some(it.county.ags()) == ags.map(|ags| ags.county()));
+        rest.truncate(1);
+        return rest;
+    }
+    rest.retain(|it| Some(it.county.ags()) != ags);
+    match ags.and_then(county::by_ags) {
+        Some(county) => rest.sort_by_cached_key(|it| county.distance_km(it.county)),
+        None => {
+            rest.sort_by_cached_key(|it| Digest::of(&[*id.as_bytes(), *it.id.as_bytes()].concat()));
+        }
+    }
+    rest.sort_by_key(|it| it.is_last_resort);
+    let mut selected: Vec<Candidate> = Vec::new();
+    while selected.len() < VOUCHES_RECOMMENDED && !rest.is_empty() {
+        let laender: BTreeSet<_> = selected.iter().map(|it| it.county.land_code()).collect();
+        let needs_land = selected.len() + LAENDER_MIN.saturating_sub(laender.len()) >= QUORUM
+            && laender.len() < LAENDER_MIN;
+        let index = (rest.iter())
+            .position(|it| !needs_land || !laender.contains(it.county.land_code()))
+            .unwrap_or_default();
+        let next = rest.remove(index);
+        rest.retain(|it| it.county.ags() != next.county.ags());
+        selected.push(next);
+    }
+    selected
+}

@@ -1,0 +1,279 @@
+//! The catalogs as the public page shows them.
+//!
+//! A [`PublicView`] has no own county and knows only the publishers that are members without the
+//! local allowlist. It has no access to the home, the settings or the network.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, OverviewData,
+    OverviewRequest, PaperData, PaperRequest, PublisherData, PublisherRequest, SearchData,
+    SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText,
+};
+use kreisnetz_catalog::Leaf;
+use kreisnetz_catalog::admission::{Policy, Register};
+use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
+use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_web::{PublicSource, Source};
+
+use super::QueryView;
+
+/// Warnings about published data. All others may describe the node.
+const WARNINGS: [&str; 9] = [
+    "continued",
+    "entry_broken",
+    "field_hidden",
+    "mirror_delisted",
+    "mirror_superseded",
+    "mirrored",
+    "newer_version",
+    "succeeded",
+    "unknown_kind",
+];
+
+type State = (Arc<Derived>, Arc<MembershipView>);
+
+/// Creates public views. Repeats admission only after the node's state has changed.
+#[derive(Debug, Default)]
+pub struct PublicViews {
+    /// The node's state, the public state computed from it, and the number of listed entries.
+    latest: Mutex<Option<(State, State, u64)>>,
+}
+
+/// A snapshot without local data.
+#[derive(Debug)]
+pub struct PublicView {
+    view: QueryView,
+    /// The publisher that operates the page.
+    operator: PublisherId,
+    /// Number of listed entries.
+    entries: u64,
+}
+
+impl PublicViews {
+    /// Removes everything local from `local`. May block.
+    ///
+    /// # Errors
+    ///
+    /// `store_damaged`.
+    pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
+        let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
+        latest.take_if(|((derived, membership), ..)| {
+            !Arc::ptr_eq(derived, &local.derived) || !Arc::ptr_eq(membership, &local.membership)
+        });
+        let state = (Arc::clone(&local.derived), Arc::clone(&local.membership));
+        let ((derived, membership), entries) = match &*latest {
+            Some((_, public, entries)) => (public.clone(), Some(*entries)),
+            None => (public_state(&local.derived, &local.membership), None),
+        };
+        let operator = local.membership.own;
+        let view = QueryView {
+            derived: Arc::clone(&derived),
+            membership: Arc::clone(&membership),
+            ..local
+        };
+        let entries = entries.map_or_else(|| count_entries(&view), Ok)?;
+        *latest = Some((state, (derived, membership), entries));
+        Ok(PublicView {
+            view,
+            operator,
+            entries,
+        })
+    }
+}
+
+fn count_entries(view: &QueryView) -> Result<u64, Failure> {
+    let counts = (view.searched()).map(|(id, _)| Ok(listed_leaves(view, *id)?.len() as u64));
+    counts.sum()
+}
+
+fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, Failure> {
+    let mut leaves = view.reader.leaves(&publisher).map_err(read_failure)?;
+    leaves.retain(|leaf| {
+        leaf.entry().is_some()
+            && require_listed(leaf.kind()).is_ok()
+            && !view.membership.blocks(&(publisher, leaf.slug().clone()))
+    });
+    Ok(leaves)
+}
+
+/// Local blocks and a raised quorum still apply: a county does not show what it has rejected.
+fn public_state(derived: &Derived, local: &MembershipView) -> State {
+    let blocked = local.register.referenced_publishers().into_iter();
+    let policy = Policy::default()
+        .with_quorum(local.register.policy().quorum())
+        .blocking(blocked.filter(|id| local.is_blocked(id)));
+    let mut register = Register::clone(&local.register);
+    register.set_policy(policy);
+    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
+    let mut derived = derived.clone();
+    derived.publishers.retain(|id, known| {
+        known.received = Arc::default();
+        known.is_disputed = !membership.admission.disputes(id).is_empty();
+        membership.is_member_or_own(id)
+    });
+    (Arc::new(derived), Arc::new(membership))
+}
+
+impl PublicView {
+    /// Returns the operator's name, if it is a member.
+    #[must_use]
+    pub fn operator(&self) -> Option<String> {
+        Some(self.view.derived.publisher(&self.operator)?.full_name())
+    }
+
+    /// Resolves an asset of the operator. Files of other publishers are not offered, because their
+    /// presence would reveal what the staff have downloaded.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` for any other entry, or the errors of [`QueryView::asset`].
+    pub fn asset(&self, reference: &str) -> Result<NamedAsset, Failure> {
+        let found = self.view.find(reference).map_err(redact_failure)?;
+        require_listed(found.entry.kind_name())?;
+        if found.subject().0 != self.operator {
+            return Err(ErrorCode::NotFound.into());
+        }
+        self.view.asset(reference, None)
+    }
+
+    fn files(&self, reference: &str) -> Option<Vec<File>> {
+        self.asset(reference).ok()?;
+        let found = self.view.find(reference).ok()?;
+        let digest = found.entry.asset()?.manifest()?.digest();
+        let manifest = kreisnetz_blobs::read_manifest(&self.view.blobs, &digest).ok()??;
+        let files = manifest.files().iter().map(|file| File {
+            path: file.path().as_str().into(),
+            size_bytes: file.size(),
+            held_bytes: 0,
+            sha256: hex::encode(file.sha256()),
+            blake3: hex::encode(file.blake3()),
+        });
+        Some(files.collect())
+    }
+}
+
+impl Source for PublicView {
+    fn overview(&self, _: &OverviewRequest) -> ApiResult<OverviewData> {
+        let view = &self.view;
+        let heads = view.searched().filter_map(|(_, known)| known.head.as_ref());
+        let issued: Vec<_> = heads.map(|head| head.issued).collect();
+        let mut members = view.publishers();
+        members.sort_by(|a, b| a.slug.cmp(&b.slug));
+        Ok(view.respond(OverviewData {
+            own: None,
+            catalogs: issued.len() as u64,
+            expected_catalogs: members.len() as u64,
+            members,
+            is_starting: false,
+            entries: self.entries,
+            compared_at: (issued.into_iter().filter(|at| *at <= view.now).max()).map(moment_of),
+            news: Vec::new(),
+        }))
+    }
+
+    fn search(&self, request: &SearchRequest) -> ApiResult<SearchData> {
+        let filters = self.view.filters(request).map_err(redact_failure)?;
+        for kind in filters.facets.get("kind").into_iter().flatten() {
+            require_listed(kind)?;
+        }
+        let mut response = redact(self.view.search(request))?;
+        for hit in &response.data.items {
+            require_listed(&hit.entry.kind)?;
+        }
+        if let Some(kinds) = response.data.facets.get_mut("kind") {
+            kinds.retain(|kind| require_listed(&kind.value).is_ok());
+        }
+        response.data.took_ms = 0;
+        Ok(response)
+    }
+
+    fn show(&self, request: &ShowRequest) -> ApiResult<ShowData> {
+        self.show_brief(request)
+    }
+
+    fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
+        let mut response = redact(self.view.show_brief(request))?;
+        let data = &mut response.data;
+        require_listed(&data.entry.kind)?;
+        data.copies = None;
+        data.files = self.files(&request.reference).unwrap_or_default();
+        Ok(response)
+    }
+
+    fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
+        let response = redact(self.view.compare(request))?;
+        for item in &response.data.items {
+            require_listed(&item.kind)?;
+        }
+        Ok(response)
+    }
+
+    fn paper(&self, _: &PaperRequest) -> ApiResult<PaperData> {
+        Err(ErrorCode::NotFound.into())
+    }
+
+    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
+        redact(self.view.describe_publisher(request))
+    }
+
+    fn status(&self, _: &StatusRequest) -> ApiResult<StatusData> {
+        Err(ErrorCode::NotFound.into())
+    }
+
+    fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
+        let found = self.view.find(reference).map_err(redact_failure)?;
+        require_listed(found.entry.kind_name())?;
+        self.view.proof(reference)
+    }
+
+    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
+        let title = self.view.title_by_reference(reference, language)?;
+        require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;
+        Some(title)
+    }
+}
+
+impl PublicSource for PublicView {
+    fn references(&self, publisher: &str) -> Result<Vec<String>, Failure> {
+        let known = self.view.publisher(publisher)?;
+        let (leaves, name) = (
+            listed_leaves(&self.view, known.identity.publisher())?,
+            known.slug(),
+        );
+        Ok((leaves.iter().map(|leaf| format!("{name}/{}", leaf.slug()))).collect())
+    }
+
+    fn invitation(&self) -> Result<String, Failure> {
+        Ok(self.view.invitation()?.invitation)
+    }
+}
+
+/// Rejects the kinds that describe nodes and admission.
+fn require_listed(kind: &str) -> Result<(), Failure> {
+    match schema::by_name(kind) {
+        Some(schema) if schema.listing == Listing::Hidden => Err(ErrorCode::NotFound.into()),
+        _ => Ok(()),
+    }
+}
+
+fn redact<T: Document>(result: ApiResult<T>) -> Result<ApiResponse<T>, Failure> {
+    let mut response = result.map_err(redact_failure)?;
+    (response.warnings).retain(|warning| WARNINGS.contains(&warning.slug.as_str()));
+    Ok(response)
+}
+
+/// There is no own catalog, so the alias `self` names nothing. Suggestions may name unlisted
+/// entries.
+fn redact_failure(failure: Failure) -> Failure {
+    match failure.code() {
+        ErrorCode::NotInitialised => ErrorCode::NotFound.into(),
+        _ => failure.with_suggestions(Vec::new()),
+    }
+}

@@ -1,0 +1,70 @@
+//! Whom a newcomer asks for a vouch, and how the requests appear.
+
+use kreisnetz_api::{InboxData, InboxKind, InboxRequest};
+use kreisnetz_entries::county;
+use kreisnetz_home::config::Config;
+
+use super::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, signer};
+use crate::{Context, HomeView, Query};
+
+const LUENEBURG: &str = "03355";
+const CELLE: &str = "03351";
+const MEMBERS: [&str; 7] = [
+    LUECHOW, LUENEBURG, CELLE, "03151", "03358", COESFELD, "08336",
+];
+
+fn asked(world: &World) -> Vec<String> {
+    let vouchers = world.view(0).vouchers_to_ask().unwrap().unwrap();
+    vouchers.into_iter().map(|it| it.member.land).collect()
+}
+
+fn inbox(world: &World) -> InboxData {
+    let context = Context {
+        catalogs: &world.view(0),
+        home: &HomeView::new(&world.home(), &Config::default()),
+        node: None,
+    };
+    InboxRequest::default().run(&context).unwrap().data
+}
+
+#[test]
+fn first_three_span_two_states() {
+    let (own, other) = ("Niedersachsen", "Nordrhein-Westfalen");
+    let mut world = World::new(UELZEN, &MEMBERS);
+    for ags in MEMBERS {
+        world.store.put_identity(signer(ags).identity()).unwrap();
+    }
+    assert_eq!(asked(&world), [own, own, other, own, own]);
+}
+
+#[test]
+fn municipality_asks_only_its_county() {
+    assert_eq!(asked(&World::new(BEVENSEN, &[UELZEN, LUECHOW])).len(), 1);
+    assert!(asked(&World::new(BEVENSEN, &[LUECHOW])).is_empty());
+}
+
+#[test]
+fn only_asked_members_see_the_request() {
+    for (member, count) in [(CELLE, 1), (COESFELD, 1), ("08336", 0)] {
+        let mut world = World::new(member, &MEMBERS);
+        for ags in MEMBERS.into_iter().chain([UELZEN]) {
+            world.store.put_identity(signer(ags).identity()).unwrap();
+        }
+        assert_eq!(inbox(&world).items.len(), count, "{member}");
+    }
+}
+
+#[test]
+fn flood_takes_five_rows_and_is_cleared_at_once() {
+    let mut world = World::new(COESFELD, &[COESFELD]);
+    for county in county::all().iter().take(50) {
+        let stranger = signer(county.ags().as_str().to_owned().leak());
+        world.store.put_identity(stranger.identity()).unwrap();
+    }
+    let items = inbox(&world).items;
+    let kinds: Vec<_> = items.iter().map(|item| item.what).collect();
+    assert_eq!(kinds, [InboxKind::VouchRequest; 5]);
+    let ids = world.view(0).read_ids_after("all").unwrap();
+    world.mark_read(&ids);
+    assert_eq!(inbox(&world).unread, 0);
+}

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="utf-8"?>
+<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{{ ui.language.tag() }}">
+  <id>{{ ui.origin() }}{{ ui.same_at("/entries.atom") }}</id>
+  <title>{{ title }} – kreisnetz</title>
+  <updated>{{ updated }}</updated>
+  <link href="{{ ui.origin() }}{{ ui.same_at("/entries") }}"/>
+  <link rel="self" href="{{ ui.origin() }}{{ ui.same_at("/entries.atom") }}"/>
+  {%- for hit in hits %}
+  <entry xml:lang="{{ hit.entry.lang }}">
+    <id>urn:kreisnetz:entry:{{ hit.entry.publisher.id }}:{{ hit.entry.reference }}</id>
+    <title>{{ self::line(hit.entry.title) }}</title>
+    <author><name>{{ self::line(hit.entry.publisher.name) }}</name></author>
+    <updated>{{ hit.entry.updated }}</updated>
+    <link href="{{ ui.origin() }}{{ ui.entry_href(hit.entry.reference) }}"/>
+    {%- if let Some(summary) = hit.entry.summary %}
+    <summary>{{ self::line(summary) }}</summary>
+    {%- endif %}
+  </entry>
+  {%- endfor %}
+</feed>

@@ -1,0 +1,208 @@
+//! Follows the stewards while they fetch our own files.
+//!
+//! A publisher without a server cannot be dialled and is online only briefly. It connects to the
+//! stewards itself, which makes them fetch (see `housekeeping`), and stays until they pass an audit.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use futures::future::join_all;
+use kreisnetz_api::HandoverAsset;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::groups::Groups;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::peer_address::Contact;
+use kreisnetz_protocol::{Have, TransferRequest, TransferResponse};
+use kreisnetz_replica::derived::copies::{self, Audit};
+use kreisnetz_replica::files::AssetFiles;
+use tokio::time::timeout;
+
+use super::copies::{Sample, challenge};
+use super::{Assets, session};
+
+/// Maximum number of assets probed per round. Two `Have` requests each fit a peer's rate limit.
+const ROUND_ASSETS_MAX: usize = 16;
+/// Timeout for all probes of one node in a round.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+/// A confirmation older than this is renewed.
+const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
+
+/// The own assets that are being handed over.
+#[derive(Debug)]
+pub(crate) struct Uploads {
+    assets: Vec<Upload>,
+    /// Index at which the next round starts, so that every asset gets its turn.
+    next: usize,
+}
+
+#[derive(Debug)]
+struct Upload {
+    asset: AssetFiles,
+    manifest: Manifest,
+    sent_bytes: u64,
+    holders: BTreeSet<PublisherId>,
+}
+
+/// A member's response about one asset.
+struct Probe {
+    /// Index into [`Uploads::assets`].
+    index: usize,
+    member: PublisherId,
+    bytes: u64,
+    is_confirmed: bool,
+}
+
+impl Assets {
+    /// Lists the own assets that are stored here and have no recently confirmed copy elsewhere.
+    pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
+        let this = self.clone();
+        let list = move || {
+            let (own, now) = (this.store_view.membership().own, this.clock.now());
+            let audits = copies::read(&this.store_view.reader, &own);
+            let is_confirmed = |audit: &Audit| {
+                audit.age(now) <= CONFIRMED_SECONDS_MAX && audit.holders.iter().any(|id| *id != own)
+            };
+            let upload = |asset: AssetFiles| {
+                let digest = asset.summary.digest;
+                if audits.get(&digest).is_some_and(is_confirmed) || !this.is_stored(&digest) {
+                    return None;
+                }
+                Some(Upload {
+                    asset,
+                    manifest: this.store.manifest(&digest).ok()??,
+                    sent_bytes: 0,
+                    holders: BTreeSet::new(),
+                })
+            };
+            let assets = this.assets_of(&own)?;
+            Some(assets.into_iter().filter_map(upload).collect())
+        };
+        let assets = tokio::task::spawn_blocking(list).await;
+        let assets = assets
+            .map_err(Failure::internal)?
+            .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
+        Ok(Uploads { assets, next: 0 })
+    }
+
+    /// Dials the stewards that lack files, and probes those that are connected.
+    pub(crate) async fn hand_over(
+        &self,
+        uploads: &mut Uploads,
+    ) -> Result<Vec<HandoverAsset>, Failure> {
+        self.update_candidates();
+        let (nodes, connected) = (self.nodes(), self.connected_members().await);
+        let lacking = |upload: &Upload| {
+            let mut stewards = self.stewardship().stewards(&upload.asset);
+            stewards.retain(|id| !upload.holders.contains(id));
+            stewards
+        };
+        let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
+        let (start, count) = (uploads.next, uploads.assets.len());
+        let open = (start..count)
+            .chain(0..start)
+            .map(|index| (index, lacking(&uploads.assets[index])))
+            .filter(|(_, stewards)| !stewards.is_empty());
+        for (index, stewards) in Vec::from_iter(open.take(ROUND_ASSETS_MAX)) {
+            uploads.next = index + 1;
+            for steward in stewards {
+                due.entry(steward).or_default().push(index);
+            }
+        }
+        let mut probes = Vec::new();
+        for (member, indices) in &due {
+            for node in nodes.get(member).into_iter().flatten() {
+                // This also keeps an existing connection open.
+                let _ = self.net.connect(node.contact.clone()).await;
+                if connected.contains(member) {
+                    probes.push(self.probe(*member, &node.contact, &uploads.assets, indices));
+                }
+            }
+        }
+        let probes = join_all(probes).await;
+        let mut has_new_holder = false;
+        for probe in probes.into_iter().flatten() {
+            let upload = &mut uploads.assets[probe.index];
+            upload.sent_bytes = upload.sent_bytes.max(probe.bytes);
+            has_new_holder |= probe.is_confirmed && upload.holders.insert(probe.member);
+        }
+        if has_new_holder {
+            self.record_holders(&uploads.assets).await?;
+        }
+        let report = |upload: &Upload| {
+            let mut waiting = lacking(upload);
+            waiting.retain(|id| connected.contains(id));
+            HandoverAsset {
+                slug: upload.asset.subject.1.to_string(),
+                total_bytes: upload.manifest.bytes(),
+                sent_bytes: upload.sent_bytes,
+                held_by: self.describe_holders(&upload.holders),
+                waiting: waiting.len() as u64,
+            }
+        };
+        Ok(uploads.assets.iter().map(report).collect())
+    }
+
+    /// Asks a node how much it has of each asset, and challenges it for the complete ones.
+    async fn probe(
+        &self,
+        member: PublisherId,
+        node: &Contact,
+        uploads: &[Upload],
+        indices: &[usize],
+    ) -> Vec<Probe> {
+        let mut probes = Vec::new();
+        let exchange = async {
+            let mut stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
+            for &index in indices {
+                let manifest = &uploads[index].manifest;
+                let digest = uploads[index].asset.summary.digest;
+                let TransferResponse::Have(have) =
+                    session::round_trip(&mut stream, &TransferRequest::Have { digest }).await?
+                else {
+                    return None;
+                };
+                let bytes = stored_bytes(manifest, &have);
+                let is_confirmed = bytes == manifest.bytes()
+                    && challenge(&mut stream, &Sample::new(digest, Some(manifest))).await?;
+                probes.push(Probe {
+                    index,
+                    member,
+                    bytes,
+                    is_confirmed,
+                });
+            }
+            Some(())
+        };
+        // Results collected before a timeout are kept.
+        let _ = timeout(PROBE_TIMEOUT, exchange).await;
+        probes
+    }
+
+    async fn record_holders(&self, uploads: &[Upload]) -> Result<(), Failure> {
+        let own = self.store_view.membership().own;
+        let mut audits = copies::read(&self.store_view.reader, &own);
+        for upload in uploads.iter().filter(|upload| !upload.holders.is_empty()) {
+            let digest = upload.asset.summary.digest;
+            let holders = upload.holders.iter().copied().chain([own]).collect();
+            let audit = Audit::new(audits.get(&digest), holders, self.clock.now());
+            audits.insert(digest, audit);
+        }
+        let (key, bytes) = (copies::key(&own), copies::encode(&audits));
+        self.storage.put_record(&key, bytes).await
+    }
+}
+
+/// Returns the number of bytes that `have` claims, which is at most the size of the asset.
+fn stored_bytes(manifest: &Manifest, have: &Have) -> u64 {
+    let files = (0_u64..).zip(manifest.files());
+    files
+        .map(|(index, file)| match have.partial.get(&index) {
+            _ if have.whole.contains(index) => file.size(),
+            Some(groups) => Groups::all(file.size())
+                .intersection(groups)
+                .bytes(file.size()),
+            None => 0,
+        })
+        .sum()
+}

@@ -1,0 +1,140 @@
+//! A node that runs inside another process for the duration of one command.
+//!
+//! It takes the home lock and serves the control API like any node. It accepts no connection from
+//! the network, logs nothing, fetches no files as a steward, and signs nothing unasked except the
+//! merge after a fork.
+
+use std::collections::BTreeMap;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::sync::mpsc;
+use std::thread::JoinHandle;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_home::config::{Config, LoadedConfig};
+use kreisnetz_home::{DiskSpace, Home, HomeLock};
+use kreisnetz_net::peer_address::Contact;
+use tokio_util::sync::CancellationToken;
+
+use super::notify::Notifier;
+use super::readers::retry_while_in_use;
+use super::{Role, block_on, serve};
+
+/// A running embedded node. Dropping it stops the node.
+#[derive(Debug)]
+pub struct Embedded {
+    stop: CancellationToken,
+    thread: Option<JoinHandle<Result<(), Failure>>>,
+}
+
+/// The node's side of an [`Embedded`].
+pub(super) struct Link {
+    pub(super) stop: CancellationToken,
+    pub(super) contacts: Vec<Contact>,
+    pub(super) has_web: bool,
+    /// Reports the end of startup, with the address of the staff pages.
+    pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
+}
+
+impl Embedded {
+    /// Starts a node, which also dials `extra_contacts`. Blocks until the control API is served.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`run`](super::run) at startup.
+    pub fn start(loaded: LoadedConfig, extra_contacts: Vec<Contact>) -> Result<Self, Failure> {
+        Self::spawn(loaded, extra_contacts, false).map(|(node, _)| node)
+    }
+
+    /// Like [`Self::start`], and serves the staff pages on `web.listen`. Returns their address.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::start`].
+    pub fn start_with_web(loaded: LoadedConfig) -> Result<(Self, SocketAddr), Failure> {
+        let (node, address) = Self::spawn(loaded, Vec::new(), true)?;
+        let address = address.ok_or_else(|| Failure::internal("the pages have no address"))?;
+        Ok((node, address))
+    }
+
+    /// Stops the node, and waits until it has committed the index and released the home.
+    ///
+    /// # Errors
+    ///
+    /// The failure that ended the node earlier, such as `disk_full`.
+    pub fn stop(mut self) -> Result<(), Failure> {
+        self.join()
+    }
+
+    fn spawn(
+        loaded: LoadedConfig,
+        contacts: Vec<Contact>,
+        has_web: bool,
+    ) -> Result<(Self, Option<SocketAddr>), Failure> {
+        let (stop, (ready, started)) = (CancellationToken::new(), mpsc::channel());
+        let link = Link {
+            stop: stop.clone(),
+            contacts,
+            has_web,
+            ready,
+        };
+        let thread = std::thread::Builder::new()
+            .name("node".to_owned())
+            .stack_size(STACK_BYTES)
+            .spawn(move || run(loaded, link));
+        let node = Self {
+            stop,
+            thread: Some(thread.map_err(Failure::internal)?),
+        };
+        match started.recv() {
+            Ok(address) => Ok((node, address)),
+            Err(_) => {
+                node.stop()?;
+                Err(Failure::internal("the node ended during startup"))
+            }
+        }
+    }
+
+    fn join(&mut self) -> Result<(), Failure> {
+        self.stop.cancel();
+        let Some(thread) = self.thread.take() else {
+            return Ok(());
+        };
+        let ended = thread.join();
+        ended.map_err(|_| Failure::internal("the node panicked"))?
+    }
+}
+
+impl Drop for Embedded {
+    fn drop(&mut self) {
+        // Callers that have no error of their own use `stop`.
+        let _ = self.join();
+    }
+}
+
+/// The stack size of a main thread, on which a permanent node starts.
+const STACK_BYTES: usize = 8 * 1024 * 1024;
+
+fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
+    let home = Home::new(loaded.home()).with_credential(loaded.variables());
+    home.require_owner()?;
+    let proxy = loaded.proxy()?;
+    home.require_initialised()?;
+    let _mark = kreisnetz_home::EmbeddedMark::set(&home)?;
+    let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
+    DiskSpace::new(&home).make_space();
+    let notifier = Notifier::new(&BTreeMap::new());
+    let starting = notifier.starting();
+    let role = Role::Embedded(link);
+    block_on(serve(loaded, home, proxy, role, notifier, starting))
+}
+
+/// Turns off all listeners, except that of the staff pages if `has_web`.
+pub(super) fn close_listeners(config: &mut Config, has_web: bool) {
+    config.network.inbound = false;
+    config.metrics.enabled = false;
+    config.web.enabled = has_web;
+    config.web.socket = PathBuf::new();
+    config.web.proposals = PathBuf::new();
+    config.web.public.clear();
+}

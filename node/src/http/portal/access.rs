@@ -1,0 +1,202 @@
+//! Keeps the staff pages on the intranet.
+//!
+//! The pages have no login, and a client can send any `Host`, so access depends on the client's
+//! address. Behind a proxy, that address must be in `X-Forwarded-For`. If the proxy passes on the
+//! client's header instead of overwriting it or appending to it, a client can forge the address,
+//! and the node cannot tell. The proxy must therefore also restrict who reaches the pages.
+
+use std::net::{IpAddr, SocketAddr};
+
+use axum::extract::Request;
+use axum::http::{StatusCode, Version, header};
+use axum::response::IntoResponse;
+use ipnet::IpNet;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_home::config::Web;
+
+use super::hosts::{Hosts, is_loopback_name, misdirected};
+use crate::http::Peer;
+use crate::http::reply::Reply;
+
+/// Decides who may read the staff pages.
+#[derive(Clone, Debug)]
+pub(super) struct Access {
+    pub(super) hosts: Hosts,
+    /// Public ranges that belong to the intranet.
+    clients: Vec<IpNet>,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+enum Refusal {
+    Host,
+    /// A proxy did not pass on the client's address.
+    Forwarding,
+    Address,
+}
+
+impl Access {
+    pub(super) fn new(web: &Web) -> Self {
+        let ranges = web.allowed_clients.iter();
+        Self {
+            hosts: Hosts::new(&web.allowed_hosts),
+            clients: ranges.filter_map(|range| range.parse().ok()).collect(),
+        }
+    }
+
+    /// Returns the response to a request that must not see the staff pages.
+    pub(super) fn refuse(&self, request: &Request) -> Option<Reply> {
+        let reason = self.check(request).err()?;
+        tracing::info!(
+            event = "web_refused",
+            ?reason,
+            "refused a request for the staff pages"
+        );
+        let key = match reason {
+            Refusal::Host => return Some(misdirected(host(request))),
+            Refusal::Forwarding => "web-refused-forwarding",
+            Refusal::Address => "web-refused-address",
+        };
+        let text = Language::ALL.map(|language| language.say(key) + "\n");
+        Some((StatusCode::FORBIDDEN, text.join("\n")).into_response())
+    }
+
+    fn check(&self, request: &Request) -> Result<(), Refusal> {
+        let peer = request.extensions().get::<Peer>().and_then(|peer| peer.0);
+        let (host, is_loopback) = (host(request), peer.is_some_and(|ip| ip.is_loopback()));
+        // Only a proxy connects to the socket, or asks for another name over loopback.
+        let is_proxied =
+            peer.is_none() || is_loopback && !is_loopback_name(host) || shows_proxy(request);
+        if is_loopback && !is_proxied {
+            return Ok(());
+        }
+        if !self.hosts.is_configured(host) {
+            return Err(Refusal::Host);
+        }
+        let forwarded = forwarded_for(request).ok_or(Refusal::Forwarding)?;
+        if is_proxied && forwarded.is_empty() {
+            return Err(Refusal::Forwarding);
+        }
+        // A client can prepend addresses to the one that the proxy appends, so all must pass.
+        let is_allowed =
+            |ip: IpAddr| is_private(ip) || self.clients.iter().any(|range| range.contains(&ip));
+        let mut addresses = forwarded.into_iter().chain(peer);
+        addresses
+            .all(is_allowed)
+            .then_some(())
+            .ok_or(Refusal::Address)
+    }
+}
+
+pub(super) fn host(request: &Request) -> &str {
+    let value = request.headers().get(header::HOST);
+    value
+        .and_then(|host| host.to_str().ok())
+        .unwrap_or_default()
+}
+
+/// By default, nginx adds no header but speaks HTTP/1.0, which no browser does.
+fn shows_proxy(request: &Request) -> bool {
+    request.version() < Version::HTTP_11
+        || request.headers().keys().any(|name| {
+            name.as_str().starts_with("x-forwarded-")
+                || matches!(name.as_str(), "forwarded" | "via" | "x-real-ip")
+        })
+}
+
+/// Returns all addresses in `X-Forwarded-For`, or `None` if one is malformed.
+fn forwarded_for(request: &Request) -> Option<Vec<IpAddr>> {
+    let mut addresses = Vec::new();
+    for line in request.headers().get_all("x-forwarded-for") {
+        for item in line.to_str().ok()?.split(',').map(str::trim) {
+            // IIS appends the port.
+            let with_port = || item.parse().ok().map(|socket: SocketAddr| socket.ip());
+            let ip: IpAddr = item.parse().ok().or_else(with_port)?;
+            addresses.push(ip.to_canonical());
+        }
+    }
+    Some(addresses)
+}
+
+const fn is_private(ip: IpAddr) -> bool {
+    match ip {
+        IpAddr::V4(ip) => ip.is_loopback() || ip.is_private() || ip.is_link_local(),
+        IpAddr::V6(ip) => ip.is_loopback() || ip.is_unique_local() || ip.is_unicast_link_local(),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use axum::body::Body;
+
+    use super::Refusal::{Address, Forwarding, Host};
+    use super::*;
+
+    const FORWARDED: &str = "x-forwarded-for";
+    const SOCKET: &str = "";
+
+    #[test]
+    fn only_intranet_clients_pass() {
+        let access = Access {
+            hosts: Hosts::new(&["intranet".to_owned()]),
+            clients: vec!["198.51.100.0/24".parse().unwrap()],
+        };
+        let check = |peer: &str, host, (name, value), version| {
+            let request = Request::builder()
+                .version(version)
+                .header("host", host)
+                .header(name, value)
+                .extension(Peer(peer.parse().ok()));
+            access.check(&request.body(Body::empty()).unwrap()).err()
+        };
+        let none = ("accept", "*/*");
+        for (peer, host, header, refusal) in [
+            ("127.0.0.1", "localhost:8480", none, None),
+            ("127.0.0.1", "localhost", ("via", "1.1 proxy"), Some(Host)),
+            (
+                "127.0.0.1",
+                "localhost",
+                (FORWARDED, "10.0.0.7"),
+                Some(Host),
+            ),
+            ("127.0.0.1", "evil.example", none, Some(Host)),
+            ("127.0.0.1", "intranet", none, Some(Forwarding)),
+            ("10.0.0.7", "localhost", none, Some(Host)),
+            ("10.0.0.7", "intranet", none, None),
+            (
+                "10.0.0.7",
+                "intranet",
+                ("via", "1.1 proxy"),
+                Some(Forwarding),
+            ),
+            ("198.51.100.7", "intranet", none, None),
+            ("203.0.113.7", "intranet", none, Some(Address)),
+            (
+                "203.0.113.7",
+                "intranet",
+                (FORWARDED, "10.0.0.7"),
+                Some(Address),
+            ),
+            (SOCKET, "localhost", none, Some(Host)),
+            (SOCKET, "intranet", none, Some(Forwarding)),
+            (SOCKET, "intranet", (FORWARDED, "unknown"), Some(Forwarding)),
+            (
+                SOCKET,
+                "intranet",
+                (FORWARDED, "10.0.0.7:4711, fd00::7"),
+                None,
+            ),
+            (
+                SOCKET,
+                "intranet",
+                (FORWARDED, "10.0.0.7, 2001:db8::7"),
+                Some(Address),
+            ),
+        ] {
+            let found = check(peer, host, header, Version::HTTP_11);
+            assert_eq!(found, refusal, "{peer} {host} {header:?}");
+        }
+        let plain_nginx = check("127.0.0.1", "127.0.0.1:8480", none, Version::HTTP_10);
+        assert_eq!(plain_nginx, Some(Host));
+    }
+}

@@ -1,0 +1,171 @@
+//! The public page. It has its own listener and limits, so that a flood from the internet slows
+//! neither the staff pages nor replication.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::{Bytes, HttpBody, to_bytes};
+use axum::extract::{Path, Request, State};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
+use axum::middleware::{self, Next};
+use axum::response::IntoResponse;
+use axum::routing::get;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_query::PublicViews;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::time::timeout;
+use tokio_util::sync::CancellationToken;
+
+use super::{encoding, files, mount, pages};
+use crate::http::reply::Reply;
+use crate::http::{self, PeerListener, download};
+use crate::service::Node;
+
+/// Maximum number of concurrent connections. Further ones wait.
+const CONNECTIONS_MAX: usize = 256;
+/// Number of responses that are computed at a time. One leaves the other cores to the node.
+const WORKERS: usize = 1;
+/// Maximum time to wait for a worker.
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
+/// Maximum total size of the responses that clients have not read yet.
+const UNSENT_BYTES_MAX: usize = 16 << 20;
+/// Maximum number of concurrent downloads. Each occupies a thread.
+const DOWNLOADS_MAX: usize = 4;
+
+/// Other sites may read everything. There are no credentials that they could borrow.
+const CORS_HEADERS: [(&str, &str); 3] = [
+    ("access-control-allow-origin", "*"),
+    ("access-control-allow-headers", "*"),
+    ("cross-origin-resource-policy", "cross-origin"),
+];
+
+struct Shared {
+    node: Node,
+    views: Arc<PublicViews>,
+    assets: pages::Pages,
+    workers: Arc<Semaphore>,
+    unsent_bytes: Arc<Semaphore>,
+    downloads: Arc<Semaphore>,
+}
+
+/// A response body that counts against [`UNSENT_BYTES_MAX`] until it is freed.
+struct Unsent {
+    bytes: Bytes,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl AsRef<[u8]> for Unsent {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+/// Serves until `stop` is cancelled, then completes in-flight responses.
+pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: CancellationToken) {
+    let web = node.web_config();
+    let shared = Arc::new(Shared {
+        node,
+        views: Arc::default(),
+        assets: pages::Pages::new(),
+        workers: Arc::new(Semaphore::new(WORKERS)),
+        unsent_bytes: Arc::new(Semaphore::new(UNSENT_BYTES_MAX)),
+        downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
+    });
+    let routes = Router::new()
+        .route("/entries/{county}/{slug}/files/{*path}", get(file))
+        .fallback(page)
+        .layer(middleware::from_fn(encoding::encode))
+        .layer(middleware::from_fn_with_state(Arc::clone(&shared), guard))
+        .with_state(shared);
+    let (_, base_path) = web.public_site().unwrap_or_default();
+    let routes = mount::mount(routes, base_path, &web);
+    http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
+}
+
+async fn guard(State(shared): State<Arc<Shared>>, request: Request, next: Next) -> Reply {
+    let mut reply = match *request.method() {
+        Method::GET | Method::HEAD => limited(&shared, request, next).await.unwrap_or_else(busy),
+        Method::OPTIONS => StatusCode::NO_CONTENT.into_response(),
+        _ => (
+            StatusCode::METHOD_NOT_ALLOWED,
+            [(header::ALLOW, "GET, HEAD")],
+        )
+            .into_response(),
+    };
+    for (name, value) in CORS_HEADERS {
+        (reply.headers_mut()).insert(name, HeaderValue::from_static(value));
+    }
+    reply
+}
+
+/// Computes and compresses a response within the limits. Returns `None` if they are exhausted.
+async fn limited(shared: &Shared, request: Request, next: Next) -> Option<Reply> {
+    let worker = timeout(QUEUE_TIMEOUT, Arc::clone(&shared.workers).acquire_owned());
+    let worker = worker.await.ok()?.ok()?;
+    // Blocking work continues if the client disconnects, so hold the permit in a separate task.
+    let reply = tokio::spawn(async move {
+        let _worker = worker;
+        next.run(request).await
+    });
+    let (head, body) = reply.await.ok()?.into_parts();
+    let Some(length) = body.size_hint().exact() else {
+        return Some(Reply::from_parts(head, body));
+    };
+    let permit = Arc::clone(&shared.unsent_bytes).try_acquire_many_owned(length.try_into().ok()?);
+    let unsent = Unsent {
+        _permit: permit.ok()?,
+        bytes: to_bytes(body, UNSENT_BYTES_MAX).await.ok()?,
+    };
+    Some(Reply::from_parts(head, Bytes::from_owner(unsent).into()))
+}
+
+async fn page(State(shared): State<Arc<Shared>>, uri: Uri, headers: HeaderMap) -> Reply {
+    if let Some(asset) = shared.assets.asset(uri.path()) {
+        return asset;
+    }
+    let request = pages::request(&uri, &headers);
+    match shared.node.public_page(&shared.views, request).await {
+        Ok(page) => {
+            let mut reply = pages::to_reply(page);
+            // Parameters select filters, of which there are countless combinations.
+            if uri.query().is_none() || uri.path() == "/sitemap.xml" {
+                reply.headers_mut().remove("x-robots-tag");
+            }
+            reply
+        }
+        Err(failure) => failed(&failure),
+    }
+}
+
+/// Serves a file of the county's own catalog. Never fetches one.
+async fn file(
+    State(shared): State<Arc<Shared>>,
+    Path((county, slug, path)): Path<(String, String, String)>,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Reply {
+    let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
+        return busy();
+    };
+    let reference = format!("{county}/{slug}");
+    match shared
+        .node
+        .public_file(&shared.views, reference, &path)
+        .await
+    {
+        Ok((file, size)) => files::named(download::reply(file, size, &headers, permit), &path),
+        Err(failure) if failure.http_status() >= 500 => failed(&failure),
+        // No page has this path, so the response is the same whatever the reason.
+        Err(_) => page(State(shared), uri, headers).await,
+    }
+}
+
+fn failed(failure: &Failure) -> Reply {
+    tracing::warn!(event = "page_failed", %failure, "failed to render a public page");
+    busy()
+}
+
+fn busy() -> Reply {
+    pages::try_later("web-public-failed")
+}

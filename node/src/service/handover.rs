@@ -1,0 +1,119 @@
+//! Hands the own catalog and its files over to other members, for a node that is about to stop.
+//!
+//! Each request makes one attempt and reports the result so far. The client repeats it for as long
+//! as it wants to wait.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{ApiResult, HandoverData, HandoverRequest};
+use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::handle::{NetworkEvent, NetworkStopped};
+use tokio::sync::broadcast::error::RecvError;
+use tokio::time::{Instant, timeout_at};
+
+use super::{Handler, Node, RENEW_AFTER, stopping};
+use crate::assets::Uploads;
+
+/// Timeout for the peers' responses in one comparison.
+const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a comparison waits for further peers after one has confirmed the head.
+const COMPARE_GRACE: Duration = Duration::from_millis(300);
+/// Minimum interval between greetings, which peers limit to ten a minute.
+const GREET_INTERVAL: Duration = Duration::from_secs(15);
+
+/// The state of handing over one head.
+#[derive(Debug)]
+pub(super) struct Handover {
+    rank: Rank,
+    holders: BTreeSet<PublisherId>,
+    greeted: Option<Instant>,
+    uploads: Uploads,
+}
+
+impl Handler for HandoverRequest {
+    async fn handle(self, node: &Node) -> ApiResult<HandoverData> {
+        let mut state = node.handover.lock().await;
+        if state.is_none() && node.net.is_caught_up() {
+            node.sign_automatic_heads().await?;
+        }
+        let Some(head) = node.own_head() else {
+            return Ok(node.respond(HandoverData::default()));
+        };
+        let handover = match &mut *state {
+            Some(handover) if handover.rank == head.rank() => handover,
+            outdated => outdated.insert(Handover {
+                rank: head.rank(),
+                holders: BTreeSet::new(),
+                greeted: None,
+                uploads: node.assets.uploads().await?,
+            }),
+        };
+        if handover.holders.is_empty() {
+            node.offer_head(handover).await.map_err(stopping)?;
+        }
+        let assets = node.assets.hand_over(&mut handover.uploads).await?;
+        let membership = node.store_view.membership();
+        let status = node.net.status().await.map_err(stopping)?;
+        Ok(node.respond(HandoverData {
+            seq: head.seq,
+            is_member: (membership.admission.members()).any(|id| id == membership.own),
+            connected: status.connected as u64,
+            held_by: node.assets.describe_holders(&handover.holders),
+            assets,
+        }))
+    }
+}
+
+impl Node {
+    /// Signs what a permanent node signs in the background: the `node` entry, without which
+    /// stewards cannot tell whose node this is, and the weekly head.
+    async fn sign_automatic_heads(&self) -> Result<(), Failure> {
+        self.update_node_entry().await?;
+        if let Some(head) = self.own_head()
+            && self.now().as_seconds().abs_diff(head.issued.as_seconds()) >= RENEW_AFTER.as_secs()
+        {
+            self.renew(head.rank()).await?;
+        }
+        Ok(())
+    }
+
+    /// Finds out which peers have the head. If none has, greets them, which makes them pull it.
+    async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
+        // Until the engine has the new head, a confirmation would refer to the previous one.
+        let own = self.store_view.membership().own;
+        let frontier = self.net.frontier().await?;
+        let listed = frontier.iter().find(|item| item.publisher == own);
+        if listed.map(|item| item.rank) != Some(handover.rank) {
+            return Ok(());
+        }
+        let mut events = self.net.events()?;
+        let asked = self.net.reconcile_now().await?;
+        let mut deadline = Instant::now() + COMPARE_TIMEOUT;
+        let mut responded = BTreeSet::new();
+        while responded.len() < asked {
+            match timeout_at(deadline, events.recv()).await {
+                Ok(Ok(NetworkEvent::Reconciled {
+                    peer, holds_own, ..
+                })) => {
+                    responded.insert(peer);
+                    if holds_own {
+                        handover.holders.extend(self.book.members(&[peer].into()));
+                        deadline = deadline.min(Instant::now() + COMPARE_GRACE);
+                    }
+                }
+                Ok(Ok(_) | Err(RecvError::Lagged(_))) => {}
+                Ok(Err(RecvError::Closed)) => return Err(NetworkStopped),
+                Err(_) => break,
+            }
+        }
+        let may_greet = (handover.greeted).is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
+        if handover.holders.is_empty() && may_greet {
+            handover.greeted = Some(Instant::now());
+            self.net.greet_all().await?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,415 @@
+//! Brings the store up to date with the network, and tells when that is done.
+//!
+//! The engine records what each peer offers. A sync is complete once admission has reached a fixed
+//! point and every offered catalog and charter version is stored. Peers that are still being
+//! dialled get a short time to respond, since the first one may be stale.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
+use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_home::system::clock::day_of;
+use kreisnetz_home::{SpaceLevel, reader};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_net::addresses::AddressSource;
+use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
+use kreisnetz_protocol::{PeerOffer, SyncCommand};
+use kreisnetz_query::QueryView;
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::derived::{Derived, MembershipView};
+use tokio::sync::OwnedMutexGuard;
+use tokio::task::spawn_blocking;
+use tokio::time::{Instant, sleep};
+
+use super::{Handler, Node, stopping};
+
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+/// Interval for repeating requests while there is no progress.
+const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+/// Maximum wait for further peers once nothing is missing.
+const PATIENCE_MAX: Duration = Duration::from_secs(1);
+/// Maximum time without progress, as documented on the endpoint. Exceeds the timeout of a dial or
+/// a request, so that another peer can take over.
+const STALL_TIMEOUT: Duration = Duration::from_secs(30);
+/// Maximum duration, so that peers cannot prolong a sync forever.
+const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
+/// Number of peers that must agree to outweigh one that does not deliver.
+const QUORUM: usize = 2;
+/// Interval between the syncs of a reader whose node keeps running.
+const READER_INTERVAL: Duration = Duration::from_mins(15);
+
+#[derive(Debug, Default)]
+pub(super) struct SyncState {
+    /// Serialises syncs.
+    turn: Arc<tokio::sync::Mutex<()>>,
+    progress: Mutex<Progress>,
+}
+
+#[derive(Debug, Default)]
+struct Progress {
+    /// The stored heads before the sync.
+    baseline: BTreeMap<PublisherId, Rank>,
+    /// Whether the next sync keeps `baseline`.
+    has_preset_baseline: bool,
+    is_embedded: bool,
+    peers: usize,
+    missing: usize,
+}
+
+/// Ends the engine's recording when dropped, and only then admits the next sync.
+struct Turn {
+    net: NetworkHandle,
+    guard: Option<OwnedMutexGuard<()>>,
+}
+
+impl Drop for Turn {
+    fn drop(&mut self) {
+        let (net, guard) = (self.net.clone(), self.guard.take());
+        tokio::spawn(async move {
+            // Ignore the error: if the network has stopped, the node is shutting down.
+            let _ = net.sync(Some(SyncCommand::End)).await;
+            drop(guard);
+        });
+    }
+}
+
+/// The peers' offers, measured against the store.
+#[derive(Debug, Default, Eq, PartialEq)]
+struct Tally {
+    /// Number of peers that offer nothing new.
+    exhausted: usize,
+    /// Number of peers whose offers are still expected.
+    delivering: usize,
+    /// Number of peers that offer something and have failed.
+    failed: usize,
+    /// Number of distinct catalogs on offer.
+    missing: usize,
+}
+
+impl Tally {
+    /// `is_awaited` selects the non-members that may become members once their identity arrives.
+    fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
+        let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
+        for offer in offers {
+            let awaited = offer.strangers.iter().filter(|id| is_awaited(id));
+            let offered: Vec<&PublisherId> = offer.members.iter().chain(awaited).collect();
+            if offered.is_empty() && !offer.has_other_charter {
+                tally.exhausted += 1;
+            } else if offer.has_failed {
+                tally.failed += 1;
+            } else {
+                tally.delivering += 1;
+            }
+            missing.extend(offered);
+        }
+        tally.missing = missing.len();
+        tally
+    }
+
+    /// Offers are unverified, so a minority that does not deliver cannot make a sync fail.
+    fn is_complete(&self) -> bool {
+        let needed = match self.failed {
+            0 => 1,
+            failed => QUORUM.max(failed + 1),
+        };
+        self.delivering == 0 && self.exhausted >= needed
+    }
+}
+
+impl Handler for SyncRequest {
+    async fn handle(self, node: &Node) -> ApiResult<SyncData> {
+        tokio::select! {
+            result = node.sync() => result,
+            () = node.supervisor.stopping() => Err(stopping(NetworkStopped)),
+        }
+    }
+}
+
+impl Handler for SyncProgressRequest {
+    async fn handle(self, node: &Node) -> ApiResult<SyncData> {
+        Ok(node.respond(node.sync_data().await?))
+    }
+}
+
+impl Node {
+    /// Makes the first sync count the catalogs that arrive before it is requested, and each sync
+    /// do the housekeeping for files.
+    pub(crate) fn mark_embedded(&self) {
+        *self.progress() = Progress {
+            baseline: ranks(&self.store_view.derived()),
+            has_preset_baseline: true,
+            is_embedded: true,
+            ..Progress::default()
+        };
+    }
+
+    /// Syncs periodically, so that the time of a reader's last sync stays current. Never returns.
+    pub(crate) async fn keep_synced(self) {
+        loop {
+            if let Err(failure) = self.sync().await {
+                tracing::warn!(event = "sync_failed", %failure, "the catalogs may be outdated");
+            }
+            sleep(READER_INTERVAL).await;
+        }
+    }
+
+    async fn sync(&self) -> ApiResult<SyncData> {
+        let _turn = Turn {
+            guard: Some(Arc::clone(&self.sync.turn).lock_owned().await),
+            net: self.net.clone(),
+        };
+        let is_embedded = self.reset_progress();
+        let tally = loop {
+            let tally = self.fetch_offered().await?;
+            let deleted = self.storage.sweep(tally.failed == 0).await?;
+            let membership = self.store_view.membership();
+            let needs_refetch = deleted.iter().any(|id| membership.is_member_or_own(id));
+            for publisher in deleted {
+                let reported = self.net.catalog_deleted(publisher).await;
+                reported.map_err(stopping)?;
+            }
+            if !needs_refetch {
+                break tally;
+            }
+        };
+        let now = self.now();
+        // The adopter counts in the index depend on the date.
+        if reader::last_sync(&self.home).map(day_of) != Some(day_of(now)) {
+            self.storage.run_daily_tasks().await?;
+        }
+        if is_embedded && !self.assets.store().retained().is_empty() {
+            let is_steward = self.settings().loaded.config.assets.steward;
+            let is_reader = self.store_view.membership().is_reader();
+            self.assets.tidy(is_steward && !is_reader).await;
+        }
+        self.storage.wait_indexed().await?;
+        let home = self.home.clone();
+        let recorded = spawn_blocking(move || reader::record_sync(&home, now)).await;
+        recorded.map_err(Failure::internal)??;
+        let mut response = self.respond(self.sync_data().await?);
+        if tally.failed > 0 {
+            response = response.warn("sync_undelivered", None);
+        }
+        if self.net.status().await.map_err(stopping)?.left_out > 0 {
+            response = response.warn("sync_left_out", None);
+        }
+        Ok(response)
+    }
+
+    /// Compares with peers and waits until their offers are stored.
+    async fn fetch_offered(&self) -> Result<Tally, Failure> {
+        let start = Instant::now();
+        let mut command = Some(SyncCommand::Start);
+        let (mut progressed, mut retried) = (start, start);
+        let (mut first_response, mut complete_since) = (None, None);
+        let mut seen = (self.store_view.derived(), 0);
+        // The derived state that admission last ran on.
+        let mut admitted: Option<Arc<Derived>> = None;
+        while start.elapsed() < TOTAL_TIMEOUT {
+            let report = self.net.sync(command.take()).await.map_err(stopping)?;
+            let status = &report.status;
+            // Read these after the report, so that they include everything that it counts as stored.
+            let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+            let referenced = membership.register.referenced_publishers();
+            let tally = Tally::new(&status.peers, |id| {
+                referenced.contains(id)
+                    && derived.publisher(id).is_none()
+                    && !membership.is_blocked(id)
+            });
+            self.set_progress(status.peers.len(), tally.missing);
+            if status.is_receiving || !Arc::ptr_eq(&seen.0, &derived) || seen.1 < status.peers.len()
+            {
+                (seen, progressed) = ((Arc::clone(&derived), status.peers.len()), Instant::now());
+            }
+            if !status.peers.is_empty() {
+                first_response.get_or_insert_with(|| start.elapsed());
+            }
+
+            let is_admitted = (admitted.as_ref()).is_some_and(|on| Arc::ptr_eq(on, &derived));
+            if !is_admitted && tally.delivering == 0 {
+                admitted = Some(derived);
+                self.forward(self.storage.readmit().await?).await?;
+                continue;
+            }
+            if *status.admission != membership.admission
+                || status.charter != Some(membership.charter.digest())
+            {
+                self.forward(membership).await?;
+                continue;
+            }
+
+            // A publisher signs right after a sync, so its own catalog must have arrived.
+            if tally.is_complete() && (membership.is_reader() || self.net.is_caught_up()) {
+                let patience = match first_response {
+                    _ if tally.failed > 0 => PATIENCE_MAX,
+                    _ if status.awaited == 0 && !report.is_dialling => Duration::ZERO,
+                    Some(response) if tally.exhausted >= QUORUM => response.min(PATIENCE_MAX),
+                    _ => PATIENCE_MAX,
+                };
+                if complete_since.get_or_insert_with(Instant::now).elapsed() >= patience {
+                    return Ok(tally);
+                }
+            } else {
+                complete_since = None;
+                if tally.missing > 0 && self.disk_space.level() != SpaceLevel::Plenty {
+                    return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
+                }
+                let idle = progressed.elapsed();
+                // What a peer delivered before it left may still be on its way to the store.
+                let may_be_alone =
+                    !report.is_dialling && (status.peers.is_empty() || idle >= RETRY_INTERVAL);
+                if idle >= STALL_TIMEOUT
+                    || may_be_alone && self.net.status().await.map_err(stopping)?.connected == 0
+                {
+                    break;
+                }
+                if idle.min(retried.elapsed()) >= RETRY_INTERVAL {
+                    self.forward(membership).await?;
+                    (command, retried) = (Some(SyncCommand::Retry), Instant::now());
+                }
+            }
+            sleep(POLL_INTERVAL).await;
+        }
+        let network = self.net.status().await.map_err(stopping)?;
+        Err(timeout_failure(&self.progress(), &network))
+    }
+
+    /// Passes the charter, addresses and members to the network without the delays of the
+    /// background tasks.
+    async fn forward(&self, membership: Arc<MembershipView>) -> Result<(), Failure> {
+        let (book, view) = (self.book.clone(), Arc::clone(&membership));
+        let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
+        let (contacts, owners) = read.map_err(Failure::internal)?;
+        let mut wanted = Vec::from_iter(self.lookups.0.borrow().iter().copied());
+        wanted.extend(membership.register.referenced_publishers());
+        let trustees = AddressBook::dialable_charter_contacts(&membership);
+        let admission = Arc::new(membership.admission.clone());
+        let forwarded = async {
+            let net = &self.net;
+            net.set_charter(Arc::clone(&membership.charter)).await?;
+            net.learn(AddressSource::Charter, trustees).await?;
+            net.learn(AddressSource::Entry, contacts).await?;
+            net.set_admission(admission, owners).await?;
+            net.want_identities(wanted).await
+        };
+        forwarded.await.map_err(stopping)
+    }
+
+    async fn sync_data(&self) -> Result<SyncData, Failure> {
+        let entries = self.read(QueryView::listed_entries).await?;
+        let membership = self.store_view.membership();
+        let mut held = ranks(&self.store_view.derived());
+        held.retain(|id, _| membership.is_member_or_own(id));
+        let progress = self.progress();
+        let updated = (held.iter()).filter(|(id, rank)| progress.baseline.get(id) != Some(rank));
+        Ok(SyncData {
+            peers: progress.peers as u64,
+            catalogs: held.len() as u64,
+            entries,
+            updated: updated.count() as u64,
+            missing: progress.missing as u64,
+        })
+    }
+
+    /// Returns whether the node is embedded.
+    fn reset_progress(&self) -> bool {
+        let mut progress = self.progress();
+        if !std::mem::take(&mut progress.has_preset_baseline) {
+            progress.baseline = ranks(&self.store_view.derived());
+        }
+        (progress.peers, progress.missing) = (0, 0);
+        progress.is_embedded
+    }
+
+    fn set_progress(&self, peers: usize, missing: usize) {
+        let mut progress = self.progress();
+        (progress.peers, progress.missing) = (peers, missing);
+    }
+
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        let progress = self.sync.progress.lock();
+        progress.unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn ranks(derived: &Derived) -> BTreeMap<PublisherId, Rank> {
+    let publishers = derived.publishers.iter();
+    publishers
+        .filter_map(|(id, known)| Some((*id, known.head.as_ref()?.rank())))
+        .collect()
+}
+
+fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
+    let failure = Failure::new(ErrorCode::Timeout);
+    if progress.peers > 0 {
+        let failure = failure.detail("sync_incomplete");
+        return failure.with("missing", progress.missing);
+    }
+    let causes = || network.unreached.iter().map(|peer| peer.failure.as_str());
+    let failure = failure.detail("sync");
+    if causes().any(|cause| cause.starts_with("proxy_")) {
+        failure.hint("sync_proxy")
+    } else if causes().any(|cause| cause == "not_allowed") {
+        failure.hint("sync_private")
+    } else {
+        failure
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const COESFELD: PublisherId = PublisherId::from_bytes([1; 32]);
+
+    fn offering(has_failed: bool) -> PeerOffer {
+        PeerOffer {
+            members: vec![COESFELD],
+            has_failed,
+            ..PeerOffer::default()
+        }
+    }
+
+    fn is_complete(offers: &[PeerOffer]) -> bool {
+        Tally::new(offers, |_| false).is_complete()
+    }
+
+    #[test]
+    fn needs_a_peer() {
+        assert!(!is_complete(&[]));
+        assert!(is_complete(&[PeerOffer::default()]));
+    }
+
+    #[test]
+    fn stale_peers_do_not_outvote_one_that_delivers() {
+        let stale = PeerOffer::default;
+        assert!(!is_complete(&[stale(), stale(), stale(), offering(false)]));
+    }
+
+    #[test]
+    fn only_a_majority_outweighs_an_undelivered_offer() {
+        let (done, failed) = (PeerOffer::default, || offering(true));
+        assert!(!is_complete(&[failed()]));
+        assert!(!is_complete(&[done(), failed()]));
+        assert!(is_complete(&[done(), done(), failed()]));
+        assert!(!is_complete(&[done(), done(), failed(), failed()]));
+    }
+
+    #[test]
+    fn waits_for_charters_and_vouched_identities() {
+        let charter = PeerOffer {
+            has_other_charter: true,
+            ..PeerOffer::default()
+        };
+        assert!(!is_complete(&[charter]));
+        let stranger = [PeerOffer {
+            strangers: vec![COESFELD],
+            ..PeerOffer::default()
+        }];
+        assert!(is_complete(&stranger));
+        assert!(!Tally::new(&stranger, |_| true).is_complete());
+    }
+}

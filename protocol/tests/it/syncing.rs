@@ -1,0 +1,78 @@
+//! What the engine records during a sync.
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::{FrontierItem, Ranked};
+use kreisnetz_protocol::{Engine, Input, Output, Request, Response, SyncCommand};
+use kreisnetz_testkit::{County, put};
+
+use crate::behaviour::{
+    COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, outputs, requests,
+};
+
+/// Starts a sync in which a dialled peer lists Lörrach, which is not a member yet.
+fn offered_stranger() -> (Engine<usize>, County) {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let admission = Arc::new(admission([UELZEN, COESFELD]));
+    outputs(&mut engine, Input::AdmissionChanged { admission });
+    outputs(&mut engine, Input::Sync(SyncCommand::Start));
+    let (peer, outbound) = (COESFELD, true);
+    let sent = outputs(&mut engine, Input::Connected { peer, outbound });
+    let greeting = sent.iter().find_map(|output| match output {
+        Output::Request { request, bytes, .. } => match Request::decode(bytes) {
+            Ok(Request::Hello(hello)) => Some((*request, hello)),
+            _ => None,
+        },
+        _ => None,
+    });
+    let (request, mut hello) = greeting.unwrap();
+    assert_eq!(engine.sync_status().awaited, 1);
+
+    let mut loerrach = County::new(LOERRACH);
+    let item = FrontierItem {
+        publisher: loerrach.publisher(),
+        rank: loerrach.publish(vec![put("kuubu", "kuubu")]).rank(),
+        conflict: None,
+    };
+    hello.fingerprint = kreisnetz_catalog::fingerprint([&item]);
+    for response in [
+        Response::Hello(hello),
+        Response::Frontier(vec![item]),
+        Response::End,
+    ] {
+        let frame = response.encode();
+        outputs(&mut engine, Input::Received { request, frame });
+    }
+    (engine, loerrach)
+}
+
+#[test]
+fn pulls_new_member_without_another_comparison() {
+    let (mut engine, loerrach) = offered_stranger();
+    let publisher = loerrach.publisher();
+    assert_eq!(engine.sync_status().peers[0].strangers, [publisher]);
+    let admission = Arc::new(admission(0..3));
+    let sent = outputs(&mut engine, Input::AdmissionChanged { admission });
+    let since = None;
+    assert!(requests(&sent).contains(&(COESFELD, Request::Delta { publisher, since })));
+    assert_eq!(engine.sync_status().peers[0].members, [publisher]);
+}
+
+#[test]
+fn offer_outlives_the_connection() {
+    let (mut engine, loerrach) = offered_stranger();
+    assert!(!engine.sync_status().peers[0].has_failed);
+    outputs(&mut engine, Input::Disconnected { peer: COESFELD });
+    let offer = &engine.sync_status().peers[0];
+    assert!(offer.has_failed);
+    assert_eq!(offer.strangers, [loerrach.publisher()]);
+}
+
+#[test]
+fn does_not_wait_for_guests() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    connect(&mut engine, LOERRACH);
+    let sent = outputs(&mut engine, Input::Sync(SyncCommand::Start));
+    assert_eq!(requests(&sent), []);
+    assert_eq!(engine.sync_status().awaited, 0);
+}
