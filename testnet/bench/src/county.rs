@@ -23,7 +23,7 @@ use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
 use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
 use kreisnetz_protocol::{Config, Knowledge, NodeOwners};
-use kreisnetz_replica::storage::{self, PublishCommand, Signed, StorageHandle, StoreView};
+use kreisnetz_replica::storage::{self, PublishCommand, PublishedHead, StorageHandle, StoreView};
 use kreisnetz_search::Query;
 use tokio::runtime::Runtime;
 use tokio::sync::broadcast::Receiver;
@@ -38,7 +38,7 @@ const PATIENCE: Duration = Duration::from_secs(600);
 
 /// Handle of the network task. Shutdown must await the task, so that its connections are closed.
 /// Open connections would count against the peer's limit until they time out.
-type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverEnded>>;
+type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverError>>;
 
 /// Whether the search index is updated while the node runs.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -181,7 +181,7 @@ impl County {
     pub(crate) fn contact(&self) -> anyhow::Result<Contact> {
         let listening = self.status()?.listening;
         let addresses: Vec<String> = listening.iter().map(ToString::to_string).collect();
-        Ok(Contact::from_tree(
+        Ok(Contact::of(
             &self.peer,
             addresses.iter().map(String::as_str),
         )?)
@@ -203,7 +203,7 @@ impl County {
     }
 
     /// Signs, stores and announces changes to this node's catalog.
-    pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<Signed> {
+    pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<PublishedHead> {
         let slugs = changes.iter().map(Change::slug).cloned().collect();
         let based_on = self
             .shelf
@@ -220,7 +220,7 @@ impl County {
                 .await?;
             // Like the daemon, wait for the index while the head propagates.
             let (index, own) = (self.shelf.index(), self.publisher);
-            tokio::spawn(async move { index.indexed(own, slugs).await });
+            tokio::spawn(async move { index.wait_indexed(own, slugs).await });
             Ok(signed)
         })
     }
@@ -275,7 +275,7 @@ impl County {
 
     /// Waits until all stored entries are searchable.
     pub(crate) fn settle(&self) -> anyhow::Result<()> {
-        Ok(self.runtime.block_on(self.storage.settled())?)
+        Ok(self.runtime.block_on(self.storage.wait_indexed())?)
     }
 
     /// Shuts the node down gracefully.

@@ -7,7 +7,7 @@ use anyhow::Context;
 use kreisnetz_catalog::LeafTree;
 use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
-use kreisnetz_store::{Applied, Store};
+use kreisnetz_store::{ApplyOutcome, Store};
 use serde::{Deserialize, Serialize};
 
 use crate::catalogs::change;
@@ -40,7 +40,7 @@ pub(crate) fn measure(
         let signed = publisher.sign(&LeafTree::new(&held), vec![change], Clock::System.now())?;
         let delta = delta(&signed);
         let before = thread_cpu();
-        let held = store.reader().held(&id)?;
+        let held = store.reader().catalog(&id)?;
         let reader = store.reader().clone();
         let update =
             delta.verify_with_tree(held.tree(), |digest| reader.entry(digest).ok().flatten())?;
@@ -48,7 +48,7 @@ pub(crate) fn measure(
         let begun = Instant::now();
         let applied = store.put_with_base(&update, held.base())?;
         anyhow::ensure!(
-            matches!(applied, Applied::Stored { changed: 1, .. }),
+            matches!(applied, ApplyOutcome::Stored { changed: 1, .. }),
             "one entry was to change: {applied:?}"
         );
         sum.transaction += begun.elapsed();
