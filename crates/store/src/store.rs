@@ -262,7 +262,7 @@ impl Store {
     }
 
     /// Stores a conflict if it belongs to the stored catalog's epoch and
-    /// [replaces](Conflict::replaces) the previous conflict. Returns whether it was stored.
+    /// [replaces](Conflict::supersedes) the previous conflict. Returns whether it was stored.
     ///
     /// # Errors
     ///

@@ -108,9 +108,10 @@ fn trusts_forwarded_for_only_from_https_proxies() {
     // the sender.
     let script = r#"ip link set lo up && ip address add 10.9.0.1/32 dev lo || exit
         "$@" 2>"$LOG" & node=$!
-        while kill -0 $node && ! grep -q https_requests_limited "$LOG"; do
-            curl --silent --noproxy '*' --parallel --parallel-immediate --request POST \
-                --header 'X-Forwarded-For: 84.10.0.1' 'http://10.9.0.1:4481/kreisnetz/1?held=1#[1-20]'
+        end=$(($(date +%s) + 400))
+        while [ "$(date +%s)" -lt $end ] && kill -0 $node && ! grep -q https_requests_limited "$LOG"; do
+            curl --silent --noproxy '*' --parallel --parallel-immediate --parallel-max 100 --request POST \
+                --header 'X-Forwarded-For: 84.10.0.1' 'http://10.9.0.1:4481/kreisnetz/1?held=1#[1-100]'
         done
         kill $node; wait"#;
     let town = Town::founded(1);
