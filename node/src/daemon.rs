@@ -175,7 +175,7 @@ async fn serve(
             stop.clone(),
         )));
     }
-    // Nobody knows a reader's address or key.
+    // A reader publishes no address or peer id, so it cannot be dialled.
     loaded.config.network.inbound &= !is_reader;
     let clock = Clock::from_env()?;
     let charter = charter_file::load(&home)?;

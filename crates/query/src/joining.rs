@@ -17,7 +17,7 @@ use kreisnetz_net::peer_address::Contact;
 
 use super::{HomeView, QueryView};
 
-/// Maximum number of requests in the inbox. Anybody can create identities.
+/// Maximum number of vouch requests in the inbox. Identities are free, so requests can be flooded.
 const REQUESTS_MAX: usize = 5;
 
 /// A member to ask for a vouch.

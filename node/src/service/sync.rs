@@ -258,7 +258,7 @@ impl Node {
                     return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
                 }
                 let idle = progressed.elapsed();
-                // What a peer delivered before it left may still be on its way to the store.
+                // Catalogs from a disconnected peer may still be queued for storage.
                 let may_be_alone =
                     !report.is_dialling && (status.peers.is_empty() || idle >= RETRY_INTERVAL);
                 if idle >= STALL_TIMEOUT

@@ -264,7 +264,7 @@ fn rejects_any_changed_byte() {
         for index in 0..good.len() {
             let mut bad = good.clone();
             bad[index] ^= 1 << (index % 8);
-            // A changed slug may still lie between the same neighbours. The result is then a valid
+            // A changed slug may still sort between the same neighbours. The result is then a valid
             // absence proof for that other slug.
             let is_for_other_slug = |report: ProofReport| {
                 report.claim == ProvenClaim::Absent && report.slug != slug(name)

@@ -1,4 +1,4 @@
-//! Whom a newcomer asks for a vouch, and how the requests appear.
+//! Tests for suggested vouchers and for vouch requests in the inbox.
 
 use kreisnetz_api::{InboxData, InboxKind, InboxRequest};
 use kreisnetz_entries::county;
