@@ -142,7 +142,7 @@ pub fn check(text: &str, format: TextFormat) -> Result<(), TextError> {
     if text.trim() != text {
         return Err(TextError::NotTrimmed);
     }
-    if !is_nfc(text) {
+    if !is_below_marks(text) && !is_nfc(text) {
         return Err(TextError::NotNormalised);
     }
     if format == TextFormat::Markdown {
@@ -184,6 +184,9 @@ fn is_autolink(after: &str) -> bool {
 /// This includes the newline, which [`check`] allows in Markdown.
 #[must_use]
 pub fn is_forbidden(c: char) -> bool {
+    if c.is_ascii() {
+        return c.is_ascii_control();
+    }
     c.is_control()
         || matches!(c,
             // Bidirectional.
@@ -206,7 +209,18 @@ const fn is_noncharacter(c: char) -> bool {
 /// Counts extended grapheme clusters (Unicode Standard Annex 29).
 #[must_use]
 pub fn grapheme_count(text: &str) -> usize {
-    text.graphemes(true).count()
+    if is_below_marks(text) && !text.contains('\r') {
+        text.chars().count()
+    } else {
+        text.graphemes(true).count()
+    }
+}
+
+/// Returns whether all characters are below U+0300, the first combining mark. Such text is always
+/// in NFC, and each character except CR is a grapheme cluster.
+fn is_below_marks(text: &str) -> bool {
+    // 0xCC is the first byte of U+0300 in UTF-8. `max` is vectorised, unlike `all`.
+    text.bytes().fold(0, u8::max) < 0xCC
 }
 
 /// Returns whether `text` fits in `n` grapheme clusters and 4·`n` bytes.
@@ -254,6 +268,17 @@ pub fn slugify(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn latin_shortcut_agrees_with_unicode_tables() {
+        for first in '\0'..='\u{301}' {
+            for second in ['a', 'ä', '\n', '\u{ad}', '\u{2ff}', '\u{300}'] {
+                let text = String::from_iter([first, second, first]);
+                assert_eq!(grapheme_count(&text), text.graphemes(true).count());
+                assert!(!is_below_marks(&text) || is_nfc(&text), "{text:?}");
+            }
+        }
+    }
 
     #[test]
     fn umlaut_is_one_cluster() {

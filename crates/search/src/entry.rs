@@ -1,10 +1,11 @@
 //! Converts a `Document` to a tantivy document.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use tantivy::TantivyDocument;
 
-use crate::analysis::{self, Language, Word};
+use crate::analysis::Language;
+use crate::analysis::cache::{WordCache, WordId};
 use crate::document::{Document, Family, LocalText};
 use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
 use crate::names;
@@ -13,8 +14,28 @@ use crate::schema::{self, ClassMask, FACET_SEPARATOR, Fields};
 /// Name of the facet that every document has.
 const KIND: &str = "kind";
 
-pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocument {
-    let mut doc = TantivyDocument::new();
+/// Analysis results that are reused across documents.
+#[derive(Debug)]
+pub(crate) struct WordCaches {
+    german: WordCache,
+    english: WordCache,
+}
+
+impl Default for WordCaches {
+    fn default() -> Self {
+        Self {
+            german: WordCache::new(Language::German),
+            english: WordCache::new(Language::English),
+        }
+    }
+}
+
+pub(crate) fn to_tantivy(
+    document: &Document,
+    fields: &Fields,
+    caches: &mut WordCaches,
+) -> TantivyDocument {
+    let mut doc = TantivyDocument::with_capacity(4096);
     doc.add_text(fields.key, schema::key(&document.publisher, &document.slug));
     doc.add_bytes(fields.publisher, &document.publisher);
     doc.add_text(fields.slug, &document.slug);
@@ -26,10 +47,11 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     doc.add_u64(fields.adopters, document.adopters_confirmed);
     doc.add_bool(fields.evaluated, document.is_evaluated);
     doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
-    let labels = analysis::words(&document.labels, Language::German);
-    doc.add_text(fields.labels, stems(&labels));
+    let mut labels = Vec::new();
+    caches.german.analyze(&document.labels, &mut labels);
+    doc.add_text(fields.labels, stems(&labels, &caches.german));
     for name in names::document_terms(document) {
-        doc.add_text(fields.name, name);
+        doc.add_u64(fields.name, name);
     }
     let Family {
         anchors,
@@ -56,7 +78,7 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     for text in &document.texts {
         add_passages(&mut doc, text, fields);
     }
-    add_words(&mut doc, &document.texts, fields);
+    add_words(&mut doc, &document.texts, fields, caches);
     doc
 }
 
@@ -87,53 +109,63 @@ fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
 
 /// Indexes the texts. All texts analyzed as the same language share one field value per class, so
 /// the field length covers them all.
-fn add_words(doc: &mut TantivyDocument, texts: &[LocalText], fields: &Fields) {
-    for language in [Language::German, Language::English] {
-        let mut vocabulary: BTreeMap<String, ClassMask> = BTreeMap::new();
-        let in_language: Vec<&LocalText> = texts
-            .iter()
-            .filter(|text| Language::from_tag(&text.lang) == language)
-            .collect();
+fn add_words(
+    doc: &mut TantivyDocument,
+    texts: &[LocalText],
+    fields: &Fields,
+    caches: &mut WordCaches,
+) {
+    for (language, cache) in [
+        (Language::German, &mut caches.german),
+        (Language::English, &mut caches.english),
+    ] {
+        let (mut words, mut occurrences) = (Vec::new(), Vec::new());
         for (index, class) in fields.classes.iter().enumerate() {
-            let words: Vec<Word> = in_language
-                .iter()
-                .flat_map(|text| analysis::words(class_text(text, index), language))
-                .collect();
-            if !words.is_empty() {
-                doc.add_text(class.field(language), stems(&words));
-            }
-            for word in words {
-                vocabulary
-                    .entry(word.surface)
-                    .or_default()
-                    .merge(ClassMask::from_class(index));
-            }
-        }
-        if !vocabulary.is_empty() {
-            let repetitions = |mask: ClassMask| {
-                if language == Language::German {
-                    mask.to_term_freq()
-                } else {
-                    1
+            for text in texts {
+                if Language::from_tag(&text.lang) == language {
+                    cache.analyze(class_text(text, index), &mut words);
                 }
-            };
-            let words = vocabulary
-                .iter()
-                .flat_map(|(word, mask)| std::iter::repeat_n(word.as_str(), repetitions(*mask)));
-            doc.add_text(
-                fields.vocabulary(language),
-                words.collect::<Vec<_>>().join(" "),
-            );
+            }
+            if !words.is_empty() {
+                doc.add_text(class.field(language), stems(&words, cache));
+            }
+            occurrences.extend(words.drain(..).map(|id| (id, ClassMask::from_class(index))));
         }
+        if !occurrences.is_empty() {
+            let vocabulary = vocabulary(&mut occurrences, language, cache);
+            doc.add_text(fields.vocabulary(language), vocabulary);
+        }
+        cache.trim();
     }
 }
 
-fn stems(words: &[Word]) -> String {
-    words
-        .iter()
-        .map(|word| word.stem.as_str())
-        .collect::<Vec<_>>()
-        .join(" ")
+/// Lists the distinct surface forms. A German word is repeated so that its term frequency encodes
+/// the classes in which it occurs.
+fn vocabulary(
+    occurrences: &mut [(WordId, ClassMask)],
+    language: Language,
+    cache: &WordCache,
+) -> String {
+    occurrences.sort_unstable_by_key(|(id, _)| *id);
+    let mut text = String::with_capacity(occurrences.len() * 16);
+    for word in occurrences.chunk_by(|one, other| one.0 == other.0) {
+        let mut mask = ClassMask::default();
+        word.iter().for_each(|(_, class)| mask.merge(*class));
+        let repetitions = match language {
+            Language::German => mask.to_term_freq(),
+            Language::English => 1,
+        };
+        for _ in 0..repetitions {
+            text.extend([cache.surface(word[0].0), " "]);
+        }
+    }
+    text
+}
+
+fn stems(words: &[WordId], cache: &WordCache) -> String {
+    let mut text = String::with_capacity(words.len() * 10);
+    text.extend(words.iter().flat_map(|id| [cache.stem(*id), " "]));
+    text
 }
 
 /// Returns the text for the class at `index` in [`Fields::classes`].

@@ -112,7 +112,17 @@ impl Index {
     ///
     /// Returns [`WriteError::Locked`] if a writer already exists in any process.
     pub fn writer(&self) -> Result<Writer, WriteError> {
-        Writer::open(&self.inner, self.searcher.clone())
+        Writer::open(&self.inner, self.searcher.clone(), 1)
+    }
+
+    /// Like [`Self::writer`], but with two indexing threads. Large batches are faster, and need
+    /// twice the memory.
+    ///
+    /// # Errors
+    ///
+    /// Same as [`Self::writer`].
+    pub fn parallel_writer(&self) -> Result<Writer, WriteError> {
+        Writer::open(&self.inner, self.searcher.clone(), 2)
     }
 
     /// Returns a search handle that is cheap to clone and usable from any thread.
@@ -137,7 +147,7 @@ impl Index {
 
     fn create(inner: tantivy::Result<tantivy::Index>) -> tantivy::Result<Self> {
         let inner = inner?;
-        let mut writer = inner.writer_with_options::<TantivyDocument>(crate::writer::options())?;
+        let mut writer = inner.writer_with_options::<TantivyDocument>(crate::writer::options(1))?;
         let mut first = writer.prepare_commit()?;
         first.set_payload(&payload(0));
         first.commit()?;

@@ -41,6 +41,7 @@ mod names;
 mod positions;
 mod query;
 mod query_word;
+mod queue;
 mod ranking;
 mod schema;
 mod scores;

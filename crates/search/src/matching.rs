@@ -247,7 +247,7 @@ impl Matches {
         for name in names::query_terms(text) {
             let mut is_found = false;
             snapshot.for_each_with(
-                &Term::from_field_text(snapshot.fields.name, &name),
+                &Term::from_field_u64(snapshot.fields.name, name),
                 |document| {
                     if interpreter.admitted[document] {
                         is_found = true;

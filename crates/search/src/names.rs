@@ -8,7 +8,7 @@ use crate::document::Document;
 const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 
 /// Returns the terms for a document's reference and for its titles.
-pub(crate) fn document_terms(document: &Document) -> Vec<String> {
+pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
     let titles = titles.map(|text| term('t', &format!("{publisher} {}", text.title)));
@@ -16,12 +16,15 @@ pub(crate) fn document_terms(document: &Document) -> Vec<String> {
 }
 
 /// Returns the terms to look up for a query. A reference is unique, so it comes first.
-pub(crate) fn query_terms(text: &str) -> [String; 2] {
+pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }
 
 /// Builds a term that is independent of word order and repetition.
-fn term(class: char, text: &str) -> String {
+///
+/// The term is a hash, because long unique terms make the term dictionary slow to build. The hash
+/// is cryptographic, so that no publisher can produce the term of another's entry.
+fn term(class: char, text: &str) -> u64 {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded
         .split(|c: char| !c.is_alphanumeric())
@@ -33,5 +36,6 @@ fn term(class: char, text: &str) -> String {
         .collect();
     words.sort_unstable();
     words.dedup();
-    format!("{class} {}", words.join(" "))
+    let hash = blake3::hash(format!("{class} {}", words.join(" ")).as_bytes());
+    u64::from_be_bytes(std::array::from_fn(|at| hash.as_bytes()[at]))
 }

@@ -202,7 +202,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         adopters: builder.add_u64_field(column::ADOPTERS, FAST),
         evaluated: builder.add_bool_field(column::EVALUATED, FAST),
         was_in_use: builder.add_bool_field(column::WAS_IN_USE, FAST),
-        name: builder.add_text_field("name", STRING),
+        name: builder.add_u64_field("name", INDEXED),
         anchor: builder.add_u64_field(column::ANCHOR, FAST),
         part_of: builder.add_u64_field(column::PART_OF, FAST),
         report_on: builder.add_u64_field(column::REPORT_ON, FAST),

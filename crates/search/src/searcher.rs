@@ -171,6 +171,11 @@ impl Searcher {
         Ok(slugs)
     }
 
+    /// Whether a committed document may contain `term`. Returns `true` if the index is unreadable.
+    pub(crate) fn may_contain(&self, term: &Term) -> bool {
+        self.snapshot().is_alive(term).unwrap_or(true)
+    }
+
     fn snapshot(&self) -> Arc<Snapshot> {
         self.current
             .read()

@@ -1,16 +1,19 @@
 //! Adds and removes documents, and commits the changes.
 
+use std::collections::HashSet;
+use std::hash::BuildHasher;
 use std::sync::Arc;
 
 use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
 use tantivy::indexer::IndexWriterOptions;
 use tantivy::query::AllQuery;
-use tantivy::{IndexWriter, TantivyDocument, TantivyError, Term};
+use tantivy::{IndexWriter, TantivyError, Term};
 
 use crate::document::{Document, PublisherKey};
-use crate::entry;
+use crate::entry::{self, WordCaches};
 use crate::limits::WRITER_BUFFER_BYTES;
+use crate::queue::{Queue, QueuedDocument};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 
@@ -41,10 +44,14 @@ impl From<TantivyError> for WriteError {
 
 /// Exclusive write access to the index.
 ///
-/// Uses one tantivy indexing thread and one merge thread. Uncommitted changes are discarded on
-/// drop.
+/// Uncommitted changes are discarded on drop.
 pub struct Writer {
-    inner: IndexWriter<TantivyDocument>,
+    inner: IndexWriter<QueuedDocument>,
+    queue: Queue,
+    /// Dropped at each commit, since a node is mostly idle.
+    caches: WordCaches,
+    /// Hashes of the keys added since the last commit.
+    added: HashSet<u64>,
     fields: Fields,
     searcher: Searcher,
     /// Persisted with each commit to survive restarts.
@@ -58,15 +65,24 @@ impl std::fmt::Debug for Writer {
 }
 
 impl Writer {
-    pub(crate) fn open(index: &tantivy::Index, searcher: Searcher) -> Result<Self, WriteError> {
-        let inner = index.writer_with_options(options())?;
+    pub(crate) fn open(
+        index: &tantivy::Index,
+        searcher: Searcher,
+        threads: usize,
+    ) -> Result<Self, WriteError> {
+        let inner = index.writer_with_options(options(threads))?;
         // Remove the files that an interrupted commit left behind. Their names would collide with
         // the files of the next commit.
         inner.garbage_collect_files().wait()?;
+        // `replace` needs the last commit, which another writer may have made.
+        (searcher.reload()).map_err(|error| WriteError::Failed(error.to_string()))?;
         let payload = index.load_metas()?.payload;
         Ok(Self {
             needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARKER)),
             inner,
+            queue: Queue::default(),
+            caches: WordCaches::default(),
+            added: HashSet::new(),
             fields: schema::schema().1,
             searcher,
         })
@@ -80,9 +96,14 @@ impl Writer {
     /// Returns [`WriteError::Failed`] if the indexing thread has stopped. The index must then be
     /// reopened.
     pub fn replace(&mut self, document: &Document) -> Result<(), WriteError> {
-        self.remove(&document.publisher, &document.slug);
-        self.inner
-            .add_document(entry::to_tantivy(document, &self.fields))?;
+        // A pending deletion takes about a kilobyte, so avoid it for new entries.
+        let key = self.fields.key_term(&document.publisher, &document.slug);
+        if !self.added.insert(self.added.hasher().hash_one(&key)) || self.searcher.may_contain(&key)
+        {
+            self.inner.delete_term(key);
+        }
+        let document = entry::to_tantivy(document, &self.fields, &mut self.caches);
+        self.inner.add_document(self.queue.admit(document))?;
         Ok(())
     }
 
@@ -118,13 +139,16 @@ impl Writer {
     ///
     /// Returns [`WriteError::Failed`] on failure. The previous commit remains intact.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
+        self.caches = WordCaches::default();
         let mut prepared = self.inner.prepare_commit()?;
         let mark = if self.needs_purge { PURGE_MARKER } else { "" };
         prepared.set_payload(&(payload(watermark) + mark));
         prepared.commit()?;
         self.searcher
             .reload()
-            .map_err(|error| WriteError::Failed(error.to_string()))
+            .map_err(|error| WriteError::Failed(error.to_string()))?;
+        self.added = HashSet::new();
+        Ok(())
     }
 
     /// Marks that removed documents must also be erased from disk. The flag is persisted by the
@@ -182,10 +206,9 @@ impl Writer {
     }
 }
 
-/// Minimizes threads and memory, since hundreds of nodes may share a machine.
-pub(crate) fn options() -> IndexWriterOptions {
+pub(crate) fn options(threads: usize) -> IndexWriterOptions {
     IndexWriterOptions::builder()
-        .num_worker_threads(1)
+        .num_worker_threads(threads)
         .memory_budget_per_thread(WRITER_BUFFER_BYTES)
         .num_merge_threads(1)
         .build()

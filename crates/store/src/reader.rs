@@ -349,33 +349,26 @@ impl Reader {
         )
     }
 
-    /// Returns the leaves that have a stored entry that satisfies `predicate`. Faster than calling
-    /// [`Self::entry`] for each leaf, which opens the tables every time.
+    /// Returns the digests of the stored entries that satisfy `predicate`. Reads all entries
+    /// sequentially, which is much faster than calling [`Self::entry`] for each.
+    ///
+    /// `predicate` sees unverified bytes, including those of erased entries.
     ///
     /// # Errors
     ///
-    /// Same as [`Self::entry`].
-    pub fn filter_by_entry(
+    /// [`ReadError`].
+    pub fn find_entries(
         &self,
-        leaves: Vec<Leaf>,
         mut predicate: impl FnMut(&[u8]) -> bool,
-    ) -> Result<Vec<Leaf>, ReadError> {
-        let transaction = self.begin()?;
-        let places = transaction.open_table(ENTRY_PLACES)?;
-        let entries = transaction.open_table(ENTRIES)?;
-        let mut kept = Vec::new();
-        for leaf in leaves {
-            let bytes = match leaf.entry() {
-                Some((digest, _)) if !self.hidden.versions.contains(&digest) => {
-                    read_entry(&places, &entries, &digest)?
-                }
-                _ => None,
-            };
-            if bytes.is_some_and(|bytes| predicate(&bytes)) {
-                kept.push(leaf);
+    ) -> Result<BTreeSet<Digest>, ReadError> {
+        let mut found = BTreeSet::new();
+        for row in self.begin()?.open_table(ENTRIES)?.iter()? {
+            let (_, bytes) = row?;
+            if predicate(bytes.value()) {
+                found.insert(Digest::of(bytes.value()));
             }
         }
-        Ok(kept)
+        Ok(found)
     }
 
     /// Returns whether an entry is stored, without reading or verifying it.

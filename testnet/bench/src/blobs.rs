@@ -67,17 +67,17 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
             [Side::Kreisnetz, Side::IrohBlobs]
         };
         for side in order {
-            let room = DiskSpace {
+            let workspace = Workspace {
                 folder: folder.path().join("side"),
                 bytes: arguments.bytes,
             };
-            let content = room.folder.join("content");
+            let content = workspace.folder.join("content");
             content::write(&content, arguments.bytes, files)?;
             let carried = match side {
-                Side::IrohBlobs => iroh_blobs::carry(&room, &content).context("iroh-blobs")?,
-                Side::Kreisnetz => nodes::carry(&room, &content).context("kreisnetz")?,
+                Side::IrohBlobs => iroh_blobs::carry(&workspace, &content).context("iroh-blobs")?,
+                Side::Kreisnetz => nodes::carry(&workspace, &content).context("kreisnetz")?,
             };
-            std::fs::remove_dir_all(&room.folder)?;
+            std::fs::remove_dir_all(&workspace.folder)?;
             eprintln!("  {side:?}, run {}: {:.2?}", run + 1, carried.time);
             match side {
                 Side::IrohBlobs => theirs.push(carried),
@@ -90,12 +90,12 @@ fn row(arguments: &args::Blobs, files: usize) -> anyhow::Result<BlobsRow> {
 
 /// Working directory and size of a transfer.
 #[derive(Debug)]
-pub(crate) struct DiskSpace {
+pub(crate) struct Workspace {
     folder: PathBuf,
     bytes: u64,
 }
 
-impl DiskSpace {
+impl Workspace {
     /// Warms up memory by writing and deleting a file as large as the transfer.
     ///
     /// A virtual machine returns memory to the host after a few seconds of disuse, and the next
@@ -125,15 +125,15 @@ enum Side {
 
 /// Runs `work` after an idle period and measures its cost.
 ///
-/// `processes` contains the PIDs of the sender and the receiver. `room` is where the transfer
+/// `processes` contains the PIDs of the sender and the receiver. `workspace` is where the transfer
 /// writes its files.
 pub(crate) fn watched<T>(
     processes: [u32; 2],
-    room: &DiskSpace,
+    workspace: &Workspace,
     work: impl FnOnce() -> anyhow::Result<T>,
 ) -> anyhow::Result<(Carried, T)> {
     std::thread::sleep(REST);
-    room.warm()?;
+    workspace.warm()?;
     let idle = [
         memory::resident(processes[0])?,
         memory::resident(processes[1])?,

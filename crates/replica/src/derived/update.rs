@@ -2,7 +2,7 @@
 //! update happens before the change is announced.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock};
@@ -63,10 +63,12 @@ type Scanned = (KnownPublisher, Vec<Leaf>);
 /// Scans all publishers. Every command on a stopped node waits for this.
 fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
+    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || REPOSITORY_KEY.find(bytes).is_some();
+    let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<Scanned>, Failure> {
         std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
-            .filter_map(|publisher| scan(publisher, reader).transpose())
+            .filter_map(|publisher| scan(publisher, &relevant, reader).transpose())
             .collect()
     };
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
@@ -85,7 +87,12 @@ fn scan_in_parallel(reader: &Reader) -> Result<Vec<Scanned>, Failure> {
     })
 }
 
-fn scan(publisher: &PublisherId, reader: &Reader) -> Result<Option<Scanned>, Failure> {
+/// Keeps the leaves whose kind affects the derived state, and those whose entry is in `relevant`.
+fn scan(
+    publisher: &PublisherId,
+    relevant: &BTreeSet<Digest>,
+    reader: &Reader,
+) -> Result<Option<Scanned>, Failure> {
     let Some(identity) = reader.identity(publisher).map_err(read_failure)? else {
         return Ok(None);
     };
@@ -112,14 +119,13 @@ fn scan(publisher: &PublisherId, reader: &Reader) -> Result<Option<Scanned>, Fai
     if let Some(conflict) = conflict {
         known.set_conflict(conflict);
     }
-    let leaves = reader.leaves(publisher).map_err(read_failure)?;
-    let (mut relevant, others): (Vec<_>, _) =
-        (leaves.into_iter()).partition(|leaf| affects_derived(leaf.kind()));
-    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || REPOSITORY_KEY.find(bytes).is_some();
-    let others = reader.filter_by_entry(others, is_relevant);
-    relevant.extend(others.map_err(read_failure)?);
-    relevant.sort_by(|a, b| a.slug().cmp(b.slug()));
-    Ok(Some((known, relevant)))
+    let mut leaves = reader.leaves(publisher).map_err(read_failure)?;
+    leaves.retain(|leaf| {
+        let is_relevant = |(digest, _)| relevant.contains(&digest);
+        affects_derived(leaf.kind()) || leaf.entry().is_some_and(is_relevant)
+    });
+    leaves.shrink_to_fit();
+    Ok(Some((known, leaves)))
 }
 
 /// Whether entries of this kind affect the derived state.

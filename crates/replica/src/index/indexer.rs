@@ -25,7 +25,7 @@ use kreisnetz_home::system::clock::Clock;
 const THREAD_NAME: &str = "index";
 /// The index commits after this many processed entries, even if more are pending. This makes
 /// progress visible early. It also limits how long a concurrent publish has to wait for a commit.
-const ENTRIES_PER_COMMIT: u64 = 8_192;
+const ENTRIES_PER_COMMIT: u64 = 65_536;
 /// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
 /// Maximum back-off.
@@ -182,7 +182,8 @@ impl Indexer {
         } else {
             IndexUpdater::open
         };
-        let updater = open(&self.folder, sequence)?;
+        let is_reader = self.membership.borrow().is_reader();
+        let updater = open(&self.folder, sequence, is_reader)?;
         tracing::info!(
             event = "index_opened",
             seen = updater.seen(),

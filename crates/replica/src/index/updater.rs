@@ -156,8 +156,8 @@ pub(crate) struct IndexContext<'a> {
 impl IndexUpdater {
     /// Opens the index for a store whose last change is `sequence`. The index may lag behind. If it
     /// is unusable for any reason, it is replaced with an empty one.
-    pub(crate) fn open(folder: &Path, sequence: u64) -> Result<Self, IndexError> {
-        match catch_panic(|| Self::open_existing(folder, sequence)) {
+    pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
+        match catch_panic(|| Self::open_existing(folder, sequence, is_reader)) {
             Ok(updater) if updater.seen <= sequence => Ok(updater),
             Ok(updater) => {
                 tracing::warn!(
@@ -167,27 +167,36 @@ impl IndexUpdater {
                     "index belongs to another store; rebuilding"
                 );
                 drop(updater);
-                Self::recreate(folder, sequence)
+                Self::recreate(folder, sequence, is_reader)
             }
             Err(error) => {
                 tracing::warn!(event = "index_rebuild", %error, "index is unusable; rebuilding");
-                Self::recreate(folder, sequence)
+                Self::recreate(folder, sequence, is_reader)
             }
         }
     }
 
     /// Deletes the index and creates an empty one.
-    pub(crate) fn recreate(folder: &Path, sequence: u64) -> Result<Self, IndexError> {
+    pub(crate) fn recreate(
+        folder: &Path,
+        sequence: u64,
+        is_reader: bool,
+    ) -> Result<Self, IndexError> {
         clear(folder).map_err(|error| {
             IndexError::Index(format!("{} cannot be replaced: {error}", folder.display()))
         })?;
-        catch_panic(|| Self::open_existing(folder, sequence))
+        catch_panic(|| Self::open_existing(folder, sequence, is_reader))
     }
 
-    fn open_existing(folder: &Path, sequence: u64) -> Result<Self, IndexError> {
+    fn open_existing(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
         let index = Index::open_or_create(folder)?;
         let seen = index.watermark()?;
-        let writer = index.writer()?;
+        // A reader's user waits for the index. Nodes save memory, since many may share a machine.
+        let writer = if is_reader {
+            index.parallel_writer()?
+        } else {
+            index.writer()?
+        };
         let complete_at = if seen == 0 { sequence } else { 0 };
         Ok(Self {
             index,

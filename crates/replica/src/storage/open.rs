@@ -158,7 +158,7 @@ fn open_index(
         return Err(IndexError::Index("the disk is full".to_owned()));
     }
     let sequence = context.reader.sequence().map_err(read_failure)?;
-    let mut updater = IndexUpdater::open(folder, sequence)?;
+    let mut updater = IndexUpdater::open(folder, sequence, context.membership.is_reader())?;
     if sequence - updater.seen() <= lag_max && !Failpoint::IndexCommit.is_paused() {
         while updater.step(sequence, context)? {}
         updater.commit()?;

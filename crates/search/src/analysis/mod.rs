@@ -3,6 +3,7 @@
 //! All functions are pure and depend only on their arguments and the word lists in `words/`. The
 //! index stores stems, so any change here requires bumping [`crate::schema::INDEX_VERSION`].
 
+pub(crate) mod cache;
 pub(crate) mod capitals;
 pub(crate) mod compound;
 pub(crate) mod ending_filter;
@@ -13,7 +14,9 @@ pub(crate) mod stem;
 pub(crate) mod typos;
 pub(crate) mod words;
 
-use unicode_normalization::UnicodeNormalization;
+use std::borrow::Cow;
+
+use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use crate::limits::{HYPHENATED_PARTS_MAX, WORD_BYTES_MAX};
 use capitals::Capitalization;
@@ -73,38 +76,41 @@ impl Token {
 
 /// Analyzes a text, dropping stop words. A hyphenated word yields its parts and their
 /// concatenation.
+#[cfg(test)]
 pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
     stem::words(surfaces(text, language), language)
 }
 
-/// Like [`words`], but without stemming.
+/// Returns the folded words of a text, without stop words.
 pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
-    let text: String = if text.is_ascii() {
-        text.to_owned()
+    let mut surfaces = Vec::new();
+    for_each_raw_word(text, |raw, keeps_stop_word| {
+        let word = fold::fold(raw, language);
+        if is_indexable(&word) && (!words::is_stop_word(&word, language) || keeps_stop_word()) {
+            surfaces.push(word);
+        }
+    });
+    surfaces
+}
+
+/// Calls `visit` with each word as written. The second argument tells whether to keep the word even
+/// if it is a stop word.
+fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
+    let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
+        text.into()
     } else {
         text.nfc().collect()
     };
     let capitals = Capitalization::from_text(&text);
-    let mut surfaces = Vec::new();
     for group in groups::split(&text) {
-        let parts = group.parts.iter().map(|part| {
-            (
-                &text[part.clone()],
-                fold::fold(&text[part.clone()], language),
-            )
-        });
-        let kept = parts.filter(|(raw, word)| {
-            is_indexable(word)
-                && (!words::is_stop_word(word, language) || capitals.marks_content_word(raw))
-        });
-        surfaces.extend(kept.map(|(_, word)| word));
-        surfaces.extend(
-            join(&text, &group)
-                .map(|joined| fold::fold(&joined, language))
-                .filter(|word| is_indexable(word)),
-        );
+        for part in &group.parts {
+            let raw = &text[part.clone()];
+            visit(raw, &|| capitals.marks_content_word(raw));
+        }
+        if let Some(joined) = join(&text, &group) {
+            visit(&joined, &|| true);
+        }
     }
-    surfaces
 }
 
 /// Tokenizes a query, dropping German and English stop words.

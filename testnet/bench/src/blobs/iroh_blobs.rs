@@ -11,12 +11,12 @@ use iroh::endpoint::presets;
 use iroh::protocol::Router;
 use iroh::{Endpoint, RelayMode};
 use iroh_blobs::format::collection::Collection;
-use iroh_blobs::negotiate::BlobTicket;
+use iroh_blobs::ticket::BlobTicket;
 use iroh_blobs::store::fs::FsStore;
 use iroh_blobs::{BlobFormat, BlobsProtocol};
 use tokio::runtime::Runtime;
 
-use super::{Carried, DiskSpace, watched};
+use super::{Carried, Workspace, watched};
 use crate::beside::PROGRAM;
 
 /// Number of runtime threads, the same as in a kreisnetz node. The blob store spawns additional
@@ -42,8 +42,8 @@ pub(crate) struct Take {
 }
 
 /// Spawns a sender and a receiver and measures the transfer.
-pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried> {
-    let folder = &room.folder;
+pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
+    let folder = &workspace.folder;
     let mut giving = Side::start(
         "give",
         &folder.join("first"),
@@ -53,7 +53,7 @@ pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried>
     let mut taking = Side::start("take", &folder.join("second"), &["--ticket", &ticket])?;
     taking.line()?;
     let processes = [giving.child.id(), taking.child.id()];
-    let (carried, ()) = watched(processes, room, || {
+    let (carried, ()) = watched(processes, workspace, || {
         writeln!(
             taking
                 .input

@@ -8,7 +8,7 @@ use anyhow::{Context, ensure};
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_identity::Identity;
 
-use super::{Carried, DiskSpace, watched};
+use super::{Carried, Workspace, watched};
 use crate::node::{Node, answer};
 
 /// Draft of the asset that references the files.
@@ -30,8 +30,8 @@ const REFERENCE: &str = "uelzen/kuubu";
 
 /// Moves `content` into the first node's drafts, publishes the asset, and measures its adoption by
 /// the second node.
-pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried> {
-    let mut nodes = found(&room.folder)?;
+pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
+    let mut nodes = found(&workspace.folder)?;
     for node in &mut nodes {
         node.start()?;
     }
@@ -50,7 +50,7 @@ pub(super) fn carry(room: &DiskSpace, content: &Path) -> anyhow::Result<Carried>
     uelzen.call(&["publish", "--yes", "--no-input"])?;
     coesfeld.poll_until(&["show", REFERENCE], |_| true)?;
     let processes = [uelzen.id()?, coesfeld.id()?];
-    let (carried, bytes) = watched(processes, room, || {
+    let (carried, bytes) = watched(processes, workspace, || {
         let adopted = coesfeld.call(&["adopt", REFERENCE, "--yes", "--no-input"])?;
         adopted["fetched_bytes"]
             .as_u64()

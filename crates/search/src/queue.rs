@@ -1,0 +1,49 @@
+//! Backpressure for the indexing thread. Tantivy queues up to 10,000 documents, which would take
+//! more memory than the index buffer.
+
+use std::sync::Arc;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use tantivy::{Document, TantivyDocument};
+
+/// Maximum number of queued documents.
+const QUEUED_MAX: usize = 1_024;
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
+/// Maximum wait for space. If the indexing thread has failed, the queue never drains, and only the
+/// next write reports the error.
+const WAIT_MAX: Duration = Duration::from_secs(2);
+
+/// Counts the documents that tantivy has not yet processed.
+#[derive(Debug, Default)]
+pub(crate) struct Queue(Arc<()>);
+
+impl Queue {
+    /// Blocks while the queue is full.
+    pub(crate) fn admit(&self, document: TantivyDocument) -> QueuedDocument {
+        let start = Instant::now();
+        while Arc::strong_count(&self.0) > QUEUED_MAX && start.elapsed() < WAIT_MAX {
+            sleep(POLL_INTERVAL);
+        }
+        QueuedDocument {
+            document,
+            _slot: Arc::clone(&self.0),
+        }
+    }
+}
+
+/// A document that occupies a slot in the [`Queue`] until it is dropped.
+#[derive(Debug)]
+pub(crate) struct QueuedDocument {
+    document: TantivyDocument,
+    _slot: Arc<()>,
+}
+
+impl Document for QueuedDocument {
+    type Value<'a> = <TantivyDocument as Document>::Value<'a>;
+    type FieldsValuesIter<'a> = <TantivyDocument as Document>::FieldsValuesIter<'a>;
+
+    fn iter_fields_and_values(&self) -> Self::FieldsValuesIter<'_> {
+        self.document.iter_fields_and_values()
+    }
+}
